@@ -95,6 +95,8 @@ test("a teacher's model runs after approval, shows its mistakes, and meets its g
   await block.getByRole("button", { name: "Reset" }).click();
   await block.getByRole("button", { name: "Next message" }).click();
   await expect(block.locator(".figure-outcome")).toContainText(/sends :ping/);
+  await block.getByRole("combobox", { name: "Picture" }).selectOption("rows");
+  await expect(block.locator(".team-row")).toHaveCount(2);
 });
 
 test("a list beside the page chooses and numbers the chapters, and the others still open and download", async ({

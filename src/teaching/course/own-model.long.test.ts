@@ -70,7 +70,6 @@ test("a block with a team beside a service has the traffic button and the servic
     figureOfAgents(readFileSync("examples/agents/autoscaler.ex", "utf8"), 1),
   );
   const figure = await openFigure(options.value);
-  figure.seek(2_000_000);
   const { outcome } = await figure.press(3_000_000);
   expect(outcome.text).toContain("The agents raised the workers");
   const { serviceResults } = createOutputView().render(figure.simulation(), undefined, {});

@@ -100,7 +100,7 @@ export class Player implements Holder {
     if (frame === undefined || topicOf == null) return null;
     const { playing } = frame.run;
     const { drawTimeUs } = this.#clock;
-    const own = { params: spec.params, setParams: this.#setParams, selection, select: this.#select };
+    const own = { params: spec.params, setParams: this.setParams, selection, select: this.#select };
     const parts = topicOf({ ...frame, ...this.#commands, ...own, playing, drawTimeUs });
     if (parts === null || spec.button === undefined) return parts;
     return { ...parts, action: { label: spec.button, onPress: () => undefined } };
@@ -253,7 +253,7 @@ export class Player implements Holder {
 
   readonly #select = (selection: string | null): void => this.store.setState({ selection });
 
-  readonly #setParams = (params: FigureSpec["params"]): void => {
+  readonly setParams = (params: FigureSpec["params"]): void => {
     this.#isUsed = true;
     this.store.setState(({ spec }) => ({ spec: { ...spec, params } }));
     void this.#enqueue(async () => {

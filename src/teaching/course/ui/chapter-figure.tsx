@@ -2,6 +2,7 @@
 
 import { type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
+import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { approveCode } from "../../../host/sandbox/approval.ts";
 import { codeIn } from "../../../host/user-code.ts";
 import { Figure } from "../../../web/figures/figure.tsx";
@@ -11,6 +12,7 @@ import type { Player } from "../../../web/figures/player.ts";
 import { figureSpec } from "../../../web/figures/spec.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
+import { Choice } from "../../../web/parts/choice.tsx";
 import type { TopicOutcome } from "../../../web/picture/contract.ts";
 import type { FigureBlock, FigureCode } from "../model/chapter.ts";
 import { figureNumber } from "../model/contents.ts";
@@ -78,7 +80,7 @@ function CodeFigure({ block, code, onEnd }: ChapterFigureProps & { readonly code
       {text === undefined ? (
         <section className="card figure" aria-label={block.title}>
           <FigureTitle label={`Figure ${figureNumber(chapter, block.id)}`} title={withMaths(block.title)} />
-          <p className="hint">Press Run to see it.</p>
+          <p className="hint figure-footer">Press Run to see it.</p>
         </section>
       ) : (
         <LiveFigure
@@ -94,14 +96,31 @@ function CodeFigure({ block, code, onEnd }: ChapterFigureProps & { readonly code
   );
 }
 
-/** The results of a figure's service, unless a goal shows its own, then the code's silent mistakes and what it has printed. */
+const PICTURES = [
+  ["rows", "Rows"],
+  ["messages", "Messages"],
+  ["map", "Map"],
+] as const;
+
+/** Below a model's figure: the choice of picture, its service's results unless a goal shows them, its silent mistakes and its output. */
 function CodeOutput({ player, hasGoal }: { readonly player: Player; readonly hasGoal: boolean }): ReactNode {
-  const { output, frame } = useStore(player.store);
+  const { output, frame, spec } = useStore(player.store);
+  const team = spec.page === "team" ? (frame?.assigns as AssignsByView["team"] | undefined)?.data : undefined;
   const results = hasGoal ? [] : (output?.serviceResults ?? []);
   return (
     <>
+      {team && (
+        <div className="figure-footer">
+          <Choice
+            label="Picture"
+            value={team.picture}
+            options={PICTURES}
+            onChange={(picture) => player.setParams({ ...spec.params, picture })}
+          />
+        </div>
+      )}
       {results.length > 0 && (
-        <dl className="service-results">
+        <dl className="figure-footer service-results">
           {results.map(({ title, text }) => (
             <div key={title}>
               <dt className="hint">{title}</dt>

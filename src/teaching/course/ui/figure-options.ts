@@ -54,17 +54,22 @@ async function inputsOf(
 /** The roles that put a service on the Overview, in either language. */
 const NAMES_REQUESTS = /^[^#/\n]*\brequests:\s*[[{]\s*\w+:\s*"/m;
 
+/** By this time the nodes have started, and accept the action of a picture's button. */
+const STARTED_US = 1_500_000;
+
 /** A service gets the Overview's picture with its traffic button, and a team its own picture. The code is not approved here. */
 async function codeOptions(block: FigureBlock, code: FigureCode): Promise<Partial<FigureOptions>> {
   const { fileName, text } = joinFile(block.id, code);
   const { attach } = await loadCode(() => import("../../../host/attachments/attach.ts"));
   const page = PAGE_IDS.find((id) => id === block.page) ?? (NAMES_REQUESTS.test(text) ? "overview" : "team");
+  const button = block.button ?? (page === "team" ? PLAY_LABEL : undefined);
   return {
+    ...(button === undefined && block.fromUs === 0 && { startUs: Math.min(STARTED_US, block.untilUs / 2) }),
     preset: {},
     parameters: { ...block.parameters, [CODE_PARAMETER]: attach(fileName, text) },
     page,
     params: page === "overview" ? { picture: "tuning", ...block.params } : block.params,
-    button: block.button ?? (page === "team" ? PLAY_LABEL : undefined),
+    button,
   };
 }
 
