@@ -38,7 +38,7 @@ export async function searchCommand(options: ParsedOptions): Promise<number> {
   const { scenario, parameters } = run;
   const space = readSearchSpace(scenario, parameters, readResources(scenario, parameters));
   if (!space.ok) return fail(space.error);
-  const hasPlan = values.has("faults") || run.inputs.length > 0;
+  const hasPlan = values.has("faults") || values.has("input");
   const plan = planSearch(space.value, {
     ...run,
     scenario: scenario.id,

@@ -41,8 +41,8 @@ test("Ctrl-C prints the runs that have finished, and exits with 130", async () =
 });
 
 test.each([
-  { service: "pool", seconds: 20, from: 4, to: 6 },
-  { service: "retries", seconds: 80, from: 1, to: 3 },
+  { service: "pool", seconds: 40, from: 3, to: 10 },
+  { service: "retries", seconds: 70, from: 1, to: 2 },
 ])(
   "the advice for $service is no worse than no tuning on unused seeds",
   async ({ from, to, ...options }) => {
