@@ -23,7 +23,7 @@ export const advice = {
       printTable(
         answer.comparison.map(({ title, trials, tuned }) => ({
           policy: title,
-          "late or failed": trials.map(({ bad }) => bad ?? "").join("; "),
+          "late or failed": trials.flatMap(({ bad }) => bad ?? []).join("; "),
           "tuned metric": tuned === null ? "" : Number(tuned.toPrecision(3)),
           missed: [...new Set(trials.flatMap(({ missed }) => missed))].join("; "),
         })),
