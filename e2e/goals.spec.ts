@@ -12,7 +12,7 @@ const GOALS = CHAPTERS.flatMap(({ id: chapter, sections }) =>
 
 /** The pixels by which the figure is higher and wider than the part of the window that shows the chapter. */
 async function overflowOf(page: Page, id: string): Promise<readonly number[]> {
-  const figure = page.locator(`.chapter-figure[data-figure=${id}] > .figure`);
+  const figure = page.locator(`.chapter-figure[data-figure=${id}] .figure`);
   await figure.scrollIntoViewIfNeeded();
   await expect(figure.locator(".picture-container > svg").first()).toBeVisible({ timeout: 60_000 });
   return figure.evaluate((element) => {

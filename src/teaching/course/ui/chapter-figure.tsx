@@ -102,14 +102,14 @@ const PICTURES = [
   ["map", "Map"],
 ] as const;
 
-/** Below a model's figure: the choice of picture, its service's results unless a goal shows them, its silent mistakes and its output. */
+/** Below a model's figure: its silent mistakes and its output. Without a goal, also the choice of picture and its service's results. */
 function CodeOutput({ player, hasGoal }: { readonly player: Player; readonly hasGoal: boolean }): ReactNode {
   const { output, frame, spec } = useStore(player.store);
   const team = spec.page === "team" ? (frame?.assigns as AssignsByView["team"] | undefined)?.data : undefined;
   const results = hasGoal ? [] : (output?.serviceResults ?? []);
   return (
     <>
-      {team && (
+      {team && !hasGoal && (
         <div className="figure-footer">
           <Choice
             label="Picture"
