@@ -144,6 +144,13 @@ test("Next message stays where it is after the last message, and says so", async
     timeout: 30_000,
   });
   await expect(page.locator("body")).toContainText(/t\s2\.000\ss/);
+  await page.getByRole("button", { name: "Go to the first message" }).click();
+  await expect(page.locator(".page-intro > p")).toContainText("sends {:elect");
+  const team = page.getByRole("listbox", { name: "Team" });
+  await team.press("ArrowDown");
+  await expect(page.getByRole("button", { name: /^Kill \w+ 1$/ })).toBeVisible();
+  await team.press("Escape");
+  await expect(page.getByRole("button", { name: "Kill an agent" })).toBeVisible();
 });
 
 test("the gallery says when it runs a saved draft in place of its example, and offers the original", async ({

@@ -10,7 +10,7 @@ import { playModel } from "../../user-code/testkit/play-model.ts";
 import { listPhaseSteps } from "../../web/figure-export/story.ts";
 import { toNextMessage } from "../../web/figures/next-message.ts";
 import { colourKind } from "../../web/parts/message-sequence.tsx";
-import { repeatsResult } from "./ui/own-team/field-chart.tsx";
+import { listSimilarResults, repeatsResult } from "./ui/own-team/field-chart.tsx";
 import { createColourer } from "./ui/own-team/field-colours.ts";
 import { listTicks } from "./ui/own-team/map-places.ts";
 import { describePoint } from "./ui/own-team/team-point.ts";
@@ -233,7 +233,7 @@ describe("Map", () => {
     expect(describePoint(epidemic)).toMatch(/^Percent ever infected rose from \d/);
     const election = show(await play("examples/agents/ring-election.ex", 2));
     expect(election.picture).toBe("messages");
-    expect(describePoint(election)).toMatch(/^All know the leader, first at 0\.\d\d.s\./);
+    expect(describePoint(election)).toMatch(/^“All know the leader” became true at 0\.\d\d.s\./);
   });
 });
 
@@ -255,7 +255,9 @@ describe("a matching, whose field `partner` names an agent", () => {
     const data = show(run);
     expect(data.resultSpanS).toEqual(data.field?.burstS);
     expect([...new Set(data.results[0]?.points.map(([, value]) => value))]).toEqual([0, 1, 2, 3, 4]);
-    expect(describePoint(data)).toMatch(/^All matched, first at 0\.\d\d.s\. Matched rose from 0 to 4\.$/);
+    expect(describePoint(data)).toMatch(
+      /^“All matched” became true at 0\.\d\d.s\. Matched rose from 0 to 4\.$/,
+    );
     expect(colourKind(sequenceOf(data).kinds, "accept")).toBe("var(--series-3)");
     expect(data.rows[0]?.fields?.["partner"]).toMatch(/^School \d$/);
     expect(describeKinds(data)).toBe("4 Student and 4 School agents");
@@ -295,10 +297,77 @@ describe("values on the Map", () => {
   });
 
   test("a field's sum repeats a result that is its mean, and no other", async () => {
-    const { field, results } =
-      await playOptions(`agents: { cell: { count: 2, state: { n: 0 }, step: (_ctx, { n }) => ({ n: n + 1 }) } },
-      results: { mean: (all) => (all.agent_01.n + all.agent_02.n) / 2, square: (all) => all.agent_01.n ** 2 }`);
+    const cells = `agents: { cell: { count: 2, state: { n: 0 }, step: (_ctx, { n }) => ({ n: n + 1 }) } },
+      results: { mean: (all) => (all.agent_01.n + all.agent_02.n) / 2, square: (all) => all.agent_01.n ** 2 }`;
+    const { run } = await playModel("cells.ts", cells, { seconds: 4 });
+    expect(show(run).field).toMatchObject({ statistic: "each" });
+    const { field, results } = show(run, { chart: "sum" });
     expect(results.map((result) => repeatsResult(field, [result]))).toEqual([true, false]);
+  });
+});
+
+describe("the charts and the sentence", () => {
+  const playCounter = async (results: string, seconds: number, end = 999) => {
+    const text = `agents: { a: { count: 1, everyMs: 100, state: { n: 0 }, step: (_ctx, state) => (state.n < ${end} ? { n: state.n + 1 } : state) } },
+      results: { ${results.replaceAll("(n) =>", "({ agent_01: { n } }) =>")} }`;
+    return show((await playModel("counter.ts", text, { seconds })).run);
+  };
+
+  test("they begin with the first states, and results of different sizes get an axis each", async () => {
+    const data = await playCounter("count: (n) => n, left: (n) => 900 - n", 3);
+    expect(data.field?.type === "number" && data.field.lines[0]?.points[0]).toEqual([0, 0]);
+    expect(describePoint(data)).toMatch(/^Count rose from 0 to \d+\. Left fell from 900 to \d+\.$/);
+    expect(data.results.map((one) => listSimilarResults(data.results, one).length)).toEqual([1, 1]);
+  });
+
+  test("a model that has ended within seconds is charted with each change, in any picture", async () => {
+    const data = await playCounter("count: (n) => n", 6, 12);
+    expect([data.picture, data.resultSpanS[1] < 3]).toEqual(["rows", true]);
+    expect(new Set(data.results[0]?.points.map(([, value]) => value)).size).toBe(13);
+  });
+
+  test.each([
+    ["queue: (n) => 1 + (Math.floor(n / 10) % 3)", /^Queue varies between 1 and 3\.$/],
+    [
+      "a: (n) => 1 / (n + 1), b: (n) => 2 / (n + 1), c: (n) => 3 / (n + 1)",
+      /^A, b and c have settled between/,
+    ],
+  ])("results such as %s are not told as a rise or a fall", async (results, sentence) => {
+    expect(describePoint(await playCounter(results, 14))).toMatch(sentence);
+  });
+});
+
+describe("three agents that tell each other their votes", () => {
+  const VOTERS = `agents: { voter: { count: 3, state: { round: 0, heard: 0 }, onMessage: (_ctx, _vote, state) => ({ ...state, heard: state.heard + 1 }),
+    step(ctx, state, { peers, index }) {
+      if (state.round === 1) sendToAgent(ctx, peers, { type: "vote", value: index === 2 ? "no" : "yes" });
+      return { ...state, round: Math.min(2, state.round + 1) };
+    } } }`;
+
+  test("they open on Messages, each vote has its colour, and the page knows that no message follows", async () => {
+    const { messages, kinds, nextUs, firstUs } = sequenceOf(
+      show((await playModel("v.ts", VOTERS, { seconds: 3 })).run),
+    );
+    expect(messages.filter(({ kind }) => kind === "vote no").map(({ from }) => from)).toEqual([
+      "agent_03",
+      "agent_03",
+    ]);
+    expect(kinds).toEqual(["", "vote no", "vote yes"]);
+    expect([firstUs, nextUs]).toEqual([messages[0]?.sentUs, 13_000_000]);
+  });
+
+  test("a rewind keeps the picture and the field", async () => {
+    const { run } = await playModel("v.ts", VOTERS, { seconds: 0.9 });
+    const [view, capture] = [createTeamView(), run.capture()];
+    const readChoice = () => {
+      const { data } = view.render(run, DRIVING, {});
+      return `${data?.picture} ${data?.field?.name}`;
+    };
+    expect(readChoice()).toMatch(/^rows/);
+    run.advance(3e6, Infinity);
+    expect(readChoice()).toBe("messages heard");
+    run.restore(capture);
+    expect(readChoice()).toBe("messages heard");
   });
 });
 

@@ -13,9 +13,11 @@ interface Props {
   readonly steppingIn: (assigns: RunState["assigns"]) => Stepping | undefined;
   /** How far one press looks. If no message comes, the run stays where it was. Without this, a press goes on by a second. */
   readonly looksAheadUs?: number;
+  /** The time of the first message, which is offered after the last one. */
+  readonly firstUs?: number | undefined;
 }
 
-export function NextMessageButton({ steppingIn, looksAheadUs }: Props): ReactNode {
+export function NextMessageButton({ steppingIn, looksAheadUs, firstUs }: Props): ReactNode {
   const session = useSession();
   const presses = useRef(0);
   const step = async (): Promise<void> => {
@@ -24,14 +26,22 @@ export function NextMessageButton({ steppingIn, looksAheadUs }: Props): ReactNod
     const press = ++presses.current;
     const { nowUs } = assigns.run;
     const endUs = nowUs + (looksAheadUs ?? LOOKS_AHEAD_US);
-    const end = await toNextMessage({ nowUs, stepping: steppingIn(assigns) }, endUs, async (us) => {
+    const stepping = steppingIn(assigns);
+    const end = await toNextMessage({ nowUs, stepping }, endUs, async (us) => {
+      // A seek into a silence would only make the timeline longer.
+      if (looksAheadUs !== undefined && us === endUs) return { nowUs: us, stepping: undefined };
       const run = await arriveAt(runStore, us, session.transport);
       const isWanted = press === presses.current && !run.playing;
       return { nowUs: run.nowUs, stepping: isWanted ? steppingIn(runStore.getState().assigns) : undefined };
     });
-    if (looksAheadUs === undefined || end.nowUs < endUs || end.stepping?.isAtStep !== false) return;
+    if (looksAheadUs === undefined || end.nowUs < endUs) return;
     await arriveAt(runStore, nowUs, session.transport);
-    addNotice(uiStore, "info", `No message follows in the next ${looksAheadUs / 1_000_000} s.`);
+    const rewind = (us: number) => ({
+      label: "Go to the first message",
+      press: () => void session.transport({ kind: "seek", us }),
+    });
+    const text = `No message follows in the next ${looksAheadUs / 1_000_000} s.`;
+    addNotice(uiStore, "info", text, firstUs === undefined ? undefined : rewind(firstUs));
   };
   // A worker that fails meanwhile is reported by the connection's status.
   return <Button onPress={() => void step().catch(() => undefined)}>Next message</Button>;

@@ -3,7 +3,7 @@
 import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { listedUpTo, nodeName } from "../../../engine/base/index.ts";
+import { labelAgent, listedUpTo, nodeName } from "../../../engine/base/index.ts";
 import { readMistake, readOwnAgents, readStatus } from "../../../platform/cluster/index.ts";
 import {
   crashOfLeader,
@@ -17,6 +17,7 @@ import {
 
 interface SelectedAgent {
   readonly agent: string;
+  readonly kind: string;
   readonly node: string | null;
   readonly isWorking: boolean;
 }
@@ -55,7 +56,7 @@ export function teamOffers(
     kill: chosen
       ? {
           ...kill,
-          title: `Kill ${chosen.agent}`,
+          title: `Kill ${chosen.kind} ${labelAgent(chosen.agent)}`,
           action: { kind: "kill_process", target: `${chosen.node}:${chosen.agent}`, reason: "kill" },
         }
       : kill,

@@ -64,9 +64,9 @@ const HISTORY: ObservationLog = {
 const FIRST_SENT: ObservationLog = {
   name: "agent_first_messages",
   keysKept: 1,
-  reduce(summary, envelope) {
+  reduce(summary, envelope, sentUs) {
     const kept = (summary ?? []) as readonly Term[];
-    return kept.length < HISTORY_KEPT ? [...kept, envelope] : kept;
+    return kept.length < HISTORY_KEPT ? [...kept, { ...(envelope as Envelope), sentUs }] : kept;
   },
 };
 

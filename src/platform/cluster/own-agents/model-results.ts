@@ -186,27 +186,28 @@ const knownStepsOf = memoizeByObject((_tracked: Tracked) => new Map<string, Step
 
 /**
  * A numeric result from `fromS` on, before and after each change of a state, for a protocol that samples would miss. The log must still
- * have every change. The steps end at the first failure, because that may be an endless loop.
+ * have every change. The steps end at the first failure, because that may be an endless loop. Without `fromS`, the only step is
+ * that of the first states, at 0 s.
  */
-export function readResultSteps({ nodes, measured }: MeasuredCluster, name: string, fromS: number): Steps {
+export function readResultSteps({ nodes, measured }: MeasuredCluster, name: string, fromS?: number): Steps {
   const tracked = (featureMeasure(measured, MODEL_RESULTS.id) ?? NOTHING_TRACKED) as Tracked;
   const declared = ownTeamOf(nodes[0])?.results.find((one) => one.name === name);
-  const known = knownStepsOf(tracked).get(name);
+  const known = knownStepsOf(tracked).get(`${name} ${fromS}`);
   if (known !== undefined || declared === undefined || tracked.changedAtUs === null) return known ?? [];
   let states = Object.fromEntries(
     Object.keys(tracked.states).map((agent) => [agent, readFirstState(nodes, agent)]),
   );
   const steps: (readonly [number, number])[] = [];
-  for (const change of [undefined, ...readStateChanges(nodes).changes]) {
+  for (const change of [undefined, ...(fromS === undefined ? [] : readStateChanges(nodes).changes)]) {
     if (change !== undefined) states = { ...states, [change.agent]: change.after };
-    const atS = change === undefined ? fromS : change.atUs / SECOND_US;
+    const atS = change === undefined ? (fromS ?? 0) : change.atUs / SECOND_US;
     const evaluation = evaluate(declared, { ...tracked, states, changedAtUs: Math.round(atS * SECOND_US) });
     if ("reason" in evaluation) break;
     const last = steps.at(-1);
     if (last !== undefined) steps.push([atS, last[1]]);
     if (typeof evaluation.value === "number") steps.push([atS, evaluation.value]);
   }
-  knownStepsOf(tracked).set(name, steps);
+  knownStepsOf(tracked).set(`${name} ${fromS}`, steps);
   return steps;
 }
 

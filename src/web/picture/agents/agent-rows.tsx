@@ -67,6 +67,8 @@ const NARROW_BELOW = 480;
 const [HEADING_HEIGHT, NOTE_HEIGHT, ROW_MAX] = [28, 15, 56];
 /** Padding below the last row, because the text of a thin row is higher than the row. */
 const BOTTOM = 5;
+/** In a lower row, two digits would overflow the shape of a badge. */
+const SHAPE_HEIGHT_MIN = 23;
 const NOTE_ORDER: readonly Tone[] = ["bad", "warning", "good", "accent"];
 
 export function AgentRows<Row extends AgentRow>(props: AgentRowsProps<Row>): ReactNode {
@@ -290,7 +292,7 @@ function RowBadge({
 }): ReactNode {
   const { badge, kind, tone = "accent", fill = kind === "copy" ? "dashed" : "plain" } = row;
   const at = { x, y: height / 2 };
-  if (height < READABLE_HEIGHT)
+  if (height < SHAPE_HEIGHT_MIN)
     return (
       <Label at={at} size={12} tone={tone === "accent" ? "neutral" : tone}>
         {badge}

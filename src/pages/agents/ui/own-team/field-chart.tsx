@@ -20,8 +20,16 @@ interface FieldChartProps extends Pick<OwnTeamData, "spanS" | "faults"> {
 /** The y-axis spans at least this fraction of the largest value, so that an amount in a message in transit shows as only a small dip. */
 const SPAN_MIN_SHARE = 0.25;
 const LABEL_WIDTH_MAX = 110;
+/** Results share an axis only while one is at most this many times as large as the other. */
+const SIZE_RATIO_MAX = 4;
 /** The colours of a few agents or results, each of which has a line with its name. */
 const TONES = ["accent", "second", "good", "vote"] as const;
+
+/** The axis has room for six characters. */
+function tickText(level: number): string {
+  const texts = [valueText(level), ...[3, 2].map((digits) => String(Number(level.toPrecision(digits))))];
+  return texts.find(({ length }) => length <= 6) ?? level.toExponential(1).replace("+", "");
+}
 
 export function chartTitle(field: Charted): string {
   if (field.type === "category") return `Agents by ${field.name}`;
@@ -83,7 +91,7 @@ export const FieldChart = memo(function FieldChart(props: FieldChartProps): Reac
       label={`${chartTitle(field)} over time`}
       description={values.length === 0 ? "Nothing has been sampled yet." : `${facts.join("; ")}.`}
       range={range as [number, number]}
-      ticks={values.length === 0 ? [] : levels.map((level) => [level, valueText(level)])}
+      ticks={values.length === 0 ? [] : levels.map((level) => [level, tickText(level)])}
       {...{ lines, spanS }}
     >
       {(scales) => (
@@ -103,10 +111,13 @@ export const FieldChart = memo(function FieldChart(props: FieldChartProps): Reac
 
 /** Those of a model's results that can share an axis with `first`, beginning with it. */
 export function listSimilarResults(results: readonly FieldLine[], first: FieldLine): readonly FieldLine[] {
-  const sizeOf = ({ points }: FieldLine): number =>
-    Math.max(1, ...points.map(([, value]) => Math.abs(value)));
-  const isSimilar = (other: FieldLine): boolean =>
-    other !== first && Math.max(sizeOf(other) / sizeOf(first), sizeOf(first) / sizeOf(other)) <= 5;
+  const sizeOf = ({ points }: FieldLine): number => Math.max(...points.map(([, value]) => Math.abs(value)));
+  const isSimilar = (other: FieldLine): boolean => {
+    const sizes = [sizeOf(first), sizeOf(other)];
+    return (
+      other !== first && (sizes.includes(0) || Math.max(...sizes) <= SIZE_RATIO_MAX * Math.min(...sizes))
+    );
+  };
   return [first, ...results.filter(isSimilar)].slice(0, TONES.length);
 }
 
@@ -145,7 +156,7 @@ export function ResultChart(props: Pick<OwnTeamData, "results" | "spanS" | "faul
       label={`${results.map(({ name }) => name).join(", ")} over time`}
       description={`now ${lines.map(({ label, figure }) => `${label} ${figure}`.trim()).join(", ")}.`}
       range={[low, high]}
-      ticks={[high, low].map((level) => [level, valueText(level)])}
+      ticks={[high, low].map((level) => [level, tickText(level)])}
       {...{ lines, spanS }}
     >
       {(scales) => <FaultMarks {...{ faults, spanS, scales }} untilS={results[0]?.points.at(-1)?.[0] ?? 0} />}

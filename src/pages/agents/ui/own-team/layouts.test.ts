@@ -1,9 +1,10 @@
 // The layouts of the Map and of the messages' texts: nothing covers anything else, and equal input gives equal places.
 
 import { expect, test } from "vitest";
+import { type Point, pointOn } from "../../../../web/picture/geometry.ts";
 import type { LaneMessage, MapLink } from "../../view/own-team/assigns.ts";
 import { layOutGraph } from "./graph-layout.ts";
-import { fitGraph } from "./map-places.ts";
+import { fitGraph, routeAround } from "./map-places.ts";
 import { placeLabels } from "./message-labels.ts";
 
 const range = (length: number): number[] => Array.from({ length }, (_, at) => at);
@@ -33,6 +34,36 @@ test.each([10, 40])(
   },
 );
 
+test("a link bends around an agent in its way, by the same curve in both directions", () => {
+  const [a, b, c] = [0, 70, 200].map((x) => ({ x, y: x / 2 })) as [Point, Point, Point];
+  const placed = { places: new Map(Object.entries({ a, b, c })), radius: 16 };
+  const path = routeAround(a, c, placed);
+  for (const { x, y } of range(51).map((at) => pointOn(path, at / 50)))
+    expect(Math.hypot(x - b.x, y - b.y)).toBeGreaterThan(20);
+  expect(pointOn(routeAround(c, a, placed), 0.5)).toEqual(pointOn(path, 0.5));
+  expect(routeAround(a, b, placed).bend).toBe(0);
+});
+
+test("a rare text gets the only place, and no text stands beside the arrow of another", () => {
+  const label = (texts: readonly string[], xs: readonly number[], right: number) => {
+    const times = { receivedUs: 9, isLost: false, isCurrent: false };
+    const messages = texts.map((text, at) => ({
+      id: `${at}`,
+      from: "a",
+      to: "b",
+      kind: text,
+      text,
+      sentUs: at,
+      ...times,
+    }));
+    const paths = xs.map((x) => ({ from: { x, y: 0 }, to: { x, y: 60 } }));
+    return placeLabels(messages, paths, { left: 0, right, lines: [30] });
+  };
+  expect(label(["attack", "attack", "retreat"], [0, 2, 4], 60).map(({ text }) => text)).toEqual(["retreat"]);
+  // At the right of its arrow, the first text would end 6 units before the second arrow.
+  expect(label(["attack", "retreat"], [100, 148], 300)[0]?.x).toBeLessThan(100);
+});
+
 test("the marks of a grid leave room for the links between its rows", () => {
   const layout = layOutGraph(49, [], 7);
   const { places, radius } = fitGraph(range(49).map(String), layout, { width: 650, height: 250 }, true);
@@ -44,7 +75,9 @@ test("no text of a crowded diagram covers another, and the current message has i
     const times = { sentUs: at, receivedUs: at + 1, isLost: false, isCurrent: at === 20 };
     return { id: `${at}`, from: "a", to: "b", kind: "bid", text: `{:bid, ${at}}`, ...times };
   });
-  const paths = messages.map((_, at) => ({ from: { x: 15 * at, y: 0 }, to: { x: 15 * at + 5, y: 60 } }));
+  // The arrows come in four groups, with room for a text between them.
+  const xs = messages.map((_, at) => 9 * at + 80 * Math.floor(at / 10));
+  const paths = xs.map((x) => ({ from: { x, y: 0 }, to: { x: x + 5, y: 60 } }));
   const labels = placeLabels(messages, paths, { left: 0, right: 700, lines: [20, 40] });
   expect(labels.map(({ text }) => text)).toContain("{:bid, 20}");
   expect(labels.length).toBeGreaterThan(2);

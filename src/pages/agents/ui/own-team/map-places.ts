@@ -1,6 +1,6 @@
 /** Where the agents of the Map stand on its canvas, and how large they are. */
 
-import type { Point } from "../../../../web/picture/geometry.ts";
+import type { Path, Point } from "../../../../web/picture/geometry.ts";
 import { roundBelow } from "../../../shared/ui/line-plot.tsx";
 import type { MapSpace, OwnRow } from "../../view/own-team/assigns.ts";
 
@@ -24,8 +24,8 @@ const clampRadius = (radius: number): number =>
   Math.floor(Math.max(RADIUS_MIN, Math.min(RADIUS_MAX, radius)));
 
 /**
- * Fits a network's layout to the canvas, turned if that is upright. The marks are as large as they can be without overlapping. In a
- * grid, where every agent is that close to a neighbour, they leave room for the links.
+ * Fits a network's layout to the canvas, turned if that is upright. The marks are as large as they can be without overlapping. They
+ * leave room for links to pass, and more in a grid, where every agent is that close to a neighbour.
  */
 export function fitGraph(
   agents: readonly string[],
@@ -55,8 +55,41 @@ export function fitGraph(
     for (const b of placed.slice(0, at)) nearest = Math.min(nearest, Math.hypot(a.x - b.x, a.y - b.y));
   return {
     places: new Map(agents.map((agent, at) => [agent, placed[at] as Point])),
-    radius: clampRadius(Math.min(margin - 5, (isGrid ? 0.34 : 0.5) * nearest)),
+    radius: clampRadius(Math.min(margin - 5, (isGrid ? 0.34 : 0.44) * nearest)),
   };
+}
+
+/**
+ * The way from one agent to another, which is bent where a straight one would pass behind a third agent and seem to end there. It is
+ * the same curve in both directions, so that a message follows its link.
+ */
+export function routeAround(from: Point, to: Point, { places, radius }: MapPlaces): Path {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const length = Math.hypot(dx, dy) || 1;
+  const [wanted, bendMax] = [1.25 * radius + 2, Math.min(0.4 * length, 4 * radius)];
+  const near: (readonly [share: number, left: number])[] = [];
+  for (const { x, y } of places.values()) {
+    const share = ((x - from.x) * dx + (y - from.y) * dy) / length ** 2;
+    const left = ((x - from.x) * dy - (y - from.y) * dx) / length;
+    if (share > 0.01 && share < 0.99 && Math.abs(left) < bendMax + wanted) near.push([share, left]);
+  }
+  const clearanceOf = (bend: number): number =>
+    Math.min(
+      wanted,
+      ...near.map(
+        ([share, left]) =>
+          Math.abs(left - 4 * bend * share * (1 - share)) /
+          Math.hypot(1, (4 * bend * (1 - 2 * share)) / length),
+      ),
+    );
+  const side = Math.sign(dx || dy);
+  let best = { bend: 0, clearance: clearanceOf(0) };
+  for (let size = radius / 4; size <= bendMax && best.clearance < wanted; size += radius / 4)
+    for (const bend of [side * size, -side * size]) {
+      const clearance = clearanceOf(bend);
+      if (clearance > best.clearance + 0.01) best = { bend, clearance };
+    }
+  return { from, to, bend: best.bend };
 }
 
 export interface SpaceFrame {

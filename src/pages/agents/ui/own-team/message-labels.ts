@@ -24,9 +24,12 @@ interface Room {
 const [CHARACTER_WIDTH, HEIGHT, GAP, LENGTH_MAX] = [6.3, 14, 4, 28];
 /** A text is left out if the same one stands within this distance. */
 const REPEAT_DISTANCE = 110;
+/** A text keeps this distance from the arrows of other texts, so that its own arrow is the nearest. */
+const MARGIN = 9;
 
 /** A message without its tag, which the colour gives: "17" for `{:elect, 17}`. */
-function dropKind({ text, kind }: LaneMessage): string {
+function dropKind({ text, kind: words }: LaneMessage): string {
+  const [kind] = words.split(" ");
   const rest = text.replace(/^%?[{[]|[\]}]$/g, "").split(", ");
   return rest
     .filter((part) => ![kind, `:${kind}`, `"${kind}"`].includes(part.replace(/^(type|kind|tag): /, "")))
@@ -63,10 +66,11 @@ function listSpots(
 function countCrossings(
   { x, y, width }: Pick<MessageLabel, "x" | "y" | "width">,
   paths: readonly Path[],
+  margin = 0,
 ): number {
   const corner = (right: number, down: number) => ({
-    x: x + right * width,
-    y: y + (down - 0.5) * (HEIGHT - 4),
+    x: x - margin + right * (width + 2 * margin),
+    y: y + (down - 0.5) * (HEIGHT - 4 + 2 * margin),
   });
   const diagonals = [0, 1].map((down) => ({ a: corner(0, down), b: corner(1, 1 - down) }));
   return paths.filter(({ from, to }) =>
@@ -76,7 +80,7 @@ function countCrossings(
 
 /**
  * The current messages and one of each kind get their whole text, if need be across an arrow. Each other message gets its text, or
- * the text without its tag, where no arrow crosses it. `paths` has the arrow of each message.
+ * the text without its tag, where it can be taken for no other arrow's. Rare texts come first. `paths` has the arrow of each message.
  */
 export function placeLabels(
   messages: readonly LaneMessage[],
@@ -99,19 +103,23 @@ export function placeLabels(
     });
   const spotsOf = (message: LaneMessage, text = message.text): readonly MessageLabel[] =>
     text === "" ? [] : listSpots(message, pathOf(message), shortened(text, LENGTH_MAX), room).filter(isFree);
-  const findClear = (spots: readonly MessageLabel[]) =>
-    spots.find((spot) => countCrossings(spot, paths) === 0);
+  const rivalsOf = (text: string): readonly Path[] => paths.filter((_, at) => messages[at]?.text !== text);
+  const countConflicts = (spot: MessageLabel): number =>
+    countCrossings(spot, paths) + countCrossings(spot, rivalsOf(spot.message.text), MARGIN);
+  const findClear = (spots: readonly MessageLabel[]) => spots.find((spot) => countConflicts(spot) === 0);
+  const countOf = ({ text }: LaneMessage): number => messages.filter((one) => one.text === text).length;
+  const byRarity = messages.toSorted((a, b) => countOf(a) - countOf(b));
   const placeBest = (spots: readonly MessageLabel[]): void => {
     const rank = () =>
-      spots.map((spot) => ({ spot, count: countCrossings(spot, paths) })).sort((a, b) => a.count - b.count);
+      spots.map((spot) => ({ spot, count: countConflicts(spot) })).sort((a, b) => a.count - b.count);
     const best = findClear(spots) ?? rank()[0]?.spot;
     if (best !== undefined) placed.push(best);
   };
   for (const message of messages) if (message.isCurrent && !isTold(message)) placeBest(spotsOf(message));
-  for (const kind of new Set(messages.map((one) => one.kind)))
+  for (const kind of new Set(byRarity.map((one) => one.kind)))
     if (!placed.some(({ message }) => message.kind === kind))
       placeBest(messages.filter((one) => one.kind === kind).flatMap((one) => spotsOf(one)));
-  for (const message of messages) {
+  for (const message of byRarity) {
     const spot = isTold(message)
       ? undefined
       : (findClear(spotsOf(message)) ?? findClear(spotsOf(message, dropKind(message))));

@@ -2,7 +2,7 @@
 
 import { memo, type ReactNode, useMemo } from "react";
 import { pluralize } from "../../../../engine/base/index.ts";
-import { betweenRims, type Point, pointOn } from "../../../../web/picture/geometry.ts";
+import { type Path, type Point, pathData, pointOn } from "../../../../web/picture/geometry.ts";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { textWidth } from "../../../../web/picture/search/scales.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
@@ -17,6 +17,7 @@ import {
   listTicks,
   type MapPlaces,
   placeInSpace,
+  routeAround,
   type SpaceFrame,
 } from "./map-places.ts";
 import {
@@ -39,6 +40,8 @@ const AXIS_ROOM = 16;
 /** The room for the numbers of the y-axis, and for a word below the lowest agent. */
 const [Y_AXIS_ROOM, CAPTION_ROOM] = [30, 14];
 const CAPTIONS_UP_TO_AGENTS = 40;
+/** More links than this cannot be followed one by one, so they stay straight. */
+const BENT_UP_TO_LINKS = 600;
 
 const drawArrowMark = (isLost: boolean): ReactNode => (
   <Arrows paths={[{ from: { x: -11, y: 0 }, to: { x: isLost ? 22 : 11, y: 0 } }]} isLost={isLost} />
@@ -126,7 +129,7 @@ function Network(props: SceneProps): ReactNode {
   });
   return (
     <>
-      <Links places={fit.places} {...{ agents, links }} />
+      <Links {...fit} {...{ agents, links }} />
       <Agents {...props} radius={radius} places={new Map([...fit.places, ...copies])} />
     </>
   );
@@ -154,7 +157,7 @@ function Space(props: SceneProps & { readonly space: MapSpace }): ReactNode {
       )}
       <path className="team-starts" d={traceStarts(places, space, frame)} />
       <path className="team-tails" d={traceTails(data.rows, { places, radius }, space, frame)} />
-      <Links agents={map.agents} links={map.links} places={places} />
+      <Links agents={map.agents} links={map.links} {...{ places, radius }} />
       <Agents {...props} {...{ places, radius }} />
     </g>
   );
@@ -219,7 +222,7 @@ function traceStarts(places: MapPlaces["places"], { starts }: MapSpace, { locate
     .join("");
 }
 
-function Pointers({ paths }: { readonly paths: readonly Segment[] }): ReactNode {
+function Pointers({ paths }: { readonly paths: readonly Path[] }): ReactNode {
   return (
     <g className="team-pointers">
       <Arrows paths={paths} isLost={false} tone="vote" />
@@ -295,18 +298,23 @@ const Board = memo(function Board({
   );
 });
 
-interface LinksProps extends Pick<MapPlaces, "places"> {
+interface LinksProps extends MapPlaces {
   readonly agents: readonly string[];
   readonly links: readonly MapLink[];
 }
 
-const Links = memo(function Links({ agents, links, places }: LinksProps): ReactNode {
-  const at = (index: number): string => {
-    const { x = 0, y = 0 } = places.get(agents[index] ?? "") ?? {};
-    return `${x} ${y}`;
-  };
-  return <path className="team-links" d={links.map(([a, b]) => `M${at(a)}L${at(b)}`).join("")} />;
+const Links = memo(function Links({ agents, links, ...placed }: LinksProps): ReactNode {
+  const paths = links.map((link) => {
+    const [from, to] = link.map((at) => placed.places.get(agents[at] ?? "")) as [Point, Point];
+    return links.length > BENT_UP_TO_LINKS ? { from, to } : routeAround(from, to, placed);
+  });
+  return <path className="team-links" d={paths.map(pathData).join("")} />;
 });
+
+/** The part of a path between two shares of its length. */
+function cutPath(path: Path, start: number, end: number): Path {
+  return { from: pointOn(path, start), to: pointOn(path, end), bend: (path.bend ?? 0) * (end - start) ** 2 };
+}
 
 function Agents(props: SceneProps & MapPlaces): ReactNode {
   const { data, arrows, places, radius, canvas } = props;
@@ -316,8 +324,10 @@ function Agents(props: SceneProps & MapPlaces): ReactNode {
   // An arrow between two agents that touch would point backwards.
   const trace = <A extends Pick<OwnArrow, "from" | "to">>(arrow: A) => {
     const [from, to] = [places.get(arrow.from), places.get(arrow.to)];
-    const isApart = from && to && Math.hypot(from.x - to.x, from.y - to.y) > 2 * radius;
-    return isApart ? { ...arrow, path: betweenRims({ from, to }, radius) } : [];
+    const share = from && to ? radius / Math.hypot(from.x - to.x, from.y - to.y) : 1;
+    return from && to && share < 0.5
+      ? { ...arrow, path: cutPath(routeAround(from, to, props), share, 1 - share) }
+      : [];
   };
   const drawn = arrows.flatMap(trace);
   const { pointers, caption } = props.map;
@@ -330,7 +340,11 @@ function Agents(props: SceneProps & MapPlaces): ReactNode {
   const titled = drawn.filter(({ from, to }) => hasFewTexts || from === selected || to === selected);
   // In a space, the numbers of a crowd would hide its pattern.
   const isCrowd = props.map.space !== null && data.rows.length > 12;
-  const isNumbered = !isCrowd && radius >= (props.map.agents.length < 100 ? 11 : 14);
+  // Beside the colours of a number, an agent's own number would be taken for its value.
+  const isNumbered =
+    !isCrowd &&
+    (hasValues || field?.type !== "number") &&
+    radius >= (props.map.agents.length < 100 ? 11 : 14);
   return (
     <>
       <g className={pointers === null && caption === null ? undefined : "team-faint"}>
@@ -369,11 +383,9 @@ function Agents(props: SceneProps & MapPlaces): ReactNode {
   );
 }
 
-type Segment = { readonly from: Point; readonly to: Point };
-
 /** Each different text once, beside the middle of its arrow, unless it would cover another or an agent. */
 function listTexts(
-  arrows: readonly (OwnArrow & { readonly path: Segment })[],
+  arrows: readonly (OwnArrow & { readonly path: Path })[],
   { places, radius }: MapPlaces,
   width: number,
 ) {
@@ -395,23 +407,24 @@ function listTexts(
 
 /** All the arrows are two paths, however many they are. A lost message ends halfway in a cross. */
 function Arrows(props: {
-  readonly paths: readonly Segment[];
+  readonly paths: readonly Path[];
   readonly isLost: boolean;
   readonly size?: number;
   readonly tone?: Tone;
 }): ReactNode {
   const { paths, isLost, size = 9, tone = "neutral" } = props;
   const at = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
-  const traceHead = ({ from, to }: Segment): string => {
+  const traceHead = (path: Path): string => {
+    const [from, to] = [pointOn(path, 0.9), path.to];
     const angle = Math.atan2(from.y - to.y, from.x - to.x);
     const corner = (turn: number): string =>
       at({ x: to.x + size * Math.cos(angle + turn), y: to.y + size * Math.sin(angle + turn) });
     return `M${at(to)}L${corner(0.45)}L${corner(-0.45)}z`;
   };
-  const ends = paths.map((path) => (isLost ? { ...path, to: pointOn(path, 0.5) } : path));
+  const ends = paths.map((path) => (isLost ? cutPath(path, 0, 0.5) : path));
   return (
     <g className="team-arrows" data-tone={isLost ? "bad" : tone} data-lost={isLost}>
-      <path d={ends.map(({ from, to }) => `M${at(from)}L${at(to)}`).join("")} />
+      <path d={ends.map(pathData).join("")} />
       <path
         d={ends.map((path) => (isLost ? `M${at(path.to)}m-4-4l8 8m0-8l-8 8` : traceHead(path))).join("")}
       />

@@ -1,6 +1,6 @@
 /** The Agents page of a user's own team: a picture of the agents, their results and one field over time, and the selected agent's messages. */
 
-import { type CSSProperties, memo, type ReactNode, use } from "react";
+import { type CSSProperties, type KeyboardEvent, memo, type ReactNode, use } from "react";
 import { isLabRun } from "../../../../host/user-code.ts";
 import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { NextMessageButton } from "../../../../web/figures/next-message-button.tsx";
@@ -19,7 +19,13 @@ import { Icon } from "../../../../web/widgets/icon.tsx";
 import { usePush } from "../../../../web/widgets/use-push.ts";
 import { secondsText } from "../../../../web/widgets/words.ts";
 import { FaultButtons } from "../../../shared/ui/fault-buttons.tsx";
-import type { FieldLine, OwnTeamData, PictureName, Statistic } from "../../view/own-team/assigns.ts";
+import {
+  type FieldLine,
+  LOOKS_AHEAD_US,
+  type OwnTeamData,
+  type PictureName,
+  type Statistic,
+} from "../../view/own-team/assigns.ts";
 import { chartTitle, FieldChart, listSimilarResults, ResultChart, repeatsResult } from "./field-chart.tsx";
 import { TeamMapPicture } from "./team-map.tsx";
 import { TeamMessages } from "./team-messages.tsx";
@@ -37,8 +43,6 @@ const PICTURES: readonly (readonly [PictureName, string])[] = [
   ["messages", "Messages"],
   ["map", "Map"],
 ];
-/** A protocol may rest for seconds between two messages. */
-const LOOKS_AHEAD_US = 10_000_000;
 const [LARGE_FROM, RECORD_INTERVAL_MS] = [50, 500];
 
 function steppingOf(data: OwnTeamData | null | undefined): Stepping | undefined {
@@ -103,9 +107,15 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
   const record = useRecord(data, props.playing) ?? data;
   if (data === null || record === null) return <NoTeam />;
   const { offers, notes } = data;
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== "Escape" || event.defaultPrevented || data.selected === null) return;
+    event.preventDefault();
+    push({ agent: "" });
+  };
   return (
     <Page label="Agents">
-      <div className="team">
+      {/* biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/noNoninteractiveElementInteractions: it only hears the keys of the controls inside it */}
+      <div className="team" onKeyDown={onKeyDown}>
         <PageIntro text={describeMoment(data)}>
           <FaultButtons {...{ offers, act }} />
         </PageIntro>
@@ -144,14 +154,15 @@ interface CardProps {
   readonly push: Push;
 }
 
-/** The results come first. A field's chart that would repeat them gives way to the other results, unless the visitor has chosen it. */
+/** The results come first. The chart of a number gives way to results that need a second axis, and is left out if it would repeat one, unless the visitor has chosen it. */
 function Charts({ data, push, params }: CardProps & Pick<PageProps<"team">, "params">): ReactNode {
   const first = data.results.find(({ name }) => name === params["result"]) ?? data.results[0];
   if (first === undefined) return <ChartCard {...{ data, push }} />;
   const results = listSimilarResults(data.results, first);
   const rest = data.results.filter((one) => !results.includes(one));
-  const isRepeat = !params["field"] && !params["chart"] && repeatsResult(data.field, results);
-  const hasField = data.selected === null && !isRepeat && data.field?.type !== "text";
+  const isChosen = Boolean(params["field"] || params["chart"]);
+  const givesWay = data.field?.type === "number" && (rest.length > 0 || repeatsResult(data.field, results));
+  const hasField = data.selected === null && (isChosen || !givesWay) && data.field?.type !== "text";
   const others = data.selected === null && !hasField && rest[0] ? listSimilarResults(rest, rest[0]) : [];
   return (
     <>
@@ -202,6 +213,7 @@ const PictureCard = memo(function PictureCard({ data, push }: CardProps): ReactN
           <NextMessageButton
             steppingIn={({ team }) => steppingOf(team?.data)}
             looksAheadUs={LOOKS_AHEAD_US}
+            firstUs={sequence.firstUs}
           />
         )}
       </header>
@@ -298,14 +310,14 @@ function SelectedCard({
     <>
       <Button onPress={() => select(isCopy ? `${node}:${agent}` : agent)}>Inspect</Button>
       <IconButton
-        label={`Deselect ${agent}`}
+        label={`Deselect ${selected.name}`}
         icon={<Icon name="close" />}
         onPress={() => push({ agent: "" })}
       />
     </>
   );
   return (
-    <Card title={agent} hint={`on ${node}`} action={buttons}>
+    <Card title={selected.name} hint={`on ${node}`} action={buttons}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it */}
       <section className="team-selected" aria-label="State and last messages" tabIndex={0}>
         {fields !== null && <p>{fieldsText(fields)}</p>}
@@ -313,8 +325,7 @@ function SelectedCard({
           {selected.messages.length === 0 && <li>It has not sent or received a message.</li>}
           {[...selected.messages.entries()].map(([at, { atUs, isSent, peer, text }]) => (
             <li key={at}>
-              <small>{secondsText(atUs)}</small> {isSent ? "to" : "from"} {peer ?? "a process"}{" "}
-              <code>{text}</code>
+              <small>{secondsText(atUs)}</small> {isSent ? "to" : "from"} {peer} <code>{text}</code>
             </li>
           ))}
         </ul>

@@ -8,7 +8,7 @@ import { exactSeconds, introduction, valueText } from "./team-words.ts";
 
 /** The sentence names at most this many conditions. The chart's card has the others. */
 export const CONDITIONS_TOLD_MAX = 1;
-const [VALUES_TOLD_MAX, AGENTS_TOLD_MAX] = [3, 3];
+const [VALUES_TOLD_MAX, AGENTS_TOLD_MAX, RESULTS_TOLD_MAX] = [3, 3, 2];
 
 /** Fields whose values say what an agent is. */
 const DESCRIBES_AGENT = /^(health|state|status|colou?r)$/;
@@ -22,15 +22,43 @@ export function capitalize(text: string): string {
 const tell = (value: number): string =>
   valueText(Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3)));
 
-/** A wave, as of an epidemic, ends about where it began, so its peak is told. */
-function describeTrend(subject: string, { points }: FieldLine): string {
-  const values = points.map(([, value]) => value);
+/** The values of the second half of a line's time, which show how a model behaves once it has left its start. */
+function listLateValues({ points }: FieldLine): readonly number[] {
+  const middleS = ((points[0]?.[0] ?? 0) + (points.at(-1)?.[0] ?? 0)) / 2;
+  return points.flatMap(([atS, value]) => (atS >= middleS ? value : []));
+}
+
+const widthOf = (values: readonly number[]): number => Math.max(...values) - Math.min(...values);
+const tellRange = (values: readonly number[]): string =>
+  `between ${tell(Math.min(...values))} and ${tell(Math.max(...values))}`;
+
+/** A value that keeps going up and down has no trend. A wave, as of an epidemic, ends about where it began, so its peak is told. */
+function describeTrend(subject: string, line: FieldLine): string {
+  const [values, late] = [line.points.map(([, value]) => value), listLateValues(line)];
+  const moves = late.map((value, at) => Math.sign(value - (late[at - 1] ?? value))).filter(Boolean);
+  const turns = moves.filter((move, at) => at > 0 && move !== moves[at - 1]).length;
+  const drift = Math.abs((late.at(-1) ?? 0) - (late[0] ?? 0));
+  if (turns >= 3 && drift < 0.7 * widthOf(late) && widthOf(late) > widthOf(values) / 4)
+    return `${subject} varies ${tellRange(late)}`;
   const [first, last, peak] = [values[0] ?? 0, values.at(-1) ?? 0, Math.max(...values)];
   const isWave = peak - Math.max(first, last) > (peak - Math.min(...values)) / 2;
   if (isWave && tell(peak) !== tell(Math.max(first, last)))
     return `${subject} rose from ${tell(first)} to ${tell(peak)}, and fell to ${tell(last)}`;
   if (tell(first) === tell(last)) return `${subject} is ${tell(last)}`;
   return `${subject} ${last > first ? "rose" : "fell"} from ${tell(first)} to ${tell(last)}`;
+}
+
+/** Three or more results that have come together, such as shares, are told as one. Otherwise the first two each get a sentence. */
+function describeResults(results: readonly FieldLine[]): string {
+  const late = results.flatMap(listLateValues);
+  const isMet = (line: FieldLine): boolean =>
+    widthOf(late) < widthOf(line.points.map(([, value]) => value)) / 2;
+  if (results.length > RESULTS_TOLD_MAX && widthOf(late) > 0 && results.every(isMet))
+    return `${capitalize(listed(results.map(({ name }) => name)))} have settled ${tellRange(late)}.`;
+  return results
+    .slice(0, RESULTS_TOLD_MAX)
+    .map((line) => `${describeTrend(capitalize(line.name), line)}.`)
+    .join(" ");
 }
 
 function describeAll(count: number, name: string, value: string): string {
@@ -153,10 +181,8 @@ export function describePoint(data: OwnTeamData): string {
   const held = data.conditions
     .slice(0, CONDITIONS_TOLD_MAX)
     .flatMap(({ name, heldAtUs }) =>
-      heldAtUs === null ? [] : `${capitalize(name)}, first at ${exactSeconds(heldAtUs)}.`,
+      heldAtUs === null ? [] : `“${capitalize(name)}” became true at ${exactSeconds(heldAtUs)}.`,
     );
-  const [result] = data.results;
-  const state =
-    result === undefined ? describeField(data) : `${describeTrend(capitalize(result.name), result)}.`;
+  const state = data.results.length === 0 ? describeField(data) : describeResults(data.results);
   return [...held, state ?? introduction(data)].join(" ");
 }

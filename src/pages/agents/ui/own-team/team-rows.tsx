@@ -8,7 +8,7 @@ import { Label } from "../../../../web/picture/shapes.tsx";
 import type { ChosenField, OwnRow, OwnTeamData } from "../../view/own-team/assigns.ts";
 import { type Colourer, createColourer, paint } from "./field-colours.ts";
 import { listColourLegend, type TeamPictureProps } from "./team-parts.tsx";
-import { describeRow, describeTeam, fieldsText, valueText } from "./team-words.ts";
+import { describeRow, describeTeam, listFieldTexts, valueText } from "./team-words.ts";
 import "./team-page.css";
 
 interface Row extends AgentRow {
@@ -17,6 +17,7 @@ interface Row extends AgentRow {
 
 /** The least height of a row's body, in pixels, that has room for text, which also uses the gap between two rows. */
 const TEXT_HEIGHT_MIN = 10.5;
+const LINE_HEIGHT = 15;
 const [VALUE_WIDTH, KIND_WIDTH_MAX, SWATCH_WIDTH, BAR_HEIGHT_MAX] = [58, 84, 26, 24];
 /** A row also lists the agent's other fields only from this width on, and up to this many rows. The selected agent's card always has them. */
 const [OTHERS_FROM_WIDTH, OTHERS_UP_TO_ROWS] = [240, 40];
@@ -114,7 +115,8 @@ function Body({
       : hasOthers
         ? Math.max(SWATCH_WIDTH + VALUE_WIDTH + 26, Math.round(share * room))
         : room;
-  const others = fields === null ? "has not begun" : fieldsText(fields, field?.name);
+  const others = fields === null ? ["has not begun"] : listFieldTexts(fields, field?.name);
+  const lines = hasText && valueWidth < room ? breakLines(others, room - valueWidth, height) : [];
   return (
     <g className="team-row" data-idle={!member.isWorking} data-copy={member.isCopy}>
       {hasText && kindWidth > 0 && (
@@ -127,13 +129,30 @@ function Body({
           <FieldValue {...{ field, value, height, colourOf }} width={valueWidth} />
         </g>
       )}
-      {hasText && valueWidth < room && (
-        <Label at={{ x: kindWidth + valueWidth, y: height / 2 }} anchor="start" tone="neutral">
-          {fitted(others, room - valueWidth)}
+      {[...lines.entries()].map(([at, line]) => (
+        <Label
+          key={at}
+          at={{ x: kindWidth + valueWidth, y: height / 2 + LINE_HEIGHT * (at - (lines.length - 1) / 2) }}
+          anchor="start"
+          tone="neutral"
+        >
+          {fitted(line, room - valueWidth)}
         </Label>
-      )}
+      ))}
     </g>
   );
+}
+
+/** Fills the lines that a row has room for. The last one gets all that is left. */
+function breakLines(parts: readonly string[], width: number, height: number): readonly string[] {
+  const lines: string[] = [];
+  for (const part of parts) {
+    const joined = `${lines.at(-1)}, ${part}`;
+    const hasRoom = LINE_HEIGHT * (lines.length + 1) <= height;
+    if (lines.length === 0 || (hasRoom && textWidth(joined) > width)) lines.push(part);
+    else lines[lines.length - 1] = joined;
+  }
+  return lines;
 }
 
 function FieldValue(

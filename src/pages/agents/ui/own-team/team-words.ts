@@ -42,11 +42,16 @@ export function valueText(value: Fields[string]): string {
   return Math.abs(value) >= 1e9 || Math.abs(value) < 1e-3 ? value.toExponential(2) : String(Number(rounded));
 }
 
-export function fieldsText(fields: Fields, except?: string): string {
-  return Object.entries(fields)
-    .flatMap(([name, value]) => (name === except ? [] : `${name} ${valueText(value)}`))
-    .join(", ");
+/** Each field as "name value". The parts of a nested value are left out if its own text is whole. */
+export function listFieldTexts(fields: Fields, except?: string): readonly string[] {
+  const isRepeat = (name: string): boolean =>
+    name.includes(".") && !String(fields[name.replace(/\..*/, "")] ?? "…").includes("…");
+  return Object.entries(fields).flatMap(([name, value]) =>
+    name === except || isRepeat(name) ? [] : `${name} ${valueText(value)}`,
+  );
 }
+
+export const fieldsText = (fields: Fields): string => listFieldTexts(fields).join(", ");
 
 export function messagesText({ sent, lost }: MessageCounts): string {
   if (sent === 0) return "No message yet";

@@ -105,11 +105,13 @@ export type ChosenField = {
 export interface SelectedAgent {
   /** The id of the agent's row. */
   readonly id: string;
-  /** The agent's last messages, newest first. `peer` is null if the sender is not an agent. */
+  /** Its name in a sentence, such as "Bank 2". */
+  readonly name: string;
+  /** The agent's last messages, newest first. */
   readonly messages: readonly {
     readonly atUs: number;
     readonly isSent: boolean;
-    readonly peer: string | null;
+    readonly peer: string;
     readonly text: string;
   }[];
 }
@@ -129,9 +131,14 @@ export interface TeamSequence {
   readonly instant: string | null;
   /** No message is sent or received before this time. */
   readonly nextUs: number;
+  /** When the run's first message was sent. */
+  readonly firstUs: number | undefined;
   /** The finished steps of the protocol that the picture shows, each at the arrival of its last message. */
   readonly phases: readonly { readonly atUs: number; readonly caption: string }[];
 }
+
+/** How far "Next message" looks. A protocol may rest for seconds between two messages. */
+export const LOOKS_AHEAD_US = 10_000_000;
 
 export const OTHERS = "others";
 
@@ -147,7 +154,7 @@ export interface TeamLane {
 /** `from` and `to` are ids of lanes. */
 export interface LaneMessage extends OwnArrow {
   readonly id: string;
-  /** Its tag, such as "elect" for `{:elect, 17}`. */
+  /** What gives it its colour: its tag, such as "elect" for `{:elect, 17}`, or that and a word, such as "vote yes". */
   readonly kind: string;
   readonly sentUs: number;
   /** Null for a message that is lost or under way. */
@@ -187,6 +194,6 @@ export interface MapSpace {
   readonly isBoard: boolean;
   /** Each agent's position about a second ago; empty on a board. */
   readonly before: Readonly<Record<string, readonly [x: number, y: number]>>;
-  /** Each agent's first position if the team has gathered since, and otherwise empty. */
+  /** Each agent's first position if the team has gathered or spread since, and otherwise empty. */
   readonly starts: MapSpace["before"];
 }

@@ -1,10 +1,11 @@
 /**
  * Chooses the picture and the fields that show a model's point, unless the visitor has chosen.
  *
- * The choice depends on the moment alone. It rests on what the first seconds show, so that it seldom changes during a run.
+ * The choice rests on what the first seconds show, so that it seldom changes during a run.
  */
 
 import type { Run } from "../../../../analysis/run/run.ts";
+import { memoizeByObject } from "../../../../engine/base/index.ts";
 import {
   CATEGORIES_MAX,
   CATEGORY_LENGTH_MAX,
@@ -26,16 +27,37 @@ const SAMPLES_READ = 12;
 const SILENT_AFTER_US = 5_000_000;
 /** These fields change in most models, and say little about any. */
 const BOOKKEEPING = /^(x|y|neighbou?rs|(round|generation|step|tick|clock|time|seq|task)s?|.*(_ms|Ms|_at))$/;
+/** So few rows would leave the picture empty. */
+const FEW_AGENTS = 4;
+
+type Shape = Pick<TeamMap, "space" | "links">;
+type Choice = FieldChoice & { readonly picture: PictureName };
+export type Chooser = (
+  run: Run,
+  team: Team,
+  map: Shape,
+  wanted: Record<"picture" | "field", string>,
+) => Choice;
+
+/** A rewind keeps the choice of the latest moment that was shown, because the first moments of a run say too little about its model. */
+export function createChooser(): Chooser {
+  const latestOf = memoizeByObject((_run: Run) => new Map<string, Choice & { readonly atUs: number }>());
+  return (run, team, map, wanted) => {
+    const [atUs, key] = [run.world.nowUs, `${wanted.picture} ${wanted.field}`];
+    const latest = latestOf(run).get(key);
+    if (latest !== undefined && atUs < latest.atUs) return latest;
+    const picture = choosePicture(run.world, map, wanted.picture);
+    const choice = { ...chooseFields(run, team, picture, wanted.field), picture, atUs };
+    latestOf(run).set(key, choice);
+    return choice;
+  };
+}
 
 /**
  * Agents with positions get the map. A small team gets Messages if it is a protocol: its agents answer each other, have different
- * roles, or take no steps of their own. Of the rest, those with neighbours get the map.
+ * roles, or take no steps of their own. Of the rest, those with neighbours get the map, and a few that talk get Messages.
  */
-export function choosePicture(
-  { nodes, nowUs }: Run["world"],
-  map: Pick<TeamMap, "space" | "links">,
-  wanted: string,
-): PictureName {
+function choosePicture({ nodes, nowUs }: Run["world"], map: Shape, wanted: string): PictureName {
   const chosen = PICTURES.find((one) => one === wanted);
   if (chosen !== undefined) return chosen;
   if (map.space !== null) return "map";
@@ -44,7 +66,8 @@ export function choosePicture(
   const isProtocol = kinds.length > 1 || kinds.every(({ hasStep }) => !hasStep) || hasReplied(nodes);
   const isSilent = nowUs > SILENT_AFTER_US && countMessageEvents(nodes) === 0;
   if (size > 1 && size <= LANES_MAX && isProtocol && !isSilent) return "messages";
-  return map.links.length > 0 ? "map" : "rows";
+  if (map.links.length > 0) return "map";
+  return size > 1 && size <= FEW_AGENTS && countMessageEvents(nodes) > 0 ? "messages" : "rows";
 }
 
 interface FieldFacts {
@@ -60,7 +83,7 @@ interface FieldFacts {
   readonly isCommon: boolean;
 }
 
-export interface FieldChoice {
+interface FieldChoice {
   /** All that can be chosen, beginning with those of the most numerous kind of agent. */
   readonly names: readonly string[];
   readonly charted: string | undefined;
@@ -123,7 +146,7 @@ function surveyFields({ samples }: Run, { rows, past }: Team, picture: PictureNa
  * The chart shows a field that changes. Lanes and maps are coloured by a category if there is one, on a map even by a constant one
  * such as a resident's group. A field that the visitor has chosen does both.
  */
-export function chooseFields(run: Run, team: Team, picture: PictureName, wanted: string): FieldChoice {
+function chooseFields(run: Run, team: Team, picture: PictureName, wanted: string): FieldChoice {
   const surveyed = surveyFields(run, team, picture);
   // A nested value is offered by its parts, such as `q.a`.
   const all = surveyed.filter(({ name }) => !surveyed.some((part) => part.name.startsWith(`${name}.`)));

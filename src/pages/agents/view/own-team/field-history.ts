@@ -28,7 +28,7 @@ const STATISTICS: readonly Statistic[] = ["sum", "mean", "each"];
 const POINTS_MAX = 4_000;
 const RANGE_SECONDS = 10;
 const LINES_READABLE_MAX = 24;
-const BURST_MAX_US = 1_000_000;
+const [BURST_MAX_US, ENDED_BURST_MAX_US] = [1_000_000, 3_000_000];
 const USUAL_SHARE = 0.75;
 
 const isNumber = (value: Value | undefined): value is number => typeof value === "number";
@@ -49,14 +49,19 @@ export function valueIn(fields: Fields | null, name: string): readonly Value[] {
 }
 
 function secondsOf(samples: readonly Sample[], name: string): readonly Second[] {
-  return samples
-    .map(({ atUs, custom }) => ({
-      atS: atUs / SECOND_US,
-      values: Object.entries(ownAgentsIn(custom)).flatMap(([agent, fields]) =>
-        valueIn(fields, name).map((value) => [agent, value] as const),
-      ),
-    }))
-    .filter(({ values }) => values.length > 0);
+  return samples.map(({ atUs, custom }) => ({
+    atS: atUs / SECOND_US,
+    values: Object.entries(ownAgentsIn(custom)).flatMap(([agent, fields]) =>
+      valueIn(fields, name).map((value) => [agent, value] as const),
+    ),
+  }));
+}
+
+function startOf({ first }: TeamPast, name: string): Second {
+  const values = [...first].flatMap(([agent, fields]) =>
+    valueIn(fields, name).map((value) => [agent, value] as const),
+  );
+  return { atS: 0, values };
 }
 
 interface FieldRequest {
@@ -65,32 +70,45 @@ interface FieldRequest {
   readonly statistic: string;
   /** Whether the picture is that of a protocol. */
   readonly isProtocol: boolean;
+  /** Whether the model has numeric results, which already sum the team up. */
+  readonly hasResults: boolean;
+  readonly burstS: ChosenField["burstS"];
 }
 
-/** Reads a field's history for the chart. The lines end at the present, so they match the picture. */
+/** Reads a field's history for the chart. The lines begin with the first states, and end at the present, so they match the picture. */
 export function readField(
   { samples, world }: Pick<Run, "samples" | "world">,
   { rows, past }: { readonly rows: readonly OwnRow[]; readonly past: TeamPast },
-  { name, statistic: wanted, isProtocol }: FieldRequest,
+  { name, statistic: wanted, isProtocol, hasResults, burstS }: FieldRequest,
 ): ChosenField {
   const current = rows.flatMap(({ fields }) => valueIn(fields, name));
   const nowS = world.nowUs / SECOND_US;
-  const burst = isProtocol ? burstOf(past, name) : undefined;
+  const burst = burstS && burstOf(past, name, burstS);
   const present: Second = {
     atS: Math.min(nowS, burst?.spanS[1] ?? nowS),
     values: rows.flatMap(({ agent, isCopy, fields }) =>
       isCopy ? [] : valueIn(fields, name).map((value) => [agent, value] as const),
     ),
   };
-  const earlier = burst?.moments ?? secondsOf(shownSamples(samples), name).filter(({ atS }) => atS < nowS);
+  const start = startOf(past, name);
+  const sampled = [start, ...secondsOf(shownSamples(samples), name)].filter(
+    ({ atS, values }) => atS < nowS && values.length > 0,
+  );
+  const earlier = burst?.moments ?? sampled;
   const seconds = present.values.length === 0 ? earlier : [...earlier, present];
   const valuesIn = (some: readonly Second[]): readonly Value[] => [
     ...some.flatMap(({ values }) => values.map(([, value]) => value)),
     ...current,
   ];
-  const first = [...past.first.values()].flatMap((fields) => valueIn(fields, name));
+  const first = start.values.map(([, value]) => value);
   const between = isProtocol ? past.changes.flatMap(({ after }) => valueIn(after, name)) : [];
-  const all = [...first, ...valuesIn(seconds), ...between];
+  // The order gives the colours, which must stay when the single changes replace the samples.
+  const all = [
+    ...first,
+    ...(burst && !isProtocol ? valuesIn(sampled) : []),
+    ...valuesIn(seconds),
+    ...between,
+  ];
   const category = isNumeric(all, isProtocol) ? undefined : categoryOf(seconds, all, first);
   const common = { name, burstS: burst?.spanS };
   if (category !== undefined) return { ...common, type: "category", ...category };
@@ -99,7 +117,7 @@ export function readField(
   const extent = extentOf(numbers);
   const statistic =
     STATISTICS.find((one) => one === wanted) ??
-    (isProtocol && (burst || current.length <= 4) ? "each" : chooseStatistic(seconds, all));
+    (isProtocol && (burst || current.length <= 4) ? "each" : chooseStatistic(seconds, all, hasResults));
   return {
     ...common,
     type: "number",
@@ -118,13 +136,13 @@ export function extentOf(numbers: readonly number[]): readonly [low: number, hig
 }
 
 /**
- * Whole numbers usually count something that adds up. Others are usually each agent's estimate, which get a line each. In a large
+ * Whole numbers usually count something that adds up, but beside a result the single agents say more. Others are usually each agent's estimate, which get a line each. In a large
  * team those lines are a tangle unless they converge, so a mean that moves is charted instead.
  */
-function chooseStatistic(seconds: readonly Second[], all: readonly Value[]): Statistic {
+function chooseStatistic(seconds: readonly Second[], all: readonly Value[], hasResults: boolean): Statistic {
   const numbers = all.filter(isNumber);
   // An amount starts at 0. A number that starts as `nil`, such as a distance, does not add up.
-  if (numbers.every(Number.isInteger)) return numbers.length === all.length ? "sum" : "mean";
+  if (!hasResults && numbers.every(Number.isInteger)) return numbers.length === all.length ? "sum" : "mean";
   const now =
     seconds
       .at(-1)
@@ -137,14 +155,16 @@ function chooseStatistic(seconds: readonly Second[], all: readonly Value[]): Sta
   return widthOf(means) > 0.1 * whole && widthOf(now) > 0.5 * whole ? "mean" : "each";
 }
 
-/** The span of the team's changes, if all are known and lie so close together that samples would miss them. */
-export function findBurstS({
-  changes,
-  isComplete,
-}: TeamPast): readonly [from: number, to: number] | undefined {
-  const [fromUs, toUs] = [changes[0]?.atUs, changes.at(-1)?.atUs];
-  if (!isComplete || fromUs === undefined || toUs === undefined || toUs - fromUs > BURST_MAX_US)
-    return undefined;
+/**
+ * The span of the team's changes, if all are known and lie so close together that samples would miss them. Only a protocol gets it
+ * before the changes have ended, because most other models go on.
+ */
+export function findBurstS(past: TeamPast, nowUs: number, isProtocol: boolean): ChosenField["burstS"] {
+  if (!past.isComplete) return undefined;
+  const [fromUs, toUs] = [past.changes[0]?.atUs, past.changes.at(-1)?.atUs];
+  if (fromUs === undefined || toUs === undefined) return undefined;
+  const hasEnded = nowUs - toUs > BURST_MAX_US && toUs - fromUs <= ENDED_BURST_MAX_US;
+  if (!hasEnded && !(isProtocol && toUs - fromUs <= BURST_MAX_US)) return undefined;
   return [(Math.floor(fromUs / 10_000) - 1) / 100, (Math.ceil(toUs / 10_000) + 1) / 100];
 }
 
@@ -152,14 +172,11 @@ export function findBurstS({
 function burstOf(
   past: TeamPast,
   name: string,
+  spanS: readonly [number, number],
 ): { readonly spanS: readonly [number, number]; readonly moments: readonly Second[] } | undefined {
-  const { first, changes } = past;
-  const own = changes.filter(({ before, after }) => before[name] !== after[name]);
-  const spanS = findBurstS(past);
-  if (spanS === undefined || own.length === 0) return undefined;
-  const values = new Map(
-    [...first].flatMap(([agent, fields]) => valueIn(fields, name).map((value) => [agent, value] as const)),
-  );
+  const own = past.changes.filter(({ before, after }) => before[name] !== after[name]);
+  if (own.length === 0) return undefined;
+  const values = new Map(startOf(past, name).values);
   const momentAt = (atS: number): Second => ({ atS, values: [...values] });
   const moments = [momentAt(spanS[0])];
   for (const { agent, atUs, after } of own) {

@@ -18,7 +18,7 @@ import { extentOf } from "./field-history.ts";
 import type { Team } from "./team-past.ts";
 
 const BOARD_SIDE_MAX = 40;
-/** A team has gathered when it takes less than this share of the width and of the height that it began with. */
+/** A team has gathered when it takes less than this share of the width and of the height that it began with, and the reverse has spread. */
 const GATHERED_SHARE = 0.4;
 
 export function readMap(run: Run, team: Team): Omit<TeamMap, "pointers" | "caption" | "tags"> {
@@ -142,11 +142,12 @@ function readSpace({ samples, world }: Run, { rows, past }: Team): MapSpace | nu
     Object.fromEntries(states.flatMap(([agent, fields]) => findPosition(fields).map((at) => [agent, at])));
   const sizeOf = ({ corners: [low = [0, 0], high = [0, 0]] }: typeof now): number =>
     Math.max(high[0] - low[0], high[1] - low[1]);
+  const sizes = [sizeOf(now), sizeOf(first)];
   return {
     x: widen(x),
     y: widen(y),
     isBoard: false,
     before: locate(Object.entries(earlier === undefined ? {} : ownAgentsIn(earlier.custom))),
-    starts: locate(sizeOf(now) < GATHERED_SHARE * sizeOf(first) ? [...past.first] : []),
+    starts: locate(Math.min(...sizes) < GATHERED_SHARE * Math.max(...sizes) ? [...past.first] : []),
   };
 }

@@ -6,34 +6,32 @@
 import { memoizeByObject } from "../../../../engine/base/index.ts";
 import { World } from "../../../../engine/world/world.ts";
 import { countMessageEvents } from "../../../../platform/cluster/index.ts";
+import { LOOKS_AHEAD_US } from "./assigns.ts";
 
-const [AHEAD_MAX_US, EVENTS_MAX] = [1_000_000, 5_000];
+const EVENTS_MAX = 30_000;
 
 interface Lookout {
   readonly copy: World;
-  /** The moment of the last answer. A paused run is rendered again whenever the visitor chooses something. */
-  moment: string;
-  nextUs: number;
+  /** Names the pause between two messages that the copy has looked through. Its work holds for every moment of that pause. */
+  pause: string;
 }
 
 const lookoutOf = memoizeByObject((world: World): Lookout => {
   const { scenario, seed, parameters, resources, defects } = world;
   const options = { scenario, seed, parameters, resources, defects, knownActions: world.actions };
-  return { copy: new World({ ...options, isLean: true }), moment: "", nextUs: 0 };
+  return { copy: new World({ ...options, isLean: true }), pause: "" };
 });
 
 /** The time of the next message or input, or else a time before which there is none. */
 export function findNextStepUs(world: World): number {
   const lookout = lookoutOf(world);
-  const moment = `${world.nowUs} ${world.steps} ${JSON.stringify(world.inputs)}`;
-  if (lookout.moment === moment) return lookout.nextUs;
   const { copy } = lookout;
-  copy.restore(world.snapshot());
-  const [before, untilUs] = [countMessageEvents(copy.nodes), world.nowUs + AHEAD_MAX_US];
+  const [before, untilUs] = [countMessageEvents(world.nodes), world.nowUs + LOOKS_AHEAD_US];
+  const pause = `${before} ${world.applied} ${JSON.stringify(world.inputs)}`;
+  if (lookout.pause !== pause || copy.nowUs < world.nowUs) copy.restore(world.snapshot());
+  lookout.pause = pause;
   const isQuiet = (): boolean => countMessageEvents(copy.nodes) === before && copy.applied === world.applied;
   const stepsMax = copy.steps + EVENTS_MAX;
   while (copy.steps < stepsMax && isQuiet() && copy.nextTimeUs() <= untilUs) copy.step();
-  lookout.moment = moment;
-  lookout.nextUs = isQuiet() ? Math.min(untilUs, copy.nextTimeUs()) : copy.nowUs;
-  return lookout.nextUs;
+  return isQuiet() ? Math.min(untilUs, copy.nextTimeUs()) : copy.nowUs;
 }

@@ -19,8 +19,18 @@ export function findKind(text: string): string {
   return (tagged ?? first ?? "value").replace(/^agent_\d+$/, "value").slice(0, 20);
 }
 
-const REFUSAL = /^(no|nack|reject|refuse|deny|denied|decline|abort|fail|error)(e?d)?$/i;
-const CONSENT = /^(yes|ok|ack|accept|agree|grant|approve|confirm)(e?d)?$/i;
+/** A message's tag with its one other word, such as "vote yes" for `{:vote, :yes}`; otherwise its tag. */
+export function findVariant(text: string): string {
+  const kind = findKind(text);
+  const words = distinct([
+    kind,
+    ...(text.match(/(?<=[:"]|\b(?=true|false))\p{L}[\p{L}_]*(?![\p{L}\d_:…])/gu) ?? []),
+  ]);
+  return words.length === 2 ? words.join(" ") : kind;
+}
+
+const REFUSAL = /\b(no|nack|reject|refuse|deny|denied|decline|abort|fail|error)(e?d)?$/i;
+const CONSENT = /\b(yes|ok|ack|accept|agree|grant|approve|confirm)(e?d)?$/i;
 
 /** Puts each kind at the place of its colour: a refusal second, which is orange, and a consent third, which is green. An unused place is "". */
 export function orderKinds(used: readonly string[]): readonly string[] {

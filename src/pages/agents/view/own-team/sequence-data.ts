@@ -10,7 +10,7 @@ import { copyId, createEndFinder, shortText } from "./arrows.ts";
 import { type LaneMessage, OTHERS, type OwnRow, type TeamLane, type TeamSequence } from "./assigns.ts";
 import { valueIn } from "./field-history.ts";
 import { findNextStepUs } from "./next-step.ts";
-import { describeInstant, findKind, listPhases, orderKinds } from "./protocol-steps.ts";
+import { describeInstant, findKind, findVariant, listPhases, orderKinds } from "./protocol-steps.ts";
 import type { Team } from "./team-past.ts";
 
 /**
@@ -23,7 +23,7 @@ export const LANES_MAX = 12;
  * @limit Your code
  */
 const MESSAGES_SHOWN_MAX = 40;
-const FAULTS_MAX = 6;
+const [FAULTS_MAX, COLOURS_MAX] = [6, 6];
 
 interface SequenceRequest {
   /** The names of the field that colours the lanes, and of the one beside each lane's name. */
@@ -65,16 +65,20 @@ export function readSequence(run: Run, team: Team, request: SequenceRequest): Te
   const nameOf = createNamer(team.rows);
   const told = history.map((one) => ({ ...one, from: nameOf(one.from), to: nameOf(one.to) }));
   const faults = readFaults(run, rows, messages.length < MESSAGES_SHOWN_MAX ? 0 : fromUs);
+  const texts = [...listFirstTexts(run), ...messages.map(({ text }) => text).sort()];
+  // While the colours suffice, a yes and a no with the same tag each get one.
+  const findColoured = new Set(texts.map(findVariant)).size <= COLOURS_MAX ? findVariant : findKind;
   const sentences = [...describeFaultsNow(run, faults), ...describeInstant(told, nowUs)];
   return {
     lanes: rows.map((row) => readLane(row, team, { ...request, fromUs })),
     others: team.rows.filter(({ id, isCopy }) => !isCopy && !ids.has(id)).length,
-    messages,
-    kinds: orderKinds([...listFirstKinds(run), ...messages.map(({ kind }) => kind).sort()]),
+    messages: messages.map((one) => ({ ...one, kind: findColoured(one.text) })),
+    kinds: orderKinds(texts.map(findColoured)),
     faults,
     openUs: messages.some(({ receivedUs, isLost }) => receivedUs === null && !isLost) ? nowUs : 0,
     instant: sentences.length === 0 ? null : sentences.join(" "),
     nextUs: request.isAtRest ? findNextStepUs(world) : 0,
+    firstUs: readFirstMessages(world.nodes)[0]?.sentUs,
     phases: [
       ...faults.map(({ fromUs: atUs, label }) => ({ atUs, caption: `Fault: ${label}.` })),
       ...listPhases(told, new Set(messages.map(({ id }) => id)), nowUs),
@@ -84,12 +88,16 @@ export function readSequence(run: Run, team: Team, request: SequenceRequest): Te
 
 /** The kinds of a run's first messages, in the order of their first use. */
 export function listFirstKinds(run: Run): readonly string[] {
-  return [...new Set(readFirstMessages(run.world.nodes).map(kindFinderOf(run)))];
+  return [...new Set(listFirstTexts(run).map(findKind))];
 }
 
+const listFirstTexts = (run: Run): readonly string[] => [
+  ...new Set(readFirstMessages(run.world.nodes).map(formatterOf(run))),
+];
+
 /** The first messages stay the same throughout a run, so each is formatted once. */
-const kindFinderOf = memoizeByObject(({ world }: Run) =>
-  memoizeByObject((envelope: Envelope) => findKind(shortText(world.nodes, envelope))),
+const formatterOf = memoizeByObject(({ world }: Run) =>
+  memoizeByObject((envelope: Envelope) => shortText(world.nodes, envelope)),
 );
 
 /** A large team gives its lanes to the selected agent, and then to the first agents that take part in the newest messages. */

@@ -23,7 +23,7 @@ interface FieldChange {
 export interface TeamPast {
   /** By agent, the fields of the state that `init` gave it. */
   readonly first: ReadonlyMap<string, Fields>;
-  /** The newest changes, oldest first. They are formatted at the first use, because only Messages needs them. */
+  /** The newest changes, oldest first. They are formatted at the first use, because most models need none. */
   readonly changes: readonly FieldChange[];
   /** Whether `changes` has every change since the start. */
   readonly isComplete: boolean;

@@ -27,10 +27,10 @@ import {
 } from "../../../../platform/cluster/index.ts";
 import { teamOffers } from "../../../shared/view/team-offers.ts";
 import { TROUBLE } from "../agent-notes.ts";
-import { spellAgentNames } from "./agent-names.ts";
+import { createNamer, spellAgentNames } from "./agent-names.ts";
 import { copyId, readArrows, readMapArrows, shortText } from "./arrows.ts";
 import type { ChosenField, OwnRow, OwnTeamData, SelectedAgent } from "./assigns.ts";
-import { chooseFields, choosePicture } from "./choices.ts";
+import { type Chooser, createChooser } from "./choices.ts";
 import { findBurstS, readField } from "./field-history.ts";
 import { readMap, readPointers } from "./map-data.ts";
 import { listFirstKinds, readSequence } from "./sequence-data.ts";
@@ -40,18 +40,19 @@ const SPAN_MIN_S = 3;
 
 /** Parameters: `picture`; `field` and `chart`, the field that is drawn and its statistic; and `agent`, the selected row. */
 export function createTeamView(): LiveView<"team"> {
+  const choose = createChooser();
   return {
     name: "team",
     render: (run, driving, params) => ({
       data:
         ownTeamOf(run.world.nodes[0]) === undefined
           ? null
-          : spellAgentNames(readTeamPage(run, driving, params)),
+          : spellAgentNames(readTeamPage(run, driving, params, choose)),
     }),
   };
 }
 
-function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamData {
+function readTeamPage(run: Run, driving: Driving, params: ViewParams, choose: Chooser): OwnTeamData {
   const { world } = run;
   const status = readStatus(world);
   const picture = readClusterPicture(run, status);
@@ -63,23 +64,17 @@ function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamDa
   }));
   const team = { rows, past: readTeamPast(world.nodes, rows) };
   const map = readMap(run, team);
-  const shown = choosePicture(world, map, textParam(params, "picture"));
-  const isProtocol = shown === "messages";
   const wanted = textParam(params, "field");
-  const {
-    names,
-    charted,
-    colouring,
-    remark,
-    pointer,
-    caption = null,
-  } = chooseFields(run, team, shown, wanted);
+  const choice = choose(run, team, map, { picture: textParam(params, "picture"), field: wanted });
+  const { picture: shown, names, charted, colouring, remark, pointer, caption = null } = choice;
+  const isProtocol = shown === "messages";
   const spanS = [0, Math.max(SPAN_MIN_S, Math.ceil(world.nowUs / SECOND_US))] as const;
-  const burstS = isProtocol ? findBurstS(team.past) : undefined;
+  const burstS = findBurstS(team.past, world.nowUs, isProtocol);
+  const hasResults = readModelResults(world).some(({ type }) => type === "number");
   const read = (name: string | undefined): ChosenField | null =>
     name === undefined
       ? null
-      : readField(run, team, { name, statistic: textParam(params, "chart"), isProtocol });
+      : readField(run, team, { name, statistic: textParam(params, "chart"), isProtocol, hasResults, burstS });
   const isAtRest = !driving.playing && driving.seekPercent === null;
   return {
     picture: shown,
@@ -122,9 +117,11 @@ function readResults(
   return {
     results: all.flatMap((result) => {
       if (result.type !== "number" || result.value === null) return [];
-      const earlier = burstS
-        ? readResultSteps(world, result.name, burstS[0])
-        : readResultHistory(shownSamples(samples), result.name).filter(([atS]) => atS < nowS);
+      const sampled = burstS ? [] : readResultHistory(shownSamples(samples), result.name);
+      const earlier = [
+        ...readResultSteps(world, result.name, burstS?.[0]),
+        ...sampled.filter(([atS]) => atS < nowS),
+      ];
       return { name: spellResultName(result.name), points: [...earlier, [nowS, result.value] as const] };
     }),
     conditions: all.flatMap((result) =>
@@ -173,11 +170,12 @@ function noteOf({ agent, status, node }: OwnAgentReading, picture: ClusterPictur
 function detailOf({ world: { nodes } }: Run, row: OwnRow, rows: readonly OwnRow[]): SelectedAgent {
   const isolated = rows.flatMap(({ agent, isCopy, node }) => (isCopy && agent === row.agent ? node : []));
   const own = nodes.filter(({ name }) => (row.isCopy ? name === row.node : !isolated.includes(name)));
+  const nameOf = createNamer(rows);
   const messages = readExchanges(own, row.agent).map((one) => ({
     atUs: one.atUs,
     isSent: one.isSent,
-    peer: one.isSent ? one.to : one.from,
+    peer: one.from === null ? "a process" : nameOf(one.isSent ? one.to : one.from),
     text: shortText(nodes, one),
   }));
-  return { id: row.id, messages: messages.toReversed() };
+  return { id: row.id, name: nameOf(row.id), messages: messages.toReversed() };
 }
