@@ -5,6 +5,7 @@ import { overridesIn } from "../engine/world/edition.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import { readConfig, readLiveStudy, readTeam } from "../platform/cluster/index.ts";
 import { FEATURE_VARIABLES, formatRanges, parseRanges } from "../platform/tuning/model/index.ts";
+import { propose } from "./agents.ts";
 import { defineFeature } from "./define-feature.ts";
 import { definePlatform } from "./define-platform.ts";
 import { runTuning } from "./testkit/tuning.ts";
@@ -75,6 +76,42 @@ test("a run without ranges does not list the parameter, and the variables' own l
     expect(overridesIn(platform.parameters, given)).not.toHaveProperty("ranges");
   }
   expect((await runWith("workers:4:1..64")).report.hash).toBe((await runWith("")).report.hash);
+});
+
+test("a person can still set a value outside the range", async () => {
+  const parameters = { ranges: "workers:8:6..25" };
+  const { currentOf } = await runTuning(platform, {
+    until: "3s",
+    parameters,
+    faults: "at 2 s: force workers = 40",
+  });
+  expect(currentOf("workers")).toBe(40);
+});
+
+test("a user's agent proposes the nearer end of the range, and no choice outside it", async () => {
+  const step = (ctx, sent) => {
+    if (sent === 4) propose(ctx, "workers", 60);
+    if (sent === 4) propose(ctx, "policy", "lfu");
+    return sent + 1;
+  };
+  const app = defineFeature({
+    id: "app",
+    settings: {
+      "app.workers": { initial: 4, min: 1, max: 64, isWhole: true },
+      "app.policy": { initial: "lru", choices: ["lru", "lfu"] },
+    },
+    variables: ["workers", "policy"].map((name) => ({ name, setting: `app.${name}` })),
+    agents: { scaler: { count: 1, state: 0, everyMs: 500, step } },
+  });
+  const finalValues = async (ranges) => {
+    const { currentOf } = await runTuning(definePlatform({ edition: "latest", features: [app] }), {
+      until: "5s",
+      parameters: { ranges },
+    });
+    return ["workers", "policy"].map(currentOf);
+  };
+  expect(await finalValues("")).toEqual([60, "lfu"]);
+  expect(await finalValues("workers:8:6..25+policy:lru")).toEqual([25, "lru"]);
 });
 
 test("a user's own parameter named ranges wins", async () => {

@@ -93,7 +93,7 @@ export const pageChunks = [
   {
     name: "parts",
     test: anyOf(
-      /^src\/web\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/(cluster|search)\/)/,
+      /^src\/web\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/(cluster\/|search\/(scales|figure-grid)\.))/,
       /^src\/web\/picture\/(picture|score|segments|use-cut-drag|use-early-press)\./,
       /^src\/web\/parts\/(form|form-fields|page|stat-cards|story-cards|time-series)\./,
       /^src\/web\/report\/(score-series|use-baselines)\./,

@@ -172,7 +172,7 @@ function fieldOf(spec: ParameterSpec, initial: ParameterValue): Field {
   const { name, title, min, max, isWhole, choices, group } = spec;
   const note = spec.isEdition
     ? `sets the other defaults, and how agents tune and vote; latest is ${NEWEST_EDITION}`
-    : `default ${initial}`;
+    : `default ${initial === "" ? "none" : initial}`;
   const base = { name, label: title, hint: `${name} · ${note}`, group };
   if (spec.isEdition) return { ...base, type: "choice", choices: EDITION_CHOICES };
   if (choices !== undefined) return { ...base, type: "choice", choices };

@@ -44,6 +44,30 @@ export const RECIPES = {
     width: 1_200,
     height: 650,
   },
+  "find-good-values.png": {
+    link: SMALL_RUN,
+    async act(page) {
+      await page
+        .getByRole("banner")
+        .getByRole("button", { name: /Supervis/ })
+        .click();
+      await page.getByRole("searchbox", { name: "Filter scenarios" }).fill("my own service");
+      await page.getByRole("button", { name: /^Your service in TypeScript/ }).click();
+      await page.getByRole("button", { name: "5× traffic" }).waitFor();
+      await page.getByRole("button", { name: /^Pause/ }).click();
+      await page
+        .getByRole("button", { name: /^Close/ })
+        .first()
+        .click();
+      await page.getByRole("button", { name: "Tools" }).click();
+      await page.getByRole("menuitem", { name: /Measure/ }).click();
+      await page.getByRole("button", { name: "Find good values" }).click();
+      await page.getByRole("button", { name: "Start the search" }).click();
+      await page.locator(".advice-answer[data-tone]").waitFor();
+    },
+    width: 1_280,
+    height: 760,
+  },
   "deploy.svg": { command: "ls -Cp dist | expand", needsBuild: true },
   "plans.svg": {
     command: "mabeam run platform --preset --faults plan.txt --until 5s",

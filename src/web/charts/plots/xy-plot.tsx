@@ -28,6 +28,8 @@ interface XyPlotProps {
 export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPlotProps): ReactNode {
   const { x, y, series, dots, band, columns = [], rules = [] } = data;
   const Root = dots === undefined ? ComposedChart : ScatterChart;
+  // Without data, recharts draws an axis only if it may keep the given domain.
+  const isEmpty = dots?.length === 0;
   return (
     <Root {...CHART} {...{ width, height }}>
       <CartesianGrid {...GRID} />
@@ -35,12 +37,13 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
         {...X_AXIS}
         {...axisProps(x)}
         dataKey="x"
+        allowDataOverflow={isEmpty}
         allowDuplicatedCategory={false}
         {...(x.title === undefined
           ? {}
           : { height: 38, label: { ...LABEL, value: x.title, position: "insideBottom", offset: 2 } })}
       />
-      <YAxis {...Y_AXIS} {...axisProps(y)} dataKey="y" />
+      <YAxis {...Y_AXIS} {...axisProps(y)} dataKey="y" allowDataOverflow={isEmpty} />
       <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
         {y.title}
       </text>
@@ -66,7 +69,12 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
           {...{ [axis]: at }}
           stroke="var(--text)"
           strokeDasharray={dashed ? "4 3" : "none"}
-          label={{ ...LABEL, value: label, position: axis === "x" ? "top" : "insideBottomRight" }}
+          label={{
+            ...LABEL,
+            value: label,
+            position: axis === "x" ? "top" : "insideBottomRight",
+            offset: axis === "x" ? 8 : 5,
+          }}
         />
       ))}
       {dots === undefined ? null : (

@@ -91,7 +91,7 @@ function AdvicePage({ space, params, setParams }: AdvicePageProps): ReactNode {
             s
           </span>
           <button type="submit" className={search ? "button" : "button button-primary"}>
-            {isRunning ? "Stop" : search ? "Search again" : "Search"}
+            {isRunning ? "Stop" : search ? "Search again" : "Start the search"}
           </button>
           {search && search.baseKey !== baseKey && (
             <span className="hint">The run has changed since this search began.</span>
@@ -109,7 +109,7 @@ function AdvicePage({ space, params, setParams }: AdvicePageProps): ReactNode {
       ) : (
         <EmptyState
           title="Where should the agents start, and how far may they go?"
-          reason={`Press Search to repeat the open run with many values of ${names}. The answer is a starting value and a tested range.`}
+          reason={`The search repeats the open run with many values of ${names}. The answer is a starting value and a tested range.`}
         />
       )}
     </section>

@@ -100,7 +100,7 @@ export function plotOf({ answer, at, trials, figure, widthPx, selected }: PlotRe
         id,
         label: trial.caption,
         colour: VERDICT_COLOURS[trial.verdict],
-        radiusPx: widthPx < 500 ? 5 : 6,
+        radiusPx: trial.verdict === "stopped" ? 4 : widthPx < 500 ? 5 : 6,
       },
       x: placeOf(variable, trial.run.values[at] as SweepValue),
       y: yOf(trial),
