@@ -9,7 +9,8 @@ import { reportOf } from "../run-report.ts";
 import type { RunOptions } from "../run-scenario.ts";
 
 export async function runTuning(scenario: Scenario, options: RunOptions) {
-  const parameters = { nodes: 3, agentsPerNode: 1, ...options.parameters };
+  const hasOwnTeam = scenario.features?.some(({ ownTeam }) => ownTeam);
+  const parameters = { nodes: 3, ...(!hasOwnTeam && { agentsPerNode: 1 }), ...options.parameters };
   const settings = settingsOf(await openScenario(scenario, parameters), { ...options, parameters });
   const run = new Run(settings);
   run.advance(settings.untilUs, Number.POSITIVE_INFINITY);
