@@ -57,6 +57,17 @@ describe.each(["", STORING])("a blocking call without yield* is an error at its 
     expect(booked('\n\ncall(ctx, "ledger", 7);', top, "")).rejects.toThrow("mine.ts:11: call(…)"));
 });
 
+it("a blocking call in an agent's callback, which cannot use yield*, points to readMetric", async () => {
+  const text = `import { defineFeature } from "mabeam-live";
+import { definePlatform, readCounter } from "mabeam-live/platform";
+const agents = { clerk: { count: 1, step: (ctx) => ({ sent: readCounter(ctx, "app.sent") }) } };
+export default definePlatform({ features: [defineFeature({ id: "app", agents })] });`;
+  const { invariants } = await runScenario(loadCode({ fileName: "mine.ts", text }), { until: "2s" });
+  expect(invariants.find(({ id }) => id === "agents_run")?.violation).toMatch(
+    /mine.ts:3: readCounter\(…\) would wait, .* use readMetric/,
+  );
+});
+
 describe("no error for blocking code that is run later, or may be", () => {
   it.each([
     ["yield* book(ctx);", 7],

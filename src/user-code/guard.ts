@@ -17,6 +17,7 @@
  * @reference api Determinism
  */
 
+import { isInCallback } from "../api/features/agent-callback.ts";
 import {
   type Blocking,
   type Context,
@@ -156,8 +157,10 @@ export class Guard {
 
   #requireStarted({ firstWaiting: site }: BlockingCalls): void {
     if (site === undefined) return;
-    const message = `${site.name}(…) does nothing without yield*. Put yield* before the call, in a generator such as *handleInfo(…) or function* helper(…)`;
-    throw this.#source.errorAt(site.line, message);
+    const problem = isInCallback()
+      ? "would wait, and an agent's callback cannot. To read a metric, use readMetric; for other work that waits, use runInBackground"
+      : "does nothing without yield*. Put yield* before the call, in a generator such as *handleInfo(…) or function* helper(…)";
+    throw this.#source.errorAt(site.line, `${site.name}(…) ${problem}`);
   }
 
   #endlessLoop(): string {
