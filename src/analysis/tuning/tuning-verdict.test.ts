@@ -14,6 +14,7 @@ test.each([
   ["hardly saved any", side(14_828), side(16_509), true],
   ["broke a constraint", side(0, 50, true), side(900), true],
   ["changed nothing", side(0, 99), side(0), true],
+  ["had nothing to be judged by", { bad: 0, goals: [] }, { bad: 0, goals: [] }, false],
   ["saved most", side(494), side(7_289), false],
   ["lowered the tuned metric", side(0, 80), side(0), false],
   ["kept a constraint", side(0), side(0, 100, true), false],

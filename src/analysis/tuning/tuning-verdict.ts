@@ -22,6 +22,8 @@ export function isTuningUnhelpful(tuned: Side, untuned: Side, hasRanges: boolean
   // The values come from a search already, and have left little to gain.
   if (hasRanges && tuned.bad <= FEW_BAD) return false;
   if (tuned.bad + untuned.bad > 0) return 2 * tuned.bad > untuned.bad;
+  // A user's own team tunes by figures that the run does not know, so nothing shows that it has failed.
+  if (tuned.goals.length === 0) return false;
   return !tuned.goals.some(({ id, level, limit, isMaximized }) => {
     const other = untuned.goals.find((one) => one.id === id);
     if (level === null || other?.level == null) return false;
