@@ -10,23 +10,18 @@ defmodule Autoscaler do
     queue = metric("app.queue") || 0
     # The share of this node's capacity that the requests since the last step have needed.
     load = metric("app.sent", :rate) / (metric("app.capacity") || 1)
-
-    cond do
-      queue > 10 and workers < 64 -> propose(:workers, min(2 * workers, 64))
-      load < 0.3 and workers > 3 -> propose(:workers, max(div(workers, 2), 3))
-      true -> :ok
-    end
-
+    if queue > 10 and workers < 64, do: propose(:workers, min(2 * workers, 64))
+    if queue == 0 and load < 0.3 and workers > 3, do: propose(:workers, max(div(workers, 2), 3))
     %{queue: queue, load: load}
   end
 
   # Each agent judges a proposal by its own node.
-  def handle_vote(%{from: from, to: to}, state, _agent) when to < from do
-    if state.load < 0.4, do: :accept, else: {:reject, "my node is busy"}
-  end
-
-  def handle_vote(_ballot, _state, _agent) do
-    if metric("app.queue") > 0, do: :accept, else: {:reject, "my queue is empty"}
+  def handle_vote(%{from: from, to: to}, state, _agent) do
+    cond do
+      to > from and (metric("app.queue") || 0) == 0 -> {:reject, "my queue is empty"}
+      to < from and state.load >= 0.4 -> {:reject, "my node is busy"}
+      true -> :accept
+    end
   end
 
   def handle_message({:decided, _outcome}, state, _agent), do: state

@@ -14,5 +14,5 @@ export const EXAMPLE_REFERENCES: readonly string[] = [
   "epidemic.ex@7c92fe1b65a046c32492e68c4dad6384",
   "request-service.ex@f64b0320481e8e0e2e44bd33e05d5370",
   "request-service.ts@4c872b757c365f8e4f9c0f8ba1b2f9b9",
-  "autoscaler.ex@566123ce5e9b53243e09caaf8d9614ac",
+  "autoscaler.ex@44e0545f7243fcb8d57fba1ddd919921",
 ];

@@ -125,4 +125,15 @@ describe("the autoscaler", () => {
     expect(sumOf(valuesOf(team.agentsAt(11), "queue"))).toBeLessThan(30);
     expect([workersAt(17), team.violation()]).toEqual([3, undefined]);
   });
+
+  it("keeps its workers when all agents restart in a surge", async () => {
+    const kills = [1, 2, 3, 4, 5].map((n) => `at 11 s: kill n${n}:agent_0${n}`);
+    const team = await playTeam(text, { plan: ["at 8 s: configure app.traffic = 5", ...kills].join("\n") });
+    const workers = [11, 11.5, 12, 12.5, 13].map((seconds) => {
+      team.agentsAt(seconds);
+      return readConfig(team.run.world.nodes).settings.find(({ path }) => path === "app.workers")?.value;
+    });
+    expect(Math.min(...workers.map(Number))).toBe(workers[0]);
+    expect(workers[0]).toBeGreaterThanOrEqual(6);
+  });
 });
