@@ -83,6 +83,21 @@ describe("readMetric", () => {
     expect(states.agent_01).toEqual([null, null, null, 0]);
   });
 
+  it("adds up the labels of a built-in metric", async () => {
+    const { states } = await play(
+      4,
+      {
+        state: 0,
+        onStart: (ctx, _votes, { index }) => void (index === 0 && propose(ctx, "size", 5)),
+        // The vote needs all three ballots, and each has another value of the label `decision`.
+        onVote: (_ctx, _ballot, _votes, { index }) => ({ decision: ["accept", "reject", "abstain"][index] }),
+        step: (ctx, votes) => votes + readMetric(ctx, "proposals.votes", "count"),
+      },
+      { variables },
+    );
+    expect(Object.values(states).reduce((sum, votes) => sum + votes)).toBe(3);
+  });
+
   it.each([
     ["its agent is killed", "at 4 s: kill n3:agent_03"],
     ["its agent moves", "at 4 s: crash n3"],

@@ -12,7 +12,7 @@
  * | `send_to(name, message)` | Sends any term to an agent, or to each of a list, wherever it runs. The message leaves when the callback has returned. | callbacks |
  * | `propose(variable, value)` | Starts a vote. `handle_message/3` later gets `{:decided, %{variable: _, value: _, accepted?: _, reason: _}}`. | callbacks |
  * | `variable(name)` | the newest value that the agent's node knows | callbacks |
- * | `metric(name)`, `metric(name, statistic)` | [A metric of the agent's node](docs/agents.md#tune-a-service): a gauge's value, a counter's `:rate` or `:count`, or a histogram's `:mean`, `:p50`, `:p90`, `:p95`, `:p99`, `:rate` or `:count`, since the agent last read it. | callbacks |
+ * | `metric(name)`, `metric(name, statistic)` | [A metric of the agent's node](docs/agents.md#tune-a-service): a gauge's value, a counter's `:rate` or `:count`, or a histogram's `:mean`, `:p50`, `:p90`, `:p95`, `:p99`, `:rate` or `:count`, since the agent last read it. A rate, mean or quantile is always a float. | callbacks |
  * | `agents()`, `agents(Module)` | the names of the whole team or of one kind, in order, also of those that are down | everywhere |
  * | `parameter(name)` | this run's value | everywhere |
  * | `now_ms()` | the virtual time since the run began; in a callback, by the clock of the agent's node | everywhere |
@@ -53,6 +53,7 @@ export interface AgentHost extends TeamReader {
   readonly variable: (name: string) => Term;
   /** Without a statistic, the default of the metric's kind. It throws for an unknown metric or statistic. */
   readonly metric: (name: string, statistic?: string) => number | null;
+  readonly isGauge: (name: string) => boolean;
   readonly propose: (variable: string, value: Term) => void;
 }
 
@@ -121,11 +122,13 @@ function sendTo(to: Term, message: Term): Term {
   return "ok";
 }
 
-/** A whole value is an integer. */
+/** A rate, mean or quantile is a float even when it is whole, so that `Float.round/2` does not fail now and then. */
 function readMetric(name: Term, statistic?: Term): Term {
   const { host } = inCallback(statistic === undefined ? "metric/1" : "metric/2");
-  const value = host.metric(nameOf(name), statistic === undefined ? undefined : nameOf(statistic));
-  return value === null || Number.isSafeInteger(value) ? value : float(value);
+  const [metric, chosen] = [nameOf(name), statistic === undefined ? undefined : nameOf(statistic)];
+  const value = host.metric(metric, chosen);
+  const isInteger = Number.isSafeInteger(value) && (chosen === "count" || host.isGauge(metric));
+  return value === null || isInteger ? value : float(value);
 }
 
 export const AGENT_MODULE: NativeModule = {

@@ -52,6 +52,7 @@ import {
   NESTED_VALUES_MAX,
   ownTeamOf,
   PrintedValue,
+  RUN_METRICS,
   sizeOf,
 } from "../../platform/cluster/index.ts";
 import { besideElixir, inElixirSpelling, platformScenario } from "./platform-scenario.ts";
@@ -72,6 +73,7 @@ function hostOf(ctx: Context): AgentHost {
     sendToSelf: (afterMs, message) => startOwnTimer(ctx, afterMs, message),
     variable: (name) => readVariable(ctx, name),
     propose: (variable, value) => propose(ctx, variable, value),
+    isGauge: (name) => RUN_METRICS.valuesIn(ctx).some(({ id, kind }) => id === name && kind === "gauge"),
     metric(name, statistic) {
       try {
         return readMetric(ctx, name, statistic as never);

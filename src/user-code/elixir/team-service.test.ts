@@ -47,6 +47,11 @@ describe("a team beside an application", () => {
     expect(team.violation()).toBeUndefined();
   });
 
+  it("gets a rate as a float, also a whole one", async () => {
+    const team = await playTeam(fileOf(seeing('Float.round(metric("shop.orders"), 1)')));
+    expect([team.agentsAt(4)[0].fields, team.violation()]).toEqual([{ seen: "10.0" }, undefined]);
+  });
+
   it.each([FEATURE, ""])("has its invariants, with and without platform_feature/0", async (feature) => {
     const body = `${seeing(":done")}\n  def invariant_idle(states), do: states.agent_01.seen == nil`;
     const team = await playTeam(fileOf(body, { feature }));
