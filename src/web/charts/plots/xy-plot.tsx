@@ -25,6 +25,8 @@ interface XyPlotProps {
   readonly onPick: ((id: number) => void) | undefined;
 }
 
+const RULE_LABELS = { x: { position: "top", offset: 8 }, y: { position: "insideBottomRight" } } as const;
+
 export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPlotProps): ReactNode {
   const { x, y, series, dots, band, columns = [], rules = [] } = data;
   const Root = dots === undefined ? ComposedChart : ScatterChart;
@@ -69,12 +71,7 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
           {...{ [axis]: at }}
           stroke="var(--text)"
           strokeDasharray={dashed ? "4 3" : "none"}
-          label={{
-            ...LABEL,
-            value: label,
-            position: axis === "x" ? "top" : "insideBottomRight",
-            offset: axis === "x" ? 8 : 5,
-          }}
+          label={{ ...LABEL, ...RULE_LABELS[axis], value: label }}
         />
       ))}
       {dots === undefined ? null : (
