@@ -100,9 +100,13 @@ const rolloutInOrder = clusterChecker(
     rule(after, before) {
       const [deleted] = newlyDeleted(after, before, "update");
       if (deleted === undefined) return undefined;
+      // The containers' exits are read after the update has acted, so a pod can lose its readiness later in the same step.
+      const wasReady = (pod: Pod): boolean =>
+        pod.deletion === null &&
+        before?.pods.some((one) => one.ordinal === pod.ordinal && isAvailable(one)) === true;
       const skipped = after.pods
         .filter(({ ordinal }) => ordinal > deleted.ordinal && ordinal < after.replicas)
-        .find((pod) => pod.revision !== after.revision || !isAvailable(pod));
+        .find((pod) => pod.revision !== after.revision || !(isAvailable(pod) || wasReady(pod)));
       if (skipped === undefined) return undefined;
       return `${podName(deleted.ordinal)} was deleted before ${podName(skipped.ordinal)} was updated and Ready`;
     },
