@@ -59,6 +59,12 @@ function newlyDeleted(after: Cluster, before: Cluster | undefined, cause: Deleti
   return after.pods.filter((pod) => pod.deletion?.cause === cause && wasThere(pod));
 }
 
+/** Whether the controllers took the pod for Ready in this step. A container's exit is read only after they have acted. */
+function wasSeenReady(pod: Pod, before: Cluster | undefined): boolean {
+  const earlier = before && podOf(before, pod.ordinal);
+  return isAvailable(pod) || (pod.deletion === null && earlier !== undefined && isAvailable(earlier));
+}
+
 /** The pods that were available before a step and that it has left alone. A rolling update acts after the evictions. */
 function keptAvailable(after: Cluster, before: Cluster): number {
   const isKept = (pod: Pod | undefined): boolean =>
@@ -100,13 +106,9 @@ const rolloutInOrder = clusterChecker(
     rule(after, before) {
       const [deleted] = newlyDeleted(after, before, "update");
       if (deleted === undefined) return undefined;
-      // The containers' exits are read after the update has acted, so a pod can lose its readiness later in the same step.
-      const wasReady = (pod: Pod): boolean =>
-        pod.deletion === null &&
-        before?.pods.some((one) => one.ordinal === pod.ordinal && isAvailable(one)) === true;
       const skipped = after.pods
         .filter(({ ordinal }) => ordinal > deleted.ordinal && ordinal < after.replicas)
-        .find((pod) => pod.revision !== after.revision || !(isAvailable(pod) || wasReady(pod)));
+        .find((pod) => pod.revision !== after.revision || !wasSeenReady(pod, before));
       if (skipped === undefined) return undefined;
       return `${podName(deleted.ordinal)} was deleted before ${podName(skipped.ordinal)} was updated and Ready`;
     },
@@ -169,7 +171,7 @@ const quorumKept = clusterChecker(
       const deleted = [...newlyDeleted(after, before, "update"), ...newlyDeleted(after, before, "eviction")];
       if (!deleted.some(isRunningVoter)) return undefined;
       const down = after.pods
-        .filter((pod) => pod.ordinal < voters && !isAvailable(pod) && !isRunningVoter(pod))
+        .filter((pod) => pod.ordinal < voters && !wasSeenReady(pod, before) && !isRunningVoter(pod))
         .filter(({ ordinal }) => !disrupted.value.includes(ordinal))
         .map(({ ordinal }) => podName(ordinal));
       if (disrupted.value.length + down.length <= spare) return undefined;
