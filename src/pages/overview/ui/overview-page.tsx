@@ -23,7 +23,8 @@ import { useSlowMotion } from "./story/use-slow-motion.ts";
 import { VariableCard } from "./variable-card.tsx";
 import "./overview.css";
 
-export { topicOf } from "./overview-topic.tsx";
+/** Only figures draw the topic, so the landing page does not download it. */
+export const loadTopicOf = async () => (await import("./overview-topic.tsx")).topicOf;
 
 const Comparison = lazyComponent(async () => (await import("./charts/comparison.tsx")).Comparison, {
   subject: "The comparison",
