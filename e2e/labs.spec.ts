@@ -99,11 +99,18 @@ test("a failing run of the traders opens on the team's picture", async ({ page }
   test.slow();
   await openLabs(page, "#/labs/traders", "Elixir");
   await button(page, "Check").click();
-  await expect(status(page)).toHaveText("Score 15 of 100. 1 of 5 stages passed.", { timeout: 120_000 });
+  await expect(status(page)).toHaveText("Score 15 of 100. 1 of 6 stages passed.", { timeout: 120_000 });
   const cause = await page.locator(".lab-cause").innerText();
   await button(page, "Open the failing run").click();
   await expect(runBar(page)).toContainText(cause);
   await expect(page).toHaveURL(/lens=team/);
+
+  // The page's text grows on a projector, but the history's labels stay within their boxes.
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await page.getByText("Overview", { exact: true }).first().click();
+  const label = picture(page).locator(".history-label").first();
+  const widthOf = async (part: string) => (await label.locator(part).boundingBox())?.width as number;
+  expect(await widthOf("text")).toBeLessThan(await widthOf("rect"));
 });
 
 test("a failing run's link and journal open for someone else, after approval", async ({ page, browser }) => {

@@ -28,7 +28,8 @@ export interface PlacedLabel {
 const SPAN_MIN_US = 20_000;
 /** So many observations before the first cited one stay in view. */
 const CONTEXT = 3;
-const CHARACTER_PX = 7.3;
+/** The width of a monospace character at 13 px. */
+const CHARACTER_PX = 7.8;
 const CHARACTERS_MAX = 96;
 /** Longer labels would cover the arrows. The table has the whole text. */
 const UNCITED_CHARACTERS_MAX = 40;
