@@ -114,13 +114,13 @@ export async function scenarioOfElixir(code: UserCode): Promise<Scenario> {
   });
 }
 
-function requireSolution(project: CompiledProject, { fileName }: UserCode, expected: string) {
+function requireSolution(project: CompiledProject, { fileName }: UserCode, expected: string, advice = "") {
   const solution = solutionOf(project, fileName);
   if (solution !== undefined) return solution;
   throw new CodeError(
     fileName,
     undefined,
-    `one module of a solution must have use MABEAM.Lab, id: "${expected}"`,
+    `one module of a solution must have use MABEAM.Lab, id: "${expected}"${advice}`,
   );
 }
 
@@ -131,7 +131,8 @@ export function agentSolutionOfElixir(
 ): Promise<{ readonly lab: string; readonly solver: AgentSolver }> {
   return withElixir(code, (elixir, files) => {
     const project = compileForPlatform(elixir, files);
-    const { lab, fromLab, toLab, format } = requireSolution(project, code, expected);
+    const advice = ". Add that line after use MABEAM.Agent, and handle the messages that the task describes";
+    const { lab, fromLab, toLab, format } = requireSolution(project, code, expected, advice);
     const team = teamOf(project);
     const [kind, second] = team?.kinds ?? [];
     if (team === undefined || kind === undefined || second !== undefined)

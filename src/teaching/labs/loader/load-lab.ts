@@ -37,14 +37,16 @@ async function solverOf(
   if (!/\.m?[jt]s$/i.test(file.fileName)) refuse("a solution is a TypeScript (.ts) or an Elixir (.ex) file");
   const solution = evaluateLabCode(file, solutionConsole) as Solution | undefined;
   const [agent] = Object.entries(solution?.agents ?? {});
-  const options = hasAgent ? "agents: { name: behaviour }" : "modules, start";
+  const ending = hasAgent
+    ? "{ agents: { name: behaviour } }). Make that its only default export, and let the agent handle the messages that the task describes"
+    : "{ modules, start })";
   if (
     typeof solution?.lab !== "string" ||
     typeof solution.start !== "function" ||
     !Array.isArray(solution.modules) ||
     (solution.lab === id && hasAgent !== (agent !== undefined))
   )
-    return refuse(`a solution must end with export default defineSolution("${id}", { ${options} })`);
+    return refuse(`a solution must end with export default defineSolution("${id}", ${ending}`);
   const solver = agent && { ...TYPESCRIPT_CONVERSIONS, kind: agent[0], behaviour: agent[1] };
   return { lab: solution.lab, solver: solver ?? typescriptSolver(solution) };
 }

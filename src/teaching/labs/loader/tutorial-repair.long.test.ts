@@ -21,7 +21,9 @@ async function failedChecks(text: string) {
 }
 
 it.each([repair, repairOf("traders-repaired.ts")])("$fileName is no solution as it is", async (file) => {
-  await expect(loadSolution(lab, file)).rejects.toThrow(/solution must .*"traders"/);
+  await expect(loadSolution(lab, file)).rejects.toThrow(
+    /must .*"traders".* handle the messages that the task describes/,
+  );
 });
 
 it("fails every stage once it names the lab", async () => {
