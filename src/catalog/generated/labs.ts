@@ -137,7 +137,7 @@ export const LABS: readonly LabEntry[] = [
     order: 11,
     title: "Traders that lose no coin",
     summary: "Write agents whose gifts count exactly once, although messages are lost and agents forget.",
-    stages: ["No faults", "Lost messages", "A crash and a partition", "A recipient forgets", "A giver forgets"],
+    stages: ["No faults", "Lost messages", "A crash and a partition", "A recipient forgets", "A giver forgets", "A giver reaches no other trader, and forgets"],
     folder: "src/features/protocols/labs/traders",
     lab: async () => (await import("../../features/protocols/labs/traders/lab.ts?raw")).default,
     starters: {

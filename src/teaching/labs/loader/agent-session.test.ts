@@ -1,9 +1,12 @@
 /** A lab with an `agent`: what its solutions can and cannot do. The traders lab has its own tests, like every built-in lab. */
 
 import { describe, expect, it } from "vitest";
+import { LABS } from "../../../catalog/labs.ts";
+import { drawEpisodes } from "../model/episodes.ts";
 import { stageOf } from "../model/lab.ts";
 import { runDrawn } from "../model/run-stage.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
+import { labFileOf } from "./testkit/solutions.ts";
 
 const labText = (options = "") => ({
   fileName: "ping.lab.ts",
@@ -99,4 +102,15 @@ it.each([
   ['stages: [{ id: "a", title: "A", points: 100, servers: 3 }]', "a stage has no servers"],
 ])("refuses a lab with %s", (options, problem) => {
   expect(() => loadLab(labText(options))).toThrow(problem);
+});
+
+it("makes every trader forget in each Check, so that no solution can rely on one of them", () => {
+  const traders = loadLab(labFileOf(LABS.find(({ id }) => id === "traders")));
+  const stages = traders.stages.filter(({ id }) => id.endsWith("-forgets"));
+  for (let first = 1; first <= 50; first++) {
+    const crashes = stages.flatMap((stage) =>
+      Array.from({ length: stage.seeds }, (_, index) => drawEpisodes(stage, first + index).at(-1).fault),
+    );
+    expect(new Set(crashes).size, `from seed ${first}`).toBe(4);
+  }
 });

@@ -27,7 +27,7 @@ function whyMalformed(episode: LabEpisode): string | undefined {
 export function drawEpisodes({ id, layout, faults }: Stage, seed: number): readonly LabEpisode[] {
   if (faults === undefined) return [];
   const stream = createPrng(seed, "lab faults", id);
-  const episodes = faults({ ...layout, random: randomOf(() => stream.nextUint32()), links: linksOf });
+  const episodes = faults({ ...layout, seed, random: randomOf(() => stream.nextUint32()), links: linksOf });
   const problem = Array.isArray(episodes)
     ? episodes.map(whyMalformed).find(Boolean)
     : "faults must return a list of episodes";

@@ -204,6 +204,8 @@ export interface LabEpisode {
 
 export interface FaultPlanner extends Layout {
   readonly random: Random;
+  /** A Check runs a stage on consecutive seeds, so `seed % 2` reaches both of two cases, where `random` can miss one. */
+  readonly seed: number;
   /** The links among the nodes `a`, or between those and `b`, as in "n1-n2". */
   links(a: readonly string[], b?: readonly string[]): string[];
 }

@@ -22,23 +22,25 @@ Write the trader as an **agent**, so that every gift counts exactly once.
 ## Interface
 
 \`\`\`elixir
-# The lab's agent sends you these messages. Answer it with send_to(agent.from, answer).
-{:give, 7, :agent_03, 5}  # order 7: give 5 coins to agent_03. Answer {:done, 7}, now or later.
+# Answer the lab's agent with send_to(agent.from, answer).
+# Order 7: give 5 coins to agent_03.
+{:give, 7, :agent_03, 5}  # answer {:done, 7}, now or later
 :balance                  # answer {:balance, coins}
 \`\`\`
 
 \`\`\`ts
-// The lab's agent sends you these messages. Answer it with sendToAgent(ctx, agent.from, answer).
-["give", 7, "agent_03", 5]; // order 7: give 5 coins to agent_03. Answer ["done", 7], now or later.
+// Answer the lab's agent with sendToAgent(ctx, agent.from, answer).
+// Order 7: give 5 coins to agent_03.
+["give", 7, "agent_03", 5]; // answer ["done", 7], now or later
 "balance"; // answer ["balance", coins]
 \`\`\`
 
-Only the giver gets an order, and it always has enough coins. The lab repeats the order every ${STEP_MS} ms until it hears \`done\`, and never after that.
+Only the giver gets an order, and it always has enough coins. The lab repeats the order every ${STEP_MS} ms until it hears \`done\` from the giver, and never after that.
 The lab starts the four traders, and \`agent.peers\` lists the other three. What they send each other is up to you.
 
 ## Guarantees
 
-- **Plausible balances.** A balance may lag behind, but is never more than the starting coins plus the gifts ordered for that trader, or less than they minus its own.
+- **Plausible balances.** A balance may lag behind. It is at most ${COINS} plus the gifts ordered for that trader so far, and at least ${COINS} minus those that it was ordered to give.
 - **Orders get done.** Every order is answered by ${AUDIT_MS / 1000} s, and within ${DONE_WITHIN_MS / 1000} s in a run without faults.
 - **No coin is lost or invented.** From ${AUDIT_MS / 1000} s on, each trader reports exactly the balance that the orders add up to.
 - **Budget.** The traders send at most ${BUDGET} messages, for ${ROUNDS * TRADERS.length} orders.
@@ -46,10 +48,12 @@ The lab starts the four traders, and \`agent.peers\` lists the other three. What
 ## Faults
 
 Messages are lost, nodes crash, and links are cut. A restarted trader keeps its state, but not its timers.
-A trader whose node is lost goes on elsewhere from an older copy of its state, so it can **forget** what it has just done, even after it has told others. At most one trader forgets in a run. Orders end after about 4 s, and faults by ${FAULTS_END_MS / 1000} s.
+A trader whose node is lost or cut off goes on elsewhere from an older copy of its state, so it can **forget** what it has just done, even after it has told others. At most one trader forgets in a run. Orders end after about 4 s, and faults by ${FAULTS_END_MS / 1000} s.
 `;
 
-type Agent = NonNullable<Parameters<typeof defineLab>[0]["agent"]>;
+type Definition = Parameters<typeof defineLab>[0];
+type Agent = NonNullable<Definition["agent"]>;
+type Planner = Parameters<NonNullable<Definition["stages"][number]["faults"]>>[0];
 type Order = { id: number; giver: string; recipient: string; amount: number };
 type Balance = { trader: string; coins: number };
 type State = { round: number; open: readonly Order[] };
@@ -145,13 +149,19 @@ function wrongBalances(history: LabHistory): string | undefined {
 /**
  * A state is copied to the next two nodes. While the links to them are cut, the trader still talks to the other two, and it
  * forgets all of that when its node is lost. The cut ends before the nodes notice it and choose other backups.
+ * The victims take turns, so that each Check hits every trader. One that `isAlone` reaches only the lab's agent.
  */
-function forget(node: string, atMs: number): LabEpisode[] {
-  const links = [1, 2].map((ahead) => `${node}-${NODES[(NODES.indexOf(node) + ahead) % NODES.length]}`);
-  return [
-    { atMs, forMs: 950, fault: `cut the links ${links.join(" ")}` },
-    { atMs: atMs + 900, forMs: LOST_MS, fault: `crash node ${node}` },
-  ];
+function forget(victims: readonly string[], { isAlone = false } = {}) {
+  return ({ random, seed, servers, links }: Planner): LabEpisode[] => {
+    const node = victims[seed % victims.length] as string;
+    const backups = [1, 2].map((ahead) => NODES[(NODES.indexOf(node) + ahead) % NODES.length] as string);
+    const unreachable = isAlone ? servers.filter((other) => other !== node) : backups;
+    const atMs = random.between(1800, 2400);
+    return [
+      { atMs, forMs: 950, fault: `cut the links ${links([node], unreachable).join(" ")}` },
+      { atMs: atMs + 900, forMs: LOST_MS, fault: `crash node ${node}` },
+    ];
+  };
 }
 
 export default defineLab({
@@ -195,7 +205,7 @@ export default defineLab({
     {
       id: "lossy-links",
       title: "Lost messages",
-      points: 20,
+      points: 15,
       seeds: 3,
       faults: ({ links }) => [
         { atMs: 1200, forMs: 3500, fault: links(NODES).map((link) => `disturb ${link}, loss 20%`) },
@@ -204,7 +214,7 @@ export default defineLab({
     {
       id: "crashes",
       title: "A crash and a partition",
-      points: 20,
+      points: 15,
       seeds: 3,
       faults: ({ random, servers }) => {
         const [first, second] = random.shuffle(servers);
@@ -220,14 +230,15 @@ export default defineLab({
       points: 20,
       seeds: 3,
       // The lab's node is a backup of these two, so they get no order during the cut.
-      faults: ({ random }) => forget(random.pick(["n3", "n4"]), random.between(1800, 2400)),
+      faults: forget(["n3", "n4"]),
     },
+    { id: "giver-forgets", title: "A giver forgets", points: 20, seeds: 2, faults: forget(["n1", "n2"]) },
     {
-      id: "giver-forgets",
-      title: "A giver forgets",
-      points: 25,
-      seeds: 4,
-      faults: ({ random }) => forget(random.pick(["n1", "n2"]), random.between(1800, 2400)),
+      id: "isolated-giver",
+      title: "A giver reaches no other trader, and forgets",
+      points: 15,
+      seeds: 2,
+      faults: forget(["n1", "n2"], { isAlone: true }),
     },
   ],
 });

@@ -36,6 +36,13 @@ export default [
     replace: [["if id in state.shared, do: send_to", "send_to"]],
   },
   {
+    title: "says done at a repeated order, because its gift has been sent by then",
+    language: "typescript",
+    stage: "isolated-giver",
+    check: "coins_kept",
+    replace: [["if (gifts[id]?.isShared) sendToAgent", "if (id in gifts) sendToAgent"]],
+  },
+  {
     title: "stops repeating its gifts when the orders end",
     language: "typescript",
     stage: "recipient-forgets",
