@@ -172,6 +172,15 @@ describe.skipIf(process.env["CHAPTER"])("the course", () => {
     },
   );
 
+  test("ends the autoscaler exercise with the gallery's example", () => {
+    const chapter = BUILT_IN.find(({ id }) => id === "tuning");
+    const { solution, given } = figuresOf(chapter).find(({ id }) => id === "autoscaler").code;
+    const example = readFileSync("examples/agents/autoscaler.ex", "utf8");
+    // The chapter's agents also keep the number of workers in their state, where the goal reads it.
+    expect(example).toContain(solution.replaceAll(/workers: \w+, /g, ""));
+    expect(example.slice(example.indexOf("defmodule App do")).trim()).toBe(given.trim());
+  });
+
   test("links to the dashboard with the settings of the figure that it continues", () => {
     const chapter = BUILT_IN.find(({ id }) => id === "agents");
     const { scenario, parameters } = figuresOf(chapter).find(({ id }) => id === "vote");
