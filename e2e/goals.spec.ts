@@ -76,6 +76,51 @@ test("on a phone, the mailbox's goal fits the window, and no label covers anothe
   expect(await overflowOf(page, "mailbox-limit")).toEqual([0, 0]);
 });
 
+for (const [chapter, id, missed] of [
+  ["agents", "sale", "Missed. Shifts overpaid: 2"],
+  ["tuning", "autoscaler", "Missed. Late or failed:"],
+] as const)
+  test(`the goal “${id}” is missed by its code, and met after an edit with keys`, async ({ page }) => {
+    test.slow();
+    await page.goto(`./#/course/${chapter}`);
+    const figure = page.locator(`.chapter-figure[data-figure=${id}]`);
+    const code = figure.getByRole("textbox", { name: "Elixir code" });
+    const run = async (): Promise<void> => {
+      await code.press("Control+Enter");
+      await expect(figure.getByLabel("Virtual time")).toBeVisible({ timeout: 60_000 });
+    };
+    await run();
+    await expect(figure.getByRole("list", { name: "Goal" })).toContainText(missed, { timeout: 90_000 });
+    await figure.getByText("Show a solution").press("Enter");
+    await code.fill(await figure.locator("details[open] pre").innerText());
+    await run();
+    await expect(figure.locator(".challenge-status")).toContainText("Goal met", { timeout: 90_000 });
+    await page.emulateMedia({ media: "print" });
+    await expect(figure.locator("details", { hasText: "The rest of the file" }).locator("pre")).toBeVisible();
+  });
+
+test("a teacher's model is printed only once the chapter's code is allowed", async ({ page }) => {
+  await page.addInitScript(() => {
+    window.print = () => document.body.setAttribute("data-printed", "");
+  });
+  await page.goto("./#/course");
+  await page.getByLabel("Chapter file").setInputFiles("src/teaching/course/testkit/own-model.md");
+  const stillsOnPaper = async (): Promise<number> => {
+    await page.getByRole("button", { name: /^Print/ }).click();
+    await expect(page.locator("body[data-printed]")).toBeAttached({ timeout: 60_000 });
+    await page.evaluate(() => document.body.removeAttribute("data-printed"));
+    await page.emulateMedia({ media: "print" });
+    await expect(page.locator(".goal-printed")).toBeVisible();
+    const count = await page.locator(".chapter-still").count();
+    await page.emulateMedia({ media: "screen" });
+    return count;
+  };
+  expect(await stillsOnPaper()).toBe(0);
+  await page.locator(".chapter-example").getByRole("button", { name: "Run", exact: true }).click();
+  await page.getByRole("button", { name: "Allow this chapter’s code" }).click();
+  expect(await stillsOnPaper()).toBe(1);
+});
+
 test("the course continues in the furthest chapter with a met goal", async ({ page }) => {
   const chapters = { time: { solved: ["goal:lease"] }, "finding-bugs": { solved: ["goal:compromise"] } };
   await page.addInitScript(

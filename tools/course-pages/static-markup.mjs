@@ -63,6 +63,8 @@ export function staticMarkup(screen) {
   for (const element of all(".program-code, .figure-picture")) element.setAttribute("tabindex", "0");
   // A reader mode drops what is hidden from screen readers.
   for (const code of all(".program-code > pre")) code.removeAttribute("aria-hidden");
+  // Folded code is open only on paper.
+  for (const folded of all(".program-folded")) folded.removeAttribute("open");
   for (const heading of all("h2[data-section]")) heading.id = heading.getAttribute("data-section") ?? "";
   for (const name of ["id", "tabindex"]) page.removeAttribute(name);
   page.querySelector(".chapter-header")?.insertAdjacentHTML("beforeend", `<p class="hint">${NOTE}</p>`);

@@ -1,6 +1,7 @@
 // The check of a chapter runs the models that the chapter defines.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { attach } from "../../host/attachments/attach.ts";
 import { createOutputView } from "../../host/views/output-view.ts";
 import { openFigure } from "./checker/figure-run.ts";
 import { verifyChapter } from "./checker/verify-chapter.tsx";
@@ -22,11 +23,18 @@ test.each([
   ["n + 5", "n + 2", /^1-t.md:9: the solution code misses “The total is at least 30”/],
   ["n + 1", "n + * 1", /^1-t.md:15: count.ex:4: .*SyntaxError/],
   ["n + 5", "n + * 5", /^1-t.md:15: with the solution's code, count.ex:4: .*SyntaxError/],
+  ["use MABEAM.Agent, count: 2, results", "# results", /^1-t.md:15: .*needs code with “use MABEAM.Agent”/],
   ["results/total", "results/sum", /^1-t.md:9: the run has no “results\/sum”/],
   ["state.got + 1", "state.gut + 1", /^1-t.md:39: .*handle_message.*gut/],
   [/$/, "\n~~~output\ngot :pong\n~~~\n", /^1-t.md:39: this code prints:\n.*got :ping/],
 ])("%s as %j is reported", async (from, to, mistake) => {
   expect(await check(TEXT.replace(from, to))).toEqual([expect.stringMatching(mistake)]);
+});
+
+test("a script that only prints “use MABEAM.Agent” is checked as a script", async () => {
+  const script = '~~~elixir run\nIO.puts("Write use MABEAM.Agent")\n~~~\n';
+  expect(await check(`# T\n\n${script}~~~output\nWrite use MABEAM.Agent\n~~~\n`)).toEqual([]);
+  expect(readChapter("1-t.md", `# T\n\n${script}`).error).toContain("an “output” block");
 });
 
 test("a failed callback meets no condition, although it stops the count below its limit", async () => {
@@ -63,6 +71,13 @@ const size = 5;
 `;
   expect(await check(text)).toEqual([expect.stringContaining("add --allow-code")]);
   expect(await check(text, { allowsCode: true })).toEqual([]);
+});
+
+test("a “set:” line does not run an attached text as TypeScript unless that is allowed", async () => {
+  const code = attach("other.ts", 'throw new Error("it ran");');
+  const text = `# T\n\n~~~figure a\ntitle: A\nscenario: platform\nuntil: 1 s\nset: code = ${code}\n~~~\n`;
+  expect(await check(text)).toEqual([expect.stringContaining("add --allow-code")]);
+  expect(await check(text, { allowsCode: true })).toEqual([expect.stringContaining("it ran")]);
 });
 
 test("a block with a team beside a service has the traffic button and the service's results", async () => {

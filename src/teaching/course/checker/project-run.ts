@@ -27,6 +27,8 @@ export async function openProject(spec: FigureSpec): Promise<Run> {
       return () => undefined;
     })?.result;
   const scenario = isElixirFile(project.fileName) ? await scenarioOfElixir(project) : checkCode(project);
+  if (!isElixirFile(project.fileName) && scenario.id !== spec.scenario)
+    throw new Error("a figure's TypeScript must end with “export default definePlatform(…)”");
   installScenario(scenario);
   try {
     return accepted(await openSpec(spec, async (name) => ensure(storedBytes(name), `${name} is attached`)));

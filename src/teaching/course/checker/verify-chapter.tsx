@@ -3,8 +3,11 @@
 import { runInNewContext } from "node:vm";
 import { renderToStaticMarkup } from "react-dom/server";
 import { LESSONS } from "../../../catalog/lessons.ts";
+import { isElixirFile } from "../../../elixir/project/files.ts";
+import { fileNameOf } from "../../../engine/world/attachments.ts";
 import { describeAction } from "../../../engine/world/input.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
+import { codeIn } from "../../../host/user-code.ts";
 import { readOutput } from "../../../host/views/output-view.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { runProgram } from "../host/run-program.ts";
@@ -95,10 +98,14 @@ async function verifyRun(
   block: FigureBlock,
   claims: readonly Claim[],
   report: Report,
-  { isBuiltIn, onFacts, onEnd, onRemark }: VerifyOptions,
+  { isBuiltIn, allowsCode, onFacts, onEnd, onRemark }: VerifyOptions,
 ): Promise<{ readonly scenario: Scenario; readonly verdicts: readonly Verdict[] } | undefined> {
   const options = await figureOptions(block, isBuiltIn);
   if (!options.ok) return void report(options.error.line, options.error.cause);
+  // The file's name decides how it runs, and a `set:` or `control:` line can give any block's text another name.
+  const code = codeIn(options.value.parameters);
+  if (code && !isElixirFile(fileNameOf(code)) && !allowsCode)
+    return void report(block.code?.line ?? block.line, NEEDS_ALLOW_CODE);
   const figure = await openFigure(options.value);
   await figure.press(0);
   const endUs = figure.endUs();
@@ -150,9 +157,8 @@ export async function verifyFigure(
   report: Report,
   options: VerifyOptions,
 ): Promise<void> {
-  const { isBuiltIn = false, onAttempt, onRemark, onMetInMiddle } = options;
+  const { isBuiltIn = false, allowsCode = false, onAttempt, onRemark, onMetInMiddle } = options;
   const { goal } = block;
-  if (block.code?.language === "ts" && !options.allowsCode) return report(block.code.line, NEEDS_ALLOW_CODE);
   const first = await verifyRun(block, claims, report, options);
   if (first === undefined || goal === undefined) return;
   await verifyGoal({
@@ -161,7 +167,7 @@ export async function verifyFigure(
     atStart: first.verdicts,
     attempt: async (changed, reportOfRun) =>
       (
-        await verifyRun(changed, [], reportOfRun, { isBuiltIn, onRemark }).catch((error: Error) =>
+        await verifyRun(changed, [], reportOfRun, { isBuiltIn, allowsCode, onRemark }).catch((error: Error) =>
           reportOfRun(block.code?.line ?? block.line, error.message),
         )
       )?.verdicts ?? [],

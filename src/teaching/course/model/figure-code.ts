@@ -1,6 +1,6 @@
 /** A model whose code is written in the chapter: the file that a figure runs, and the figure of a block that has none. */
 
-import { definesAgents } from "../../../elixir/project/files.ts";
+import { definesAgents, runsOnPlatform } from "../../../elixir/project/files.ts";
 import { NEWEST_EDITION } from "../../../engine/world/edition.ts";
 import type { FigureBlock, FigureCode } from "./chapter.ts";
 
@@ -12,7 +12,15 @@ export const PLAY_LABEL = "Watch it";
 
 const DEFAULT_UNTIL_US = 10_000_000;
 
-export const hasAgents = (text: string): boolean => definesAgents([{ text }]);
+/** A script that only prints these words stays a script. */
+export const hasAgents = (text: string): boolean =>
+  definesAgents([{ text: text.replace(/"""[\s\S]*?"""|"(?:\\.|[^"\\\n])*"/g, '""') }]);
+
+/** Why a figure cannot run this code, if that shows without compiling it. */
+export function whyNoModel(code: FigureCode): string | undefined {
+  if (code.language !== "elixir" || runsOnPlatform([joinFile("", code)])) return undefined;
+  return "a figure without a “scenario:” needs code with “use MABEAM.Agent”, or a service with “def platform_feature”";
+}
 
 /** The editable code comes first, so that the line of a mistake is its line in the editor. */
 export function joinFile(

@@ -110,7 +110,7 @@ function CodeOutput({ player, hasGoal }: { readonly player: Player; readonly has
   return (
     <>
       {team && !hasGoal && (
-        <div className="figure-footer">
+        <div className="figure-footer picture-choice">
           <Choice
             label="Picture"
             value={team.picture}
@@ -170,7 +170,11 @@ interface LiveFigureProps extends ChapterFigureProps {
   readonly isUnnumbered?: boolean;
 }
 
-async function approvedOptions(block: FigureBlock, isBuiltIn: boolean): ReturnType<typeof figureOptions> {
+/** Call it only once the chapter's code is approved. */
+export async function approvedOptions(
+  block: FigureBlock,
+  isBuiltIn: boolean,
+): ReturnType<typeof figureOptions> {
   const options = await figureOptions(block, isBuiltIn);
   const code = block.code && options.ok ? codeIn(options.value.parameters) : undefined;
   if (code !== undefined) approveCode(code);

@@ -143,7 +143,7 @@ function Article({
   const ownText = entry.source?.text;
   const isListed = useChapters().some(({ id }) => id === entry.id);
   const isPrinting = useIsPrinting();
-  const { stills, isDrawing, print } = useStills(chapter);
+  const { stills, isDrawing, print } = useStills(chapter, ownText);
   const [printsAnswers, setPrintsAnswers] = useState(true);
   const hidesAnswers = isPrinting && !printsAnswers;
   const context = useMemo(

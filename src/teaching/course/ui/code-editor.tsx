@@ -46,7 +46,7 @@ export function useModelRun(initial?: string): readonly [ModelRun, EditorProps["
 /** The texts of the teachers' chapters whose code the reader has agreed to run during this visit. */
 const approvedChapters = new Set<string>();
 
-function needsApproval(ownText: string | undefined): boolean {
+export function needsApproval(ownText: string | undefined): boolean {
   return ownText !== undefined && !approvedChapters.has(ownText);
 }
 
@@ -104,9 +104,10 @@ export function FoldedCode({
   title,
   code,
 }: Readonly<Record<"title" | "code", string | undefined>>): ReactNode {
+  const { isPrinting } = useChapter();
   if (code === undefined) return null;
   return (
-    <details className="program-folded">
+    <details className="program-folded" open={isPrinting}>
       <summary>{title}</summary>
       <Listing text={<ElixirCode code={code} />} />
     </details>

@@ -12,7 +12,7 @@ import { CODE_PARAMETER, EXAMPLE_PROJECTS, isExampleProject } from "../../../hos
 import type { FigureOptions } from "../../../web/figures/spec.ts";
 import { firstPageOf, PAGE_IDS } from "../../../web/navigation/index.ts";
 import type { FigureBlock, FigureCode } from "../model/chapter.ts";
-import { joinFile, PLAY_LABEL } from "../model/figure-code.ts";
+import { joinFile, PLAY_LABEL, whyNoModel } from "../model/figure-code.ts";
 import { releasedOpening, setEdition } from "../model/released-presets.ts";
 
 export interface Mistake {
@@ -101,7 +101,11 @@ export async function figureOptions(
     button,
     ...range,
   };
-  if (block.code !== undefined) return ok({ ...options, ...(await codeOptions(block, block.code)) });
+  if (block.code !== undefined) {
+    const cause = whyNoModel(block.code);
+    if (cause !== undefined) return err({ line: block.code.line, cause });
+    return ok({ ...options, ...(await codeOptions(block, block.code)) });
+  }
   if (AGENT_EXAMPLES.includes(scenario)) {
     // The first text stays, so that a chapter's claims still hold when the example changes.
     const code = EXAMPLE_REFERENCES.find((reference) => fileNameOf(reference) === scenario) ?? "";

@@ -11,7 +11,8 @@ import { useMedia } from "../../../web/widgets/use-media.ts";
 import type { Chapter, FigureBlock } from "../model/chapter.ts";
 import { figuresOf } from "../model/contents.ts";
 import { COLUMN_PX, runKeyOf, type Still, type Stills } from "../model/still.ts";
-import { figureOptions } from "./figure-options.ts";
+import { approvedOptions } from "./chapter-figure.tsx";
+import { needsApproval } from "./code-editor.tsx";
 
 const FILES = import.meta.glob<Stills>("../chapters/stills/*.json", { import: "default" });
 
@@ -29,8 +30,9 @@ async function loadStills(chapter: Chapter): Promise<ReadonlyMap<string, Still>>
   return new Map((await Promise.all(entries)).flat());
 }
 
-async function drawStill(block: FigureBlock): Promise<Still | undefined> {
-  const options = await figureOptions(block);
+async function drawStill(block: FigureBlock, ownText: string | undefined): Promise<Still | undefined> {
+  if (block.code !== undefined && needsApproval(ownText)) return undefined;
+  const options = await approvedOptions(block, false);
   if (!options.ok) return undefined;
   const spec = figureSpec(options.value);
   const renderer = (await loadRenderer())(spec, COLUMN_PX);
@@ -58,7 +60,7 @@ interface Printer {
   print(): Promise<void>;
 }
 
-export function useStills(chapter: Chapter): Printer {
+export function useStills(chapter: Chapter, ownText: string | undefined): Printer {
   const built = useCode(useCallback(() => loadStills(chapter), [chapter])).code;
   const [drawn, setDrawn] = useState<Printer["stills"]>();
   const [isDrawing, setIsDrawing] = useState(false);
@@ -75,7 +77,7 @@ export function useStills(chapter: Chapter): Printer {
     const all = new Map(drawn ?? built);
     for (const block of figuresOf(chapter).filter(({ id }) => !all.has(id))) {
       // A figure that cannot be drawn is printed as it is on the screen, where it says why.
-      const still = await drawStill(block).catch(() => undefined);
+      const still = await drawStill(block, ownText).catch(() => undefined);
       if (!isShown.current) return;
       if (still !== undefined) all.set(block.id, still);
     }
