@@ -110,9 +110,11 @@ function Figures({ board, index, row }: MomentProps & { readonly row: Row }): Re
           ))}{" "}
           full
         </span>
-        <span>
-          <i data-trial /> trial
-        </span>
+        {board.rows.some((one) => one.variable?.trials.length) && (
+          <span>
+            <i data-trial /> trial
+          </span>
+        )}
       </>
     );
   const tried = variable?.trials.filter(({ span }) => covers(span, board.timeS[index])) ?? [];
