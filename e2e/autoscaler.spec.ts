@@ -6,6 +6,7 @@ import { test } from "./test.ts";
 import { advance, openPaused, seek } from "./virtual-time.ts";
 
 test("the autoscaler meets a surge on the Overview, and one press compares three runs", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
   await openPaused(page, "#/run/supervision-basics?t=0.1");
   await page.getByRole("button", { name: /^Scenario:/ }).click();
   await page.getByRole("searchbox").pressSequentially("autoscaler");
@@ -22,7 +23,9 @@ test("the autoscaler meets a surge on the Overview, and one press compares three
   const workers = await value.textContent();
   await expect(main).toContainText(new RegExp(`The agents raised the workers from\\s3 to\\s${workers}\\.`));
 
-  await page.getByRole("button", { name: "Compare your agents" }).press("Enter");
+  const compare = page.getByRole("button", { name: "Compare your agents" });
+  await expect(compare).toBeInViewport();
+  await compare.press("Enter");
   const comparison = page.getByRole("region", { name: "Comparison" });
   await expect(comparison).toContainText("Your agents had the fewest late or failed requests.", {
     timeout: 60_000,
@@ -33,6 +36,7 @@ test("the autoscaler meets a surge on the Overview, and one press compares three
     /^Built-in tuner/,
     /^No tuning/,
   ]);
+  await expect(comparison.getByRole("heading", { name: /^No tuning/ })).toBeInViewport();
   const figures = await comparison.locator("dl > div:first-child dd").allTextContents();
   const [team = 0, builtIn = 0, untuned = 0] = figures.map((text) => Number(text.replace(/\D/g, "")));
   expect(team).toBeLessThan(builtIn);

@@ -57,7 +57,10 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
   const introduction = useRun(({ parameters }) => introductionOf(parameters, figures, service)) ?? "";
   const isCompared = params["untuned"] === true && chart.canCompare;
   const untuned = useUntuned(isCompared);
-  const toggle = useComparisonToggle(isCompared, chart.hasBuiltInTuner, push);
+  // A user's own team runs beside the editor, where the chart's card is below the window.
+  const isInIntro = service?.teamSize !== undefined;
+  const button = useComparisonToggle({ isCompared, isInIntro, hasBuiltInTuner: chart.hasBuiltInTuner }, push);
+  const toggle = chart.canCompare && !isInIntro ? button : null;
   const hasChosen = Boolean(params["variable"]);
   const press = useCallback(
     (action: Action) => {
@@ -72,6 +75,7 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
       <div className="overview">
         <PageIntro text={introduction}>
           <FaultButtons act={press} {...{ offers, slowMotion }} />
+          {chart.canCompare && isInIntro && button}
         </PageIntro>
         <IncidentCards
           suggestion={(offers.traffic ?? offers.handwriting ?? offers.crash).title}
@@ -83,12 +87,7 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
           <>
             <ClusterCard {...props} slowMotion={slowMotion} />
             <div className="overview-side">
-              <ChartCards
-                chart={chart}
-                digits={loop?.handwriting?.digits}
-                dip={loop?.dip}
-                toggle={chart.canCompare ? toggle : null}
-              />
+              <ChartCards chart={chart} digits={loop?.handwriting?.digits} dip={loop?.dip} toggle={toggle} />
               {service?.isTuned === false ? null : (
                 <VariableCard track={variable} rules={data.challenge?.rules} push={push} />
               )}
@@ -103,8 +102,7 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
 
 /** A press replaces the card that holds the button, so the next card's button takes over the focus. */
 function useComparisonToggle(
-  isCompared: boolean,
-  hasBuiltInTuner: boolean,
+  { isCompared, isInIntro, hasBuiltInTuner }: Record<"isCompared" | "isInIntro" | "hasBuiltInTuner", boolean>,
   push: ReturnType<typeof usePush>,
 ): ReactNode {
   const wasPressed = useRef(false);
@@ -112,7 +110,7 @@ function useComparisonToggle(
     () => (
       <button
         type="button"
-        className={isCompared ? "button" : "link-button"}
+        className={isInIntro ? "button button-plain" : isCompared ? "button" : "link-button"}
         ref={(button) => {
           if (button === null || !wasPressed.current) return;
           wasPressed.current = false;
@@ -130,6 +128,6 @@ function useComparisonToggle(
             : "Compare without tuning"}
       </button>
     ),
-    [isCompared, hasBuiltInTuner, push],
+    [isCompared, isInIntro, hasBuiltInTuner, push],
   );
 }
