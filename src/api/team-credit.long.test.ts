@@ -1,6 +1,8 @@
 // What the cards, the timeline and the comparison tell of a user's own team beside a service.
 
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { incidentText } from "../analysis/incident/cards.ts";
 import { readIncident, readIncidents } from "../analysis/incident/read-incident.ts";
@@ -238,4 +240,23 @@ test("the autoscaler's rivals are the example service with and without its built
   const { tuned, untuned } = comparison.find(({ id }) => id === "in_time");
   expect(lateOrFailed).toMatchObject({ builtIn: tuned.bad, untuned: untuned.bad });
   expect(lateOrFailed.team).toBeLessThan(tuned.bad);
+});
+
+test.each([
+  ['listAgents(ctx, "idle")', false],
+  ['sendToAgent(ctx, "agent_30", "hello")', false],
+  ['sendToAgent(ctx, "agent_01", "hello")', true],
+])("a service that calls %s is compared with the built-in tuner: %s", async (call, isCompared) => {
+  const file = join(mkdtempSync(join(tmpdir(), "team-")), "service.ts");
+  const team = `variables: [{ name: "workers", setting: "app.workers" }],
+    agents: { idle: { count: 30, state: 0, onMessage: () => 0 } } });\n`;
+  const text = readFileSync("examples/request-service.ts", "utf8")
+    .replace("import { definePlatform,", "import { listAgents, sendToAgent, definePlatform,")
+    .replace('recordMetric(ctx, "app.sent");', `$& ${call};`)
+    .replace(/variables: \[[\s\S]*(?=export default)/, team);
+  writeFileSync(file, text);
+  const { stdout } = await runCommand(process.cwd(), ["run", file, "--until", "3s", "--compare-untuned"]);
+  expect(stdout).toContain(
+    isCompared ? "Built-in tuner: 0 late or failed" : "The built-in tuner is left out",
+  );
 });

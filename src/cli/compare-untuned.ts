@@ -10,6 +10,7 @@ import {
   CONTENDERS,
   type Contender,
   describeVerdict,
+  WITHOUT_BUILT_IN_TUNER,
 } from "../analysis/tuning/team-verdict.ts";
 import { defaultsOf } from "../engine/world/edition.ts";
 import type { World } from "../engine/world/world.ts";
@@ -56,6 +57,18 @@ function countLost({ nodes }: World): number {
   return readClientFigures(nodes)?.readLateOrFailed(nodes) ?? 0;
 }
 
+/** A service that asks for the team, as with `listAgents(ctx, kind)`, throws in the run that lacks it. */
+function tryBuiltInTuner(plan: RunPlan, repeat: (changed: Partial<RunPlan>) => World): World | undefined {
+  const scenario = plan.scenario.withBuiltInTuner?.();
+  if (scenario === undefined) return undefined;
+  const parameters = { ...defaultsOf(scenario.parameters, plan.parameters), ...plan.parameters };
+  try {
+    return repeat({ scenario, parameters });
+  } catch {
+    return undefined;
+  }
+}
+
 /** The other runs end where the first did, which is early if an invariant broke. */
 export function compareUntuned({ world }: Run, plan: RunPlan): UntunedComparison {
   const repeat = (changed: Partial<RunPlan>): World => {
@@ -64,21 +77,12 @@ export function compareUntuned({ world }: Run, plan: RunPlan): UntunedComparison
     return run.world;
   };
   const untuned = repeat({ parameters: { ...plan.parameters, tuning: "off" } });
-  const scenario = plan.scenario.withBuiltInTuner?.();
-  const builtIn =
-    scenario &&
-    repeat({
-      scenario,
-      parameters: { ...defaultsOf(scenario.parameters, plan.parameters), ...plan.parameters },
-    });
+  const builtIn = tryBuiltInTuner(plan, repeat);
   const [nodes, others] = [world.nodes, untuned.nodes];
+  const lost = { tuned: countLost(world), untuned: countLost(untuned) };
   return {
-    lost: { tuned: countLost(world), untuned: countLost(untuned) },
-    lateOrFailed: builtIn && {
-      team: countLost(world),
-      builtIn: countLost(builtIn),
-      untuned: countLost(untuned),
-    },
+    lost,
+    lateOrFailed: builtIn && { team: lost.tuned, builtIn: countLost(builtIn), untuned: lost.untuned },
     counters: listCounters(world).map((chart) => ({
       ...{ id: chart.id, title: chart.title },
       tuned: readCounterTotal(chart, world),
@@ -104,8 +108,8 @@ function goalLines({ tuned, untuned }: UntunedComparison["goals"]): string[] {
   return [...linesOf("tuned metric in the whole run:", false), ...linesOf("constraints:", true)];
 }
 
-function verdictLines(lost: UntunedComparison["lateOrFailed"]): string[] {
-  if (lost === undefined) return [];
+function verdictLines({ scenario }: World, lost: UntunedComparison["lateOrFailed"]): string[] {
+  if (lost === undefined) return scenario.withBuiltInTuner ? [WITHOUT_BUILT_IN_TUNER, ""] : [];
   const rows = CONTENDERS.map((id) => `  ${CONTENDER_TITLES[id]}: ${formatCount(lost[id])} late or failed`);
   return [describeVerdict(lost), ...rows.map((row) => row.replaceAll(NBSP, " ")), ""];
 }
@@ -140,7 +144,7 @@ export function comparisonLines(
   if (service && !service.objectiveIds?.length)
     lines.unshift(`  The requests of ${service.id} are not counted. Declare an objective to compare them.`);
   return [
-    ...verdictLines(lateOrFailed),
+    ...verdictLines(world, lateOrFailed),
     ...(lines.length === 0 && counters.length > 0 ? [] : ["missed in the whole run:"]),
     ...lines.map((line) => printable(line.replaceAll(NBSP, " "))),
     ...counterLines(counters),

@@ -34,7 +34,8 @@ interface Followed {
   readonly run: Run;
   readonly curves: Map<string, Map<number, number>>;
   readonly seconds: UntunedCurves["clients"][number][];
-  readonly builtIn: Pick<Followed, "run" | "seconds"> | undefined;
+  /** It is dropped if it fails. */
+  builtIn: Pick<Followed, "run" | "seconds"> | undefined;
   /** The totals of each counter, by time. */
   readonly counters: Map<string, Map<number, number>>;
   readonly totals: TimedTotals[];
@@ -58,16 +59,17 @@ export class UntunedRun {
       if (!opened.ok) return opened;
       this.#open = opened.value;
     }
-    const { run, curves, seconds, builtIn, counters, totals, wholeRun } = this.#open as Followed;
+    const open = this.#open as Followed;
+    const { run, curves, seconds, counters, totals, wholeRun } = open;
     const { world } = run;
     while (world.nowUs + STEP_US <= untilUs) {
       run.advance(world.nowUs + STEP_US, Number.POSITIVE_INFINITY);
       wholeRun.set(world.nowUs, { quantiles: record(run, curves), goals: readGoalLevels(world.nodes) });
       const atS = world.nowUs / 1_000_000;
-      builtIn?.run.advance(world.nowUs, Number.POSITIVE_INFINITY);
+      advanceBuiltIn(open);
       if (Number.isInteger(atS)) {
         totals.push({ atS, totals: readOutcomeTotals(world.nodes) });
-        for (const one of [{ run, seconds }, builtIn]) {
+        for (const one of [{ run, seconds }, open.builtIn]) {
           const second = one && readNewestSecond(one.run.world);
           if (second) one.seconds.push(second);
         }
@@ -88,7 +90,7 @@ export class UntunedRun {
       id,
       [...curve].filter(([atS]) => isRecent(atS)),
     ]);
-    const rival = builtIn && { builtInClients: builtIn.seconds.filter(({ atS }) => isRecent(atS)) };
+    const rival = open.builtIn && { builtInClients: open.builtIn.seconds.filter(({ atS }) => isRecent(atS)) };
     const isThere = world.nowUs + STEP_US > untilUs;
     const { [SCORE_CURVE]: score = [], ...objectives } = Object.fromEntries(recent);
     const atUs = Math.min(world.nowUs, untilUs);
@@ -119,6 +121,15 @@ export class UntunedRun {
     for (const input of added) world.schedule(input);
     open.spec = spec;
     return true;
+  }
+}
+
+/** A service that asks for the team, as with `listAgents(ctx, kind)`, throws in the run that lacks it. */
+function advanceBuiltIn(open: Followed): void {
+  try {
+    open.builtIn?.run.advance(open.run.world.nowUs, Number.POSITIVE_INFINITY);
+  } catch {
+    open.builtIn = undefined;
   }
 }
 

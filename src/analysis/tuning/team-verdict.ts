@@ -19,6 +19,9 @@ const SUBJECTS: Readonly<Record<Contender, string>> = {
   untuned: "the run without tuning",
 };
 
+export const WITHOUT_BUILT_IN_TUNER =
+  "The built-in tuner is left out, because the service fails without your agents.";
+
 /** Two runs with equal settings differ by about this share. */
 const NOISE = 0.03;
 

@@ -4,6 +4,7 @@ import { memo, type ReactNode, useEffect } from "react";
 import type { CounterSeries } from "../../../../analysis/cluster/counters.ts";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { missesText, type ObjectiveCost } from "../../../../analysis/tuning/objective-costs.ts";
+import { WITHOUT_BUILT_IN_TUNER } from "../../../../analysis/tuning/team-verdict.ts";
 import { isTuningUnhelpful } from "../../../../analysis/tuning/tuning-verdict.ts";
 import { sumBy } from "../../../../engine/numeric/index.ts";
 import { differenceStore, type Untuned } from "../../../../web/compare/untuned-store.ts";
@@ -57,7 +58,8 @@ export const Comparison = memo(function Comparison(props: ComparisonProps): Reac
     untuned.curves === null ||
     chart.spanS[1] - reachedS > (playing ? LAG_MAX_S : 1) ||
     (!playing && !untuned.curves.isThere);
-  const Runs = chart.hasBuiltInTuner ? ThreeRuns : TwoRuns;
+  const Runs =
+    chart.hasBuiltInTuner && (untuned.curves === null || untuned.curves.builtInClients) ? ThreeRuns : TwoRuns;
   return <Runs {...props} {...{ reachedS, isBehind }} />;
 });
 
@@ -130,7 +132,11 @@ function TwoRuns({
       <header>
         <h3>{curves?.title ?? "What tuning changed"}</h3>
         <span className="part-hint">
-          {hasOwnChange ? "Your own changes are in both runs." : curves?.window}
+          {chart.hasBuiltInTuner
+            ? WITHOUT_BUILT_IN_TUNER
+            : hasOwnChange
+              ? "Your own changes are in both runs."
+              : curves?.window}
         </span>
         {!isBehind && <SearchOffer {...{ chart, other }} />}
         <Button onPress={() => startSweepOf(variableOf(subject))}>Try fixed values</Button>
