@@ -1,5 +1,6 @@
 /** The runs that the agents' tuning of the batch size is measured against: no tuning, and the best fixed size in hindsight. */
 
+import { findMeanMs } from "../../../analysis/cluster/mean-latency.ts";
 import type { TrafficSecond } from "../../../analysis/cluster/traffic.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
@@ -33,11 +34,10 @@ export function listBaselines(run: RunSpec, sizes = FIXED_SIZES): readonly RunSp
 export function measureCost(seconds: readonly TrafficSecond[], { inputs }: Pick<RunSpec, "inputs">): RunCost {
   const surgeUs = inputs.find(({ action }) => action.kind === "set_inference_load")?.atUs ?? Infinity;
   const normal = seconds.filter(({ atS }) => atS * SECOND_US <= surgeUs);
-  const answers = sumBy(normal, ({ succeeded }) => succeeded);
   return {
     failed: sumBy(seconds, ({ failed }) => failed),
     late: sumBy(seconds, ({ late }) => late ?? 0),
-    normalMs: answers === 0 ? null : sumBy(normal, (one) => one.succeeded * (one.meanMs ?? 0)) / answers,
+    normalMs: findMeanMs(normal),
   };
 }
 

@@ -1,9 +1,9 @@
 /** The figures of a user's own team, the built-in tuner and no tuning, over the seconds that all three runs have covered. */
 
+import { findMeanMs } from "../../../../analysis/cluster/mean-latency.ts";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
 import { CONTENDER_TITLES, CONTENDERS, describeVerdict } from "../../../../analysis/tuning/team-verdict.ts";
-import { sumBy } from "../../../../engine/numeric/index.ts";
 import type { UntunedCurves } from "../../../../host/compare-protocol.ts";
 import { lostUntil } from "./differences.ts";
 import type { RunColumn } from "./run-columns.tsx";
@@ -18,13 +18,6 @@ const HINTS = {
   builtIn: "Trials for the lowest mean response time",
   untuned: "Your agents' proposals are refused",
 } as const;
-
-function findMeanMs(seconds: readonly TrafficSecond[]): number | null {
-  const answers = sumBy(seconds, ({ succeeded }) => succeeded);
-  return answers === 0
-    ? null
-    : sumBy(seconds, ({ meanMs, succeeded }) => (meanMs ?? 0) * succeeded) / answers;
-}
 
 /** Without `others`, which are still being computed, there are no figures and no verdict. */
 export function compareThreeRuns(

@@ -1,5 +1,6 @@
 /** The rivals of a round, and how all three runs are scored. */
 
+import { findMeanMs } from "../../../../analysis/cluster/mean-latency.ts";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import { sumBy } from "../../../../engine/numeric/index.ts";
@@ -47,11 +48,10 @@ export function scoreOf(
   if (untilS > (seconds.at(-1)?.atS ?? 0) && untilS > ROUND.startS) return undefined;
   const counted = seconds.filter(({ atS }) => atS > ROUND.startS && atS <= untilS);
   const quiet = counted.filter(({ atS }) => atS <= ROUND.surgeS || atS > ROUND.surgeEndS + DRAIN_S);
-  const answers = sumBy(quiet, ({ succeeded }) => succeeded);
-  const totalMs = sumBy(quiet, ({ succeeded, meanMs }) => succeeded * (meanMs ?? 0));
+  const meanMs = findMeanMs(quiet);
   return {
     lost: sumBy(counted, ({ late, failed }) => (late ?? 0) + failed),
-    quietMs: answers === 0 ? null : Math.round(totalMs / answers),
+    quietMs: meanMs === null ? null : Math.round(meanMs),
     goals,
   };
 }
