@@ -60,6 +60,7 @@ test.each([
   ["workers:8+app.workers:9", "app.workers is given twice"],
   ["workers:8:6-25", 'write the range of workers as MIN..MAX; got "6-25"'],
   ["workers:8:6..65", /workers must be .*64/],
+  ["workers:", "workers must be a whole number"],
   ["workers:8.5", "workers must be a whole number"],
   ["workers:8:..9", "workers must be a whole number"],
   ["workers:8:25..6", "lower end first"],
@@ -76,6 +77,16 @@ test("a run without ranges does not list the parameter, and the variables' own l
     expect(overridesIn(platform.parameters, given)).not.toHaveProperty("ranges");
   }
   expect((await runWith("workers:4:1..64")).report.hash).toBe((await runWith("")).report.hash);
+});
+
+test("a text variable can be held at its empty value, as a search does", async () => {
+  const variables = [{ name: "label", type: "string", initial: "", objective }];
+  const app = defineFeature({ id: "app", metrics: { "app.cost": { kind: "gauge" } }, variables });
+  const { currentOf } = await runTuning(definePlatform({ edition: "latest", features: [app] }), {
+    until: "1s",
+    parameters: { ranges: formatRanges([{ name: "label", start: "" }]) },
+  });
+  expect(currentOf("label")).toBe("");
 });
 
 test("a person can still set a value outside the range", async () => {

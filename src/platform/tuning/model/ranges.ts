@@ -59,7 +59,7 @@ export function parseRanges(
   const ranges: VariableRange[] = [];
   // A plus before a digit belongs to an exponent.
   for (const part of text.split(/[\s,;+]+(?![\d\s,;+])/).filter(Boolean)) {
-    const [, name, start = "", span] = /^([^:]+):([^:]+)(?::([^:]+))?$/.exec(part) ?? [];
+    const [, name, start = "", span] = /^([^:]+):([^:]*)(?::([^:]+))?$/.exec(part) ?? [];
     if (name === undefined)
       return err(`write NAME:START:MIN..MAX, NAME:START:CHOICE/CHOICE or NAME:VALUE; got "${part}"`);
     const variable = live.find(({ spec, definition }) => spec.name === name || definition.setting === name);
