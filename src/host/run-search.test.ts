@@ -146,6 +146,12 @@ describe("the advice", () => {
     expect(text.detail).toMatch(/^The best missed the objective “In time”\./);
   });
 
+  test("does not deny that values met the constraint on some seeds", async () => {
+    const few = variable("size", 3, { min: 1, max: 3 });
+    const { text } = await search([few], (_, seed) => ({ cost: seed === 3 ? 2 : 0.5 }));
+    expect(text.headline).toMatch(/^No tested value met all objectives and constraints on every seed;/);
+  });
+
   test("is one value if only one is safe, and the run's own if no other is better", async () => {
     const few = variable("size", 3, { min: 1, max: 8 });
     const only = await search([few], (value) => ({ bad: value === 5 ? 0 : 900 }));
@@ -192,7 +198,7 @@ describe("the advice", () => {
   });
 });
 
-test.each([1, 2, 3, 5])(
+test.each([1, 2, 3, 4, 5])(
   "on erratic services of %i variables, the budget and the constraints hold",
   async (count) => {
     const variables = Array.from({ length: count }, (_, at) => variable(`v${at}`, 3, { min: 1, max: 100 }));

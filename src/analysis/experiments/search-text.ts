@@ -48,7 +48,7 @@ export function describeSearch(
 function describeAdvice(
   { variables }: SearchPlan,
   state: SearchState,
-  { advice, isComplete }: Facts,
+  { advice, isComplete, trials }: Facts,
 ): string {
   if (advice === null)
     return isComplete ? "No tested value gave a usable run." : "No trial has a result yet.";
@@ -60,8 +60,11 @@ function describeAdvice(
     }),
   );
   if (state.ranges === null) return `The best so far is ${values}, which is not yet confirmed.`;
+  const didAnyMeet = trials.some(
+    ({ verdict, missed }) => verdict !== "stopped" && verdict !== "unusable" && missed.length === 0,
+  );
   if (!advice.meetsLimits)
-    return `No tested value met all objectives and constraints; the best is ${values}.`;
+    return `No tested value met all objectives and constraints${didAnyMeet ? " on every seed" : ""}; the best is ${values}.`;
   return isFixed
     ? `Use ${values}, and do not tune ${variables.length > 1 ? "them" : "it"}.`
     : `Start with ${values}.`;
