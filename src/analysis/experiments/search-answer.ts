@@ -74,12 +74,10 @@ export function readTrial(run: SearchRun, isGood = listMisses(run).length === 0)
 
 function adviceOf(plan: SearchPlan, state: SearchState, start: RankedPoint): SearchAdvice {
   const ranges = state.ranges ?? fixedRanges(plan, start.values);
-  const parameter = formatRanges(ranges);
   const hasAllSeeds = plan.seeds.confirmation.every((seed) => start.runs.some((run) => run.seed === seed));
   return {
     ranges,
-    parameter,
-    set: `${RANGES_PARAMETER.name}=${parameter}`,
+    set: `${RANGES_PARAMETER.name}=${formatRanges(ranges)}`,
     isConfirmed: state.ranges !== null && hasAllSeeds,
     meetsLimits: start.meetsLimits,
   };

@@ -99,8 +99,6 @@ export interface ComparisonRow {
 
 export interface SearchAdvice {
   readonly ranges: readonly VariableRange[];
-  /** The value of the parameter `ranges`. */
-  readonly parameter: string;
   /** The text for `--set`. */
   readonly set: string;
   /** False while the search runs, and if it was stopped early. The advice is then the best values so far, without ranges. */

@@ -56,6 +56,11 @@ export function measureText(run: RunPlan, runs: readonly SweepRun[], answer: Swe
     markLines(answer, rows),
     [run.editionNote ?? ""],
   ];
+  return joinParagraphs(paragraphs);
+}
+
+/** Empty lines and paragraphs are left out. */
+export function joinParagraphs(paragraphs: readonly (readonly string[])[]): string {
   const texts = paragraphs.map((lines) => lines.filter(Boolean).map(printable).join("\n"));
   return `${texts.filter(Boolean).join("\n\n").replaceAll(NBSP, " ")}\n`;
 }

@@ -5,7 +5,7 @@
  */
 
 import type { ExperimentOutcome } from "../../analysis/experiments/order.ts";
-import type { SweepPlan } from "../../analysis/experiments/sweep.ts";
+import type { Sweep, SweepJob, SweepPlan } from "../../analysis/experiments/sweep.ts";
 import { type SweepRun, sweepRunOf } from "../../analysis/experiments/sweep-runs.ts";
 import type { Result } from "../../engine/base/index.ts";
 import { needsConsole } from "../../engine/world/console.ts";
@@ -23,7 +23,7 @@ type OnProgress = (done: number) => void;
 export async function runJobs(plan: SweepPlan, where: number | NatsServer): Promise<readonly SweepRun[]> {
   const { update, clear } = startProgress(plan.jobs.length, "runs");
   try {
-    if (typeof where !== "number") return await runOnServer(plan, where, update);
+    if (typeof where !== "number") return await collectFromServer(plan, where, update);
     const threads = Math.min(where, plan.jobs.length);
     return await (threads > 1 ? runOnThreads(plan, threads, update) : runHere(plan, update));
   } finally {
@@ -54,25 +54,34 @@ async function runOnThreads(
   }
 }
 
-async function runOnServer(
+async function collectFromServer(
   { jobs, sweep }: SweepPlan,
   server: NatsServer,
   onProgress: OnProgress,
 ): Promise<readonly SweepRun[]> {
   const runs: SweepRun[] = [];
-  await runOnWorkers(
+  await runOnServer(sweep, server, jobs, (job, reply) => onProgress(runs.push(sweepRunOf(job, reply))));
+  return runs;
+}
+
+/** Hands jobs of a sweep or a search to the workers, and calls `hear` for each, in the order of the jobs. */
+export function runOnServer<Job extends SweepJob>(
+  { inputs, parameters }: Pick<Sweep, "inputs" | "parameters">,
+  server: NatsServer,
+  jobs: readonly Job[],
+  hear: (job: Job, reply: Result<ExperimentOutcome>) => void,
+): Promise<void> {
+  return runOnWorkers(
     server,
     {
       jobs,
-      hasConsoleEntries: needsConsole(sweep.inputs),
+      hasConsoleEntries: needsConsole(inputs),
       toRemote: ({ order }) => ({ kind: "trial", order }),
       hear(reply: Result<ExperimentOutcome>, job) {
-        runs.push(sweepRunOf(job, reply));
-        onProgress(runs.length);
+        hear(job, reply);
         return true;
       },
     },
-    sweep.parameters,
+    parameters,
   );
-  return runs;
 }

@@ -1,14 +1,12 @@
 /** `measure SCENARIO --search`: finds a starting value and a range for each live variable. */
 
 import { writeFileSync } from "node:fs";
-import type { ExperimentOutcome } from "../../analysis/experiments/order.ts";
 import { answerSearch } from "../../analysis/experiments/search-answer.ts";
 import { planSearch } from "../../analysis/experiments/search-plan.ts";
 import { readSearchSpace } from "../../analysis/experiments/search-space.ts";
 import { searchCsv } from "../../analysis/experiments/search-table.ts";
 import type { SearchAnswer, SearchPlan, SearchState } from "../../analysis/experiments/search-types.ts";
-import { pluralize, type Result } from "../../engine/base/index.ts";
-import { needsConsole } from "../../engine/world/console.ts";
+import { pluralize } from "../../engine/base/index.ts";
 import { createExperimentPool } from "../../host/experiment-pool.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";
 import { startLine } from "../../host/node/progress.ts";
@@ -17,9 +15,9 @@ import { fail, note, noteUnused, type ParsedOptions } from "../../host/node/subc
 import { type RunRound, runSearch } from "../../host/run-search.ts";
 import { RANGES_PARAMETER } from "../../platform/tuning/model/index.ts";
 import { startExperimentThread } from "../experiments/threads.ts";
-import { runOnWorkers } from "../nats/remote.ts";
 import { notesOf } from "../run-plan.ts";
 import { readMeasureOptions } from "./measure-plan.ts";
+import { runOnServer } from "./run-jobs.ts";
 import { searchJson, searchText } from "./search-output.ts";
 
 const EXIT_INTERRUPTED = 130;
@@ -86,7 +84,7 @@ async function searchOn(
   const runRound: RunRound =
     typeof where === "number"
       ? (jobs, hear) => Promise.all(jobs.map(async (job) => hear(job, await pool.run(job.order))))
-      : runOnServer(plan, where);
+      : (jobs, hear) => runOnServer(plan.run, where, jobs, hear);
   const line = startLine();
   const show = ({ stage, runs }: SearchState): void =>
     line.draw(() => `${stage}: ${pluralize(runs.length, "run")} finished`);
@@ -96,21 +94,4 @@ async function searchOn(
     line.clear();
     pool.rest();
   }
-}
-
-function runOnServer({ run }: SearchPlan, server: NatsServer): RunRound {
-  return (jobs, hear) =>
-    runOnWorkers(
-      server,
-      {
-        jobs,
-        hasConsoleEntries: needsConsole(run.inputs),
-        toRemote: ({ order }) => ({ kind: "trial", order }),
-        hear(reply: Result<ExperimentOutcome>, job) {
-          hear(job, reply);
-          return true;
-        },
-      },
-      run.parameters,
-    );
 }

@@ -9,10 +9,10 @@ import type {
 } from "../../analysis/experiments/search-types.ts";
 import { marksOf, markText } from "../../analysis/experiments/sweep-runs.ts";
 import { resultText } from "../../analysis/experiments/sweep-text.ts";
-import { formatCount, NBSP } from "../../analysis/figures/numbers.ts";
+import { formatCount } from "../../analysis/figures/numbers.ts";
 import { listed, pluralize } from "../../engine/base/index.ts";
 import { alignedLines } from "../columns.ts";
-import { printable } from "../summary-text.ts";
+import { joinParagraphs } from "./measure-text.ts";
 
 /** More seeds than this give their mean instead of each value. */
 const SEEDS_LISTED_MAX = 3;
@@ -32,8 +32,7 @@ export function searchText(plan: SearchPlan, answer: SearchAnswer, editionNote =
       editionNote,
     ],
   ];
-  const texts = paragraphs.map((lines) => lines.filter(Boolean).map(printable).join("\n"));
-  return `${texts.filter(Boolean).join("\n\n").replaceAll(NBSP, " ")}\n`;
+  return joinParagraphs(paragraphs);
 }
 
 /** The columns of figures: a header, and the text of a run's or a row's value. */
@@ -120,12 +119,10 @@ export function searchJson(plan: SearchPlan, state: SearchState, answer: SearchA
       const { stage, policy, values, seed, outcome } = run;
       const results = outcome?.results ?? [];
       return {
-        ...{
-          stage,
-          policy,
-          values: Object.fromEntries(variables.map(({ name }, at) => [name, values[at]])),
-          seed,
-        },
+        stage,
+        policy,
+        values: Object.fromEntries(variables.map(({ name }, at) => [name, values[at]])),
+        seed,
         ...figures,
         reachedUs: outcome?.reachedUs ?? null,
         results: Object.fromEntries(results.map((one) => [one.id, one.value])),

@@ -27,6 +27,17 @@ test("a choice, a boolean and a fraction get the same advice on any number of th
   expect([await hashOf("tuning=off"), await hashOf(advice.set)]).toEqual([untuned.hash, advised.hash]);
 });
 
+test("a comparison offers the search of the same run, until the run has the advice", async () => {
+  const compare = async (options: string) =>
+    (await runBinary(`run ${MIXED} ${options} --compare-untuned --summary`)).stdout;
+  expect(await compare("--seed 4 --set taskEveryMs=900 --set examplesPerTask=8")).toContain(
+    `Find good values before the run:\n  mabeam measure ${MIXED} --seed 4 --set taskEveryMs=900,examplesPerTask=8 --search\n`,
+  );
+  const advised = await compare("--set ranges=policy:lru+warm:true+sample:0.01");
+  expect(advised).toMatch(/without tuning/i);
+  expect(advised).not.toContain("--search");
+});
+
 test("Ctrl-C prints the runs that have finished, and exits with 130", async () => {
   const child = spawnBinary(
     "measure examples/request-service.ts --search --until 600s --set ranges=workers:4 --json",

@@ -141,6 +141,16 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
     expect(careful.stdout.match(/(?<=done in \d+ ms: measure )[\w-]+/g)).toEqual(Array(4).fill("bottleneck"));
   });
 
+  it("gives the search of a local run, with its stopped trials", async () => {
+    const { nats } = await startServer();
+    await startWorker(`${nats} --allow-code`);
+    const line = "measure fixtures/tuning/mixed-variables.ts --search --until 4s --seeds 1 --json";
+    const [remote, local] = await Promise.all([finished(`${line} ${nats}`), finished(`${line} --threads 1`)]);
+    expect([local.status, remote.status], remote.stderr).toEqual([0, 0]);
+    expect(local.stdout).toContain('"verdict":"stopped"');
+    expect(remote.stdout).toBe(local.stdout);
+  });
+
   it.each(["SIGKILL", "SIGINT"])(
     "redoes the job of a worker that got %s, and counts it once",
     async (signal) => {
