@@ -10,7 +10,7 @@ import type { SweepValue } from "../../../analysis/experiments/sweep.ts";
 import { marksOf, markText } from "../../../analysis/experiments/sweep-runs.ts";
 import { pointText, resultText } from "../../../analysis/experiments/sweep-text.ts";
 import { formatCount, formatNumber } from "../../../analysis/figures/numbers.ts";
-import { withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
+import { labelVariable, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
 import { listed } from "../../../engine/base/index.ts";
 import { median } from "../../../engine/numeric/index.ts";
 import { hasOneValue, type VariableRange } from "../../../platform/tuning/model/index.ts";
@@ -35,6 +35,8 @@ const VERDICT_COLOURS = {
 
 /** The room beside the lowest and the highest value, as a share of the axis. */
 const PADDING = 0.04;
+/** The dots of a choice are spread over this share of its column, so that each can be seen and clicked. */
+const SPREAD = 0.7;
 const Y_AXIS_PX = 68;
 /** Figures that differ by more than this factor get a logarithmic axis. */
 const LOG_RATIO = 20;
@@ -50,6 +52,15 @@ export function listFigures({ badTitle, tuned, trials }: SearchAnswer): readonly
 
 export function figureTitle({ badTitle, tuned }: SearchAnswer, figure: Figure): string {
   return (figure === "bad" ? badTitle : tuned?.title) ?? "";
+}
+
+/** The title of a figure's axis. */
+export function figureAxisTitle(answer: SearchAnswer, figure: Figure): string {
+  return withUnit(figureTitle(answer, figure), figure === "tuned" ? answer.tuned?.unit : "");
+}
+
+function withUnit(title: string, unit: string | undefined): string {
+  return unit ? `${title} (${unit})` : title;
 }
 
 export function figureText({ tuned }: SearchAnswer, figure: Figure, value: number | null): string {
@@ -93,16 +104,21 @@ interface PlotRequest {
 export function plotOf({ answer, at, trials, figure, widthPx, selected }: PlotRequest): XyData {
   const variable = answer.variables[at] as SearchVariable;
   const range = answer.advice?.ranges[at];
-  const { axis, yOf } = figureScale(trials, figure, figure === "tuned" ? (answer.tuned?.unit ?? "") : "");
+  const { axis, yOf } = figureScale(trials, figure);
+  const xOf = (trial: SearchTrial): number => {
+    const value = trial.run.values[at] as SweepValue;
+    if (variable.choices === undefined) return placeOf(variable, value);
+    const column: readonly SearchTrial[] = trials.filter(({ run }) => run.values[at] === value);
+    const offset = (column.indexOf(trial) + 0.5) / column.length - 0.5;
+    return placeOf(variable, value) + (SPREAD * offset) / variable.choices.length;
+  };
   const dots = trials.map(
     (trial, id): XyDot => ({
-      ...{
-        id,
-        label: trial.caption,
-        colour: VERDICT_COLOURS[trial.verdict],
-        radiusPx: trial.verdict === "stopped" ? 4 : widthPx < 500 ? 5 : 6,
-      },
-      x: placeOf(variable, trial.run.values[at] as SweepValue),
+      id,
+      label: trial.caption,
+      colour: VERDICT_COLOURS[trial.verdict],
+      radiusPx: trial.verdict === "stopped" ? 4 : widthPx < 500 ? 5 : 6,
+      x: xOf(trial),
       y: yOf(trial),
       fillOpacity: trial.verdict === "stopped" ? 0 : 0.6,
       isCross: trial.verdict === "unusable",
@@ -169,6 +185,7 @@ function valueAxis(variable: SearchVariable, range: VariableRange | undefined, w
   );
   return {
     domain: [-PADDING, 1 + PADDING],
+    title: fitted(withUnit(labelVariable(variable), variable.unit), widthPx + 32),
     ticks: labels.map(({ place }) => place).sort((a, b) => a - b),
     format: (place) => labels.find((one) => one.place === place)?.text ?? "",
   };
@@ -192,7 +209,6 @@ function decadesOf(low: number, high: number): readonly number[] {
 function figureScale(
   trials: readonly SearchTrial[],
   figure: Figure,
-  title: string,
 ): { readonly axis: XyAxis; readonly yOf: (trial: SearchTrial) => number } {
   const figureOf = (trial: SearchTrial): number | null => (isComplete(trial) ? trial[figure] : null);
   const values = trials.flatMap((trial) => figureOf(trial) ?? []);
@@ -207,7 +223,11 @@ function figureScale(
   const [first = 0, second = 1] = ticks;
   const scaled = (value: number): number =>
     isLog ? Math.log10(isCount ? value + 1 : value) - (powers[0] ?? 0) : (value - first) / (second - first);
-  const labels = ticks.map((tick) => (Number.isInteger(tick) ? formatCount(tick) : formatNumber(tick, "")));
+  const labels = ticks.map((tick) => {
+    if (values.length === 0) return "";
+    // The axis has no room for six digits.
+    return Number.isInteger(tick) && Math.abs(tick) < 100_000 ? formatCount(tick) : formatNumber(tick);
+  });
   if (values.length < trials.length)
     labels.push(trials.some(({ verdict }) => verdict === "stopped") ? "stopped" : "none");
   const top = labels.length - 1;
@@ -216,7 +236,6 @@ function figureScale(
       domain: [-0.07 * top, top],
       ticks: labels.map((_, at) => at),
       format: (at) => labels[at] ?? "",
-      title,
     },
     yOf(trial) {
       const value = figureOf(trial);

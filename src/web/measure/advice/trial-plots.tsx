@@ -9,7 +9,7 @@ import { useContainerSize } from "../../widgets/use-container-size.ts";
 import { useRunPicker } from "../use-run-picker.ts";
 import {
   type Figure,
-  figureTitle,
+  figureAxisTitle,
   listFigures,
   type PlottedTrial,
   plotOf,
@@ -42,18 +42,18 @@ export function TrialPlots({ answer, onOpen }: TrialPlotsProps): ReactNode {
     <section className="part-card advice-trials" aria-label="Trials">
       <header>
         {isSingle || figures.length < 2 ? (
-          <h3>{(!isSingle && figureTitle(answer, figure)) || "Trials"}</h3>
+          <h3>{(!isSingle && figureAxisTitle(answer, figure)) || "Trials"}</h3>
         ) : (
           <select aria-label="Result" value={figure} onChange={({ target }) => setChosen(target.value)}>
             {figures.map((one) => (
               <option key={one} value={one}>
-                {figureTitle(answer, one)}
+                {figureAxisTitle(answer, one)}
               </option>
             ))}
           </select>
         )}
         <span className="part-hint">Each dot is a run. Click one to open it.</span>
-        <ul className="advice-legend" aria-label="Legend">
+        <ul className="legend advice-legend" aria-label="Legend">
           {answer.advice?.ranges.every(hasOneValue) === false && <li data-mark="range">range</li>}
           {marks.map(([mark, text]) => (
             <li key={mark} data-mark={mark}>
@@ -87,8 +87,8 @@ function TrialPlot({ answer, variable, at, figure, onOpen }: TrialPlotProps): Re
   const box = useRef<HTMLDivElement>(null);
   const size = useContainerSize(box, true);
   const name = labelVariable(variable);
-  const valueTitle = variable.unit ? `${name} (${variable.unit})` : name;
-  const subject = (answer.variables.length === 1 && figureTitle(answer, figure)) || "";
+  // With several variables, the card's title names the vertical axis of all plots.
+  const subject = answer.variables.length === 1 ? figureAxisTitle(answer, figure) : "";
   const trials = useMemo(() => plottedTrials(answer, at), [answer, at]);
   const { selected, props } = useRunPicker(`${subject || "Trials"} by ${name}`, trials, onOpen);
   const widthPx = size?.width ?? 1;
@@ -99,13 +99,13 @@ function TrialPlot({ answer, variable, at, figure, onOpen }: TrialPlotProps): Re
   const caption = trials[selected ?? -1]?.caption;
   return (
     <figure>
+      {subject !== "" && <figcaption>{subject}</figcaption>}
       <div ref={box} className="chart-slider advice-plot" {...props}>
         {size !== null && (
           <XyChart data={data} height={size.height} onPick={(id) => trials[id] && onOpen(trials[id])} />
         )}
       </div>
       {caption !== undefined && <p className="floating chart-tooltip advice-caption">{caption}</p>}
-      <figcaption>{subject === "" ? valueTitle : `${subject} by ${valueTitle}`}</figcaption>
     </figure>
   );
 }

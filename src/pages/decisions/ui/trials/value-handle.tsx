@@ -56,7 +56,8 @@ export function ValueHandle({
       >
         {`‹ ${placeText([value])} ›`}
       </span>
-      {isMoved ? null : (
+      {/* The hint would cover a part of a range. */}
+      {isMoved || range ? null : (
         <span className="value-handle-hint" data-side={share > 0.45 ? "left" : "right"}>
           {/* Beside a handle near the middle there is room only for the short form. */}
           {Math.abs(share - 0.5) < 0.25 ? "drag to try" : "drag to try your own"}
