@@ -7,6 +7,7 @@
  */
 
 import type { DiskRecording } from "../../analysis/timeline/checkpoint-cache.ts";
+import type { MarkKind } from "../../analysis/timeline/marks.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 
 export interface TimelineAssigns {
@@ -60,15 +61,7 @@ export interface EventDensity {
   readonly counts: Uint32Array;
 }
 
-export type MarkKind =
-  | "input"
-  | "fault"
-  | "election"
-  | "version"
-  | "alert"
-  | "recovery"
-  | "restart"
-  | "violation";
+export type { MarkKind };
 
 /** A notable event. Marks are in time order, at most 400; the least important are dropped first. */
 export interface TimelineMark {
