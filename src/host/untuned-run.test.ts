@@ -1,8 +1,9 @@
 // "Compare without tuning" must give what a run with `tuning=off` and the same inputs gives, however it got there.
 
 import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { afterEach, describe, expect, test } from "vitest";
 import { readTrafficSeconds } from "../analysis/cluster/traffic.ts";
+import { provideScenario } from "../catalog/load-scenario.ts";
 import { SMALL_SERVICE } from "../dev/testkit/sim/play-features.ts";
 import { NEWEST_EDITION } from "../engine/world/edition.ts";
 import {
@@ -11,8 +12,11 @@ import {
   readTuning,
   readWholeRunQuantile,
 } from "../platform/cluster/index.ts";
+import { installScenario } from "../user-code/install.ts";
+import { loadCode } from "../user-code/load.ts";
 import { CompareHost } from "./compare-host.ts";
 import type { RunSpec } from "./compare-protocol.ts";
+import { loadFaults } from "./load-faults.ts";
 import { openSpec } from "./open-spec.ts";
 
 const DIGITS = new URL("../platform/mabeam/learning/data/digits.bin", import.meta.url);
@@ -76,4 +80,45 @@ test("a scenario that cannot run without tuning says so", async () => {
   const host = new CompareHost({ clock: () => 0, loadResource });
   const reply = await host.followUntuned({ scenario: "partition-3-2", seed: 1, inputs: [] }, 1);
   expect(reply).toMatchObject({ ok: false, error: expect.stringContaining("tuning") });
+});
+
+describe("for a user's own team", () => {
+  const SERVICE = readFileSync("examples/request-service.ts", "utf8");
+  const install = (text: string): RunSpec => {
+    const { id } = installScenario(loadCode({ fileName: "service.ts", text }));
+    return { scenario: id, seed: 1, parameters: { edition: NEWEST_EDITION }, inputs: [] };
+  };
+  const withTeam = (variable: string, text = SERVICE): string =>
+    text.replace(
+      /variables: \[[\s\S]*(?=export default)/,
+      `variables: [{ name: "${variable}", setting: "app.workers" }],
+      agents: { idle: { count: 1, state: 0, onMessage: () => 0 } } });\n`,
+    );
+  const createHost = () => new CompareHost({ clock: () => 0, loadResource });
+  afterEach(() => provideScenario(undefined));
+
+  test("the built-in tuner's run is that of the service with an objective, and takes added inputs", async () => {
+    const { value: inputs } = (await loadFaults()).read("at 2.2 s: configure app.traffic = 5");
+    const run = (await openSpec({ ...install(SERVICE), inputs }, loadResource)).value;
+    run.advance(10_000_000, Number.POSITIVE_INFINITY);
+    const [host, spec] = [createHost(), install(withTeam("workers"))];
+    await host.followUntuned(spec, 2_000_000);
+    const { builtInClients, clients } = (await host.followUntuned({ ...spec, inputs }, 10_000_000)).value;
+    expect(builtInClients.at(-1).capacity).toBeGreaterThan(clients.at(-1).capacity);
+    const countsOf = (seconds) => seconds.map(({ sent, late, failed }) => [sent, late, failed]);
+    expect(countsOf(builtInClients)).toEqual(countsOf(readTrafficSeconds(run, 1)));
+  });
+
+  test.each([
+    ["a variable with a name of the training", withTeam("batch_size")],
+    [
+      "a service that asks for the team",
+      withTeam("workers")
+        .replace("import { definePlatform,", "import { listAgents, definePlatform,")
+        .replace('recordMetric(ctx, "app.sent");', '$& listAgents(ctx, "idle");'),
+    ],
+  ])("%s is still compared with no tuning", async (_title, text) => {
+    const { value } = await createHost().followUntuned(install(text), 3_000_000);
+    expect([value.clients.at(-1).atS, value.builtInClients]).toEqual([3, undefined]);
+  });
 });

@@ -132,12 +132,22 @@ function compose(platform: Scenario, preset: Preset, given: readonly PlatformFea
     features: chosen,
     presetFeatures: own,
     withFeatures: (others) => compose(platform, preset, others),
-    ...(team?.withBuiltInTuner && {
-      withBuiltInTuner: () =>
-        composePlatform(platform, { ...preset, features: own.map((one) => one.withBuiltInTuner?.() ?? one) }),
-    }),
+    ...(team?.withBuiltInTuner && offerBuiltInTuner(platform, preset, own)),
   };
   return ok(keepHiddenDefaults(team ? composed : withReport(composed), whole, [...builtIn, ...needed]));
+}
+
+/** A team's code may use a name of the training, such as the variable `batch_size`. The built-in agents train, so they then cannot run. */
+function offerBuiltInTuner(
+  platform: Scenario,
+  preset: Preset,
+  own: readonly PlatformFeature[],
+): Pick<Scenario, "withBuiltInTuner"> {
+  if (whyNamesClash(removeHiddenNames(platform, own), own) !== undefined) return {};
+  return {
+    withBuiltInTuner: () =>
+      composePlatform(platform, { ...preset, features: own.map((one) => one.withBuiltInTuner?.() ?? one) }),
+  };
 }
 
 function labelled(variable: ScenarioVariable, features: readonly PlatformFeature[]): ScenarioVariable {
