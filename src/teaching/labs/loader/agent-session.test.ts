@@ -114,3 +114,9 @@ it("makes every trader forget in each Check, so that no solution can rely on one
     expect(new Set(crashes).size, `from seed ${first}`).toBe(4);
   }
 });
+
+it("cuts an isolated giver off from every other trader, but not from the lab's agent", () => {
+  const traders = loadLab(labFileOf(LABS.find(({ id }) => id === "traders")));
+  const cuts = [1, 2].map((seed) => drawEpisodes(stageOf(traders, "isolated-giver"), seed)[0].fault);
+  expect(cuts).toEqual(["cut the links n2-n1 n2-n3 n2-n4", "cut the links n1-n2 n1-n3 n1-n4"]);
+});
