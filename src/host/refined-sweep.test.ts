@@ -60,6 +60,17 @@ it.each([3, 7, 12, 20, 45, 80])(
   },
 );
 
+it("finds a window of five good values among 200, and gives up where none is good", async () => {
+  const range = { ...RANGE, max: 200 };
+  const factor = { ...WORKERS, ...range, suggested: suggestedValues(range, true) };
+  for (let best = 1; best <= 200; best += 11) {
+    const { meeting } = await sweep((workers) => [result("late", Math.abs(workers - best), 2)], { factor });
+    expect(meeting, `around ${best}`).not.toEqual([]);
+  }
+  const { tried } = await sweep((workers) => [result("late", 1 + Math.abs(workers - 90), 0)], { factor });
+  expect(tried.length).toBeLessThanOrEqual(20);
+});
+
 it("looks between a value that misses the objective and one that breaks a constraint", async () => {
   const { meeting } = await sweep((workers) => [
     result("late", 1_000 / workers, 100),

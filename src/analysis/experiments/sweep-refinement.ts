@@ -11,13 +11,16 @@ import { type AnsweredPoint, comparableValues, type SweepAnswer } from "./sweep-
 
 /** The rounds after the first one. Each halves the gaps that it tries. */
 const ROUNDS_MAX = 3;
+/** A sweep of one factor goes on longer while no value meets the limits. With more factors, each round multiplies the runs. */
+const UNSOLVED_ROUNDS_MAX = 6;
 /** Beside the best value, a gap is refined again while its ends differ by more than this factor. */
 const WIDE_RATIO = 2;
 
 /** The plan with further values; undefined if none is worth trying, or if the runs would exceed the limit of a sweep. */
 export function refineSweep(plan: SweepPlan, answer: SweepAnswer, round: number): SweepPlan | undefined {
-  if (round > ROUNDS_MAX) return undefined;
   const best = findBestPoints(answer);
+  const goesOn = plan.varied.length === 1 && best[0]?.verdict !== "every_seed";
+  if (round > (goesOn ? UNSOLVED_ROUNDS_MAX : ROUNDS_MAX)) return undefined;
   const added = plan.varied.map(({ factor }, at) => {
     const isOwnChoice = plan.sweep.vary[at]?.values === undefined && typeof factor.current === "number";
     if (!isOwnChoice || factor.choices !== undefined || factor.hasInvalidValues) return [];
@@ -64,10 +67,12 @@ function listGaps(
     const lower = line[i] as AnsweredPoint;
     const [low, high] = [Number(lower.values[at]), Number(upper.values[at])];
     const isBesideBest = best.includes(lower) !== best.includes(upper);
+    // Two equal neighbours can lie on both sides of a peak; more equal values are a plateau.
+    const isBetweenBest = best.length === 2 && best.includes(lower) && best.includes(upper);
     const isWide = low >= 0 && high > WIDE_RATIO * low;
     const isWorthTrying =
       (isBesideBest && (round === 1 || isUnsolved || isWide)) ||
-      (isUnsolved && missOtherLimits(lower, upper));
+      (isUnsolved && (isBetweenBest || missOtherLimits(lower, upper)));
     return isWorthTrying ? [[low, high] as const] : [];
   });
 }
