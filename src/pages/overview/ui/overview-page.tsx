@@ -1,10 +1,11 @@
 /** The Overview: what this is, what happened, the cluster, and what its clients get. */
 
 import { type ReactNode, use, useCallback, useMemo, useRef } from "react";
+import { loadCode } from "../../../host/load-code.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { useUntuned } from "../../../web/compare/untuned-store.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
-import type { PageProps } from "../../../web/page.ts";
+import type { PageProps, TopicOf } from "../../../web/page.ts";
 import { IncidentCards } from "../../../web/parts/incident-cards.tsx";
 import { Page } from "../../../web/parts/page.tsx";
 import { PageIntro } from "../../../web/parts/story-cards.tsx";
@@ -24,7 +25,8 @@ import { VariableCard } from "./variable-card.tsx";
 import "./overview.css";
 
 /** Only figures draw the topic, so the landing page does not download it. */
-export const loadTopicOf = async () => (await import("./overview-topic.tsx")).topicOf;
+export const loadTopicOf = async (): Promise<TopicOf<"overview">> =>
+  (await loadCode(() => import("./overview-topic.tsx"))).topicOf;
 
 const Comparison = lazyComponent(async () => (await import("./charts/comparison.tsx")).Comparison, {
   subject: "The comparison",
