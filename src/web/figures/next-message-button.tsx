@@ -4,8 +4,9 @@ import type { Stepping } from "../picture/contract.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { arriveAt } from "../state/arrival.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
+import { addMomentNotice } from "../state/moment-notice.ts";
 import type { RunState } from "../state/run-store.ts";
-import { addNotice, isLocked } from "../state/ui-store.ts";
+import { isLocked } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { LOOKS_AHEAD_US, toNextMessage } from "./next-message.ts";
 
@@ -41,7 +42,7 @@ export function NextMessageButton({ steppingIn, looksAheadUs, firstUs }: Props):
       press: () => void session.transport({ kind: "seek", us }),
     });
     const text = `No message follows in the next ${looksAheadUs / 1_000_000} s.`;
-    addNotice(uiStore, "info", text, firstUs === undefined ? undefined : rewind(firstUs));
+    addMomentNotice({ runStore, uiStore }, text, firstUs === undefined ? undefined : rewind(firstUs));
   };
   // A worker that fails meanwhile is reported by the connection's status.
   return <Button onPress={() => void step().catch(() => undefined)}>Next message</Button>;
