@@ -1,6 +1,6 @@
 // The layouts of the Map and of the messages' texts: nothing covers anything else, and equal input gives equal places.
 
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { type Point, pointOn } from "../../../../web/picture/geometry.ts";
 import type { LaneMessage, MapLink } from "../../view/own-team/assigns.ts";
 import { layOutGraph } from "./graph-layout.ts";
@@ -62,6 +62,44 @@ test("a rare text gets the only place, and no text stands beside the arrow of an
   expect(label(["attack", "attack", "retreat"], [0, 2, 4], 60).map(({ text }) => text)).toEqual(["retreat"]);
   // At the right of its arrow, the first text would end 6 units before the second arrow.
   expect(label(["attack", "retreat"], [100, 148], 300)[0]?.x).toBeLessThan(100);
+});
+
+describe("the texts of arrows that are close together", () => {
+  /** Each arrow is its id and the coordinates of its ends. */
+  const label = (arrows: readonly (readonly number[])[], lines: readonly number[], right = 400) => {
+    const rest = { from: "a", to: "b", kind: "elect", receivedUs: 9, isLost: false, isCurrent: false };
+    const messages = arrows.map(([id], at) => ({
+      id: `${at}`,
+      text: `{:elect, ${id}}`,
+      sentUs: at,
+      ...rest,
+    }));
+    const paths = arrows.map(([, x = 0, y = 0, toX = 0, toY = 0]) => ({
+      from: { x, y },
+      to: { x: toX, y: toY },
+    }));
+    return placeLabels(messages, paths, { left: 0, right, lines });
+  };
+
+  test.each([
+    [400, "{:elect, 162} and {:elect, 195}"],
+    [160, "162 and 195"],
+  ])("overlapping arrows have all their texts, in a width of %i", (right, text) => {
+    const arrows = [162, 195].map((id, at) => [id, 10 + 9 * at, 0, 65, 17]);
+    expect(label(arrows, [8], right).map((one) => one.text)).toEqual([text]);
+  });
+
+  test("a text does not stand where another arrow is nearer", () => {
+    // Both arrows begin at x = 100, and the short one lies to the right of the long one.
+    const labels = label(
+      [
+        [7, 100, 200, 140, 0],
+        [129, 100, 183, 125, 200],
+      ],
+      [191],
+    );
+    expect(labels.map(({ text, isLeft }) => [text, isLeft])).toEqual([["{:elect, 129}", false]]);
+  });
 });
 
 test("the marks of a grid leave room for the links between its rows", () => {

@@ -1,7 +1,7 @@
 /** The Map: a user's agents at their positions or as a network, coloured by a field, with their newest messages. */
 
 import { memo, type ReactNode, useMemo } from "react";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { listedUpTo, pluralize } from "../../../../engine/base/index.ts";
 import { type Path, type Point, pathData, pointOn } from "../../../../web/picture/geometry.ts";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { textWidth } from "../../../../web/picture/search/scales.ts";
@@ -55,7 +55,7 @@ export function TeamMapPicture(props: Props): ReactNode {
   const arrows = data.arrows.filter(
     ({ from, to }) => !isQuiet || from === selected?.id || to === selected?.id,
   );
-  const tags = map.tags.filter((tag) => tag.length > 2 && tag !== "value").slice(0, 3);
+  const tags = map.tags.filter((tag) => tag.length > 2 && tag !== "value");
   const legend: readonly LegendEntry[] = [
     ...listColourLegend(data.colouring ?? data.field),
     ...(map.pointers
@@ -70,7 +70,12 @@ export function TeamMapPicture(props: Props): ReactNode {
       ? [{ mark: <circle className="team-starts" r={4} />, text: "start" }]
       : []),
     ...(messages.sent > 0 && !isQuiet
-      ? [{ mark: drawArrowMark(false), text: tags.length > 0 ? `message (${tags.join(", ")})` : "message" }]
+      ? [
+          {
+            mark: drawArrowMark(false),
+            text: tags.length > 0 ? `message (${listedUpTo(3, tags)})` : "message",
+          },
+        ]
       : []),
     ...(messages.lost > 0 && !isQuiet ? [{ mark: drawArrowMark(true), text: "lost" }] : []),
     ...listTroubleLegend(rows),

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import { formatCount } from "../../../../analysis/figures/numbers.ts";
+import { pluralize } from "../../../../engine/base/index.ts";
 import { colourKind, SequencePlot, traceMessage } from "../../../../web/parts/message-sequence.tsx";
 import { createSequenceScale, type SequenceScale } from "../../../../web/parts/sequence-scale.ts";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
@@ -74,6 +75,9 @@ function listKindLegend({ messages, kinds }: TeamSequence): readonly LegendEntry
   const open = messages.filter(({ receivedUs, isLost }) => receivedUs === null && !isLost);
   return [
     counted.slice(0, LEGEND_KINDS_MAX),
+    counted.length > LEGEND_KINDS_MAX
+      ? { mark: null, text: `and ${pluralize(counted.length - LEGEND_KINDS_MAX, "more kind")}` }
+      : [],
     entry("lost", messages.filter(({ isLost }) => isLost).length, drawArrow("var(--danger)", "lost")),
     // While the run plays, this entry would come and go several times a second.
     messages.some(({ isCurrent }) => isCurrent)
@@ -299,13 +303,15 @@ function Texts({ sequence, layout, inset, field }: TextsProps): ReactNode {
         </Label>
       ))}
       {placeLabels(sequence.messages, paths, { left: MARK_ROOM, right, lines }).map(
-        ({ message, text, x, y }) => (
+        ({ message, text, x, y, width, isLeft }) => (
           <text
             key={message.id}
             className="team-text"
             fontWeight={message.isCurrent ? 700 : undefined}
             style={{ fill: message.isLost ? "var(--danger)" : colourKind(sequence.kinds, message.kind) }}
-            {...{ x, y }}
+            textAnchor={isLeft ? "end" : "start"}
+            x={isLeft ? x + width : x}
+            y={y}
           >
             {text}
           </text>
