@@ -25,6 +25,7 @@ export function teamLines({
   agents,
   results = [],
   notes = [],
+  crashes = [],
 }: TeamSummary): string[] {
   const { sent, delivered, underWay, lost } = messages;
   const states = Object.values(agents);
@@ -40,6 +41,10 @@ export function teamLines({
     ];
   });
   return [
+    ...crashes.map(
+      ({ agent, kind, reason, atUs }) =>
+        `${agent} (${kind}) crashed at ${(atUs / 1e6).toFixed(3)} s: ${reason}`,
+    ),
     ...notes.map((text) => `note: ${text}`),
     ...(results.length === 0 ? [] : ["results:", ...results.map(resultLine)]),
     ...wrappedLines(

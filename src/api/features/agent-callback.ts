@@ -26,6 +26,7 @@ import {
   type Outbox,
   ownTeamOf,
   recordCallback,
+  recordCrash,
   recordMistake,
   recordSent,
   sendEnvelope,
@@ -284,8 +285,12 @@ const checkingSends = memoizeByObject((ctx: Context): Context => {
 function named(ctx: Context, { agent, isTooLarge }: Running, hook: Hook, thrown: unknown): unknown {
   const { id, kind } = agent.spec;
   const isMistake = thrown instanceof Error || (thrown instanceof Raise && thrown.class !== "exit");
-  if (kind !== undefined && isMistake) return crashWith(ctx, describeMistake(ctx, agent, hook, thrown));
   if (kind === undefined) recordHookFailure(ctx, agent, hook, thrown);
+  else if (isMistake || isCrash(thrown)) {
+    const mistake = describeMistake(ctx, agent, hook, thrown);
+    recordCrash(ctx, { agent: id, kind, reason: mistake.reason, isMistake });
+    if (isMistake) return crashWith(ctx, mistake);
+  }
   if (thrown instanceof Error && (hasReplicatedBehaviours(ctx) || isTooLarge))
     thrown.message += ` (in ${hook.name} of ${id})`;
   return thrown;
@@ -293,8 +298,13 @@ function named(ctx: Context, { agent, isTooLarge }: Running, hook: Hook, thrown:
 
 /** Keeps the reason why a hook has crashed a built-in learning agent, for the run's summary. */
 export function recordHookFailure(ctx: Context, agent: AgentState, hook: Hook, thrown: unknown): void {
-  const isCrash = thrown instanceof Raise && decideRestart("transient", exitReasonOf(thrown)) === "restart";
-  if (isCrash || thrown instanceof Error) recordMistake(ctx, describeMistake(ctx, agent, hook, thrown));
+  if (isCrash(thrown)) recordMistake(ctx, describeMistake(ctx, agent, hook, thrown));
+}
+
+/** An exit with the reason `normal` or `shutdown` is no crash. */
+function isCrash(thrown: unknown): thrown is Error | Raise {
+  if (thrown instanceof Raise) return decideRestart("transient", exitReasonOf(thrown)) === "restart";
+  return thrown instanceof Error;
 }
 
 function describeMistake(ctx: Context, { spec }: AgentState, hook: Hook, thrown: Error | Raise): Mistake {

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";
+import { teamLines } from "../../cli/summary-team.ts";
 import { ensure } from "../../engine/base/index.ts";
 import type { ViewParams } from "../../host/live-view.ts";
 import { readMessageHistory } from "../../platform/cluster/index.ts";
@@ -14,7 +15,7 @@ import { listSimilarResults, repeatsResult } from "./ui/own-team/field-chart.tsx
 import { createColourer } from "./ui/own-team/field-colours.ts";
 import { listTicks } from "./ui/own-team/map-places.ts";
 import { describePoint } from "./ui/own-team/team-point.ts";
-import { abbreviateNumber, describeKinds } from "./ui/own-team/team-words.ts";
+import { abbreviateNumber, describeKinds, valueText } from "./ui/own-team/team-words.ts";
 import { OTHERS, type OwnTeamData } from "./view/own-team/assigns.ts";
 import { createTeamView } from "./view/own-team/team-view.ts";
 
@@ -167,6 +168,78 @@ describe("Messages", () => {
     run.restore(capture);
     expect(show(run)).toEqual(before);
     expect([before.field?.name, show(run, { field: "q" }).field?.name]).toEqual(["q.a", "q.a"]);
+  });
+});
+
+describe("a crash that an agent's own callback causes", () => {
+  const playCrash = (failure: string) => {
+    const text = `import { defineFeature, exit } from "mabeam-live"; import { definePlatform, sendToAgent } from "mabeam-live/platform";
+      export default definePlatform({ edition: "latest", features: [defineFeature({ id: "model", agents: { site: { count: 2, state: 0,
+        onStart(ctx, _state, { index }) { if (index === 0) sendToAgent(ctx, "agent_02", "prepare"); },
+        onMessage() { ${failure}; } } } })] });`;
+    return playModel("crash.ts", text);
+  };
+
+  test.each([
+    ['exit("disk_full")', "disk_full"],
+    ['throw new Error("disk full")', "disk full"],
+    ['throw "disk full"', "disk full"],
+  ])("%s is a fault in its lane, and has a slide", async (failure, reason) => {
+    const { faults, phases } = sequenceOf(show((await playCrash(failure)).run));
+    expect(faults).toMatchObject([{ label: expect.stringContaining(reason), hit: ["agent_02"] }]);
+    expect(phases.at(-1)?.caption).toMatch(new RegExp(`^site 2 crashes \\(.*${reason}`));
+  });
+
+  test("an exit is named in the page's sentence and in the summary, unless it is orderly", async () => {
+    const { run, team } = await playCrash('exit("disk_full")');
+    expect(describePoint(show(run, { picture: "rows" }))).toMatch(
+      /^site 2 crashed at 0\.\d\d.s \(disk_full\)\./,
+    );
+    expect(teamLines(team)[0]).toMatch(/^agent_02 \(site\) crashed at 0\.\d+ s: disk_full$/);
+    expect((await playCrash('exit("normal")')).team.crashes).toBeUndefined();
+  });
+});
+
+describe("the ring election at different moments", () => {
+  const playRing = (seconds: number) => play("examples/agents/ring-election.ex", seconds);
+
+  test("a rewind keeps the field, although it creates the view anew", async () => {
+    const run = await playRing(0.76);
+    const capture = run.capture();
+    run.advance(2e6, Infinity);
+    expect(show(run).field?.name).toBe("leader");
+    run.restore(capture);
+    expect([{}, { picture: "messages" }].map((params) => show(run, params).field?.name)).toEqual([
+      "leader",
+      "leader",
+    ]);
+  });
+
+  test("a value has one colour at every moment, and the chart is the same in every picture", async () => {
+    const colours = new Set<string>();
+    for (const seconds of [0.78, 1.2, 2.5]) {
+      const run = await playRing(seconds);
+      const [messages, map] = ["messages", "map"].map(
+        (picture) => show(run, { picture, field: "role" }).field,
+      );
+      expect(map).toEqual(messages);
+      colours.add(createColourer(map ?? null)(":beaten"));
+    }
+    expect([...colours]).toEqual(["var(--series-1)"]);
+  });
+});
+
+describe("numbers that have gone wrong or are long", () => {
+  test("a number that becomes NaN is still charted as a number", async () => {
+    const text = `agents: { a: { count: 2, state: { n: 0 }, step: (_ctx, { n }) => ({ n: n < 2 ? n + 1 : NaN }) } }`;
+    expect(show((await playModel("nan.ts", text, { seconds: 5 })).run).field?.type).toBe("number");
+  });
+
+  test("the numbers in a nested value are rounded, and other texts are not", () => {
+    expect(["{left: 0.09087641099999999, n: 12}", "v1.234567"].map(valueText)).toEqual([
+      "{left: 0.09088, n: 12}",
+      "v1.234567",
+    ]);
   });
 });
 

@@ -95,6 +95,7 @@ export { MODELS, mergeModels, modelsOf } from "./model/training.ts";
 export { CAST_VOTES, type CastVote } from "./model/vote-record.ts";
 export { castDeferredVotes } from "./model/votes.ts";
 export { votingPolicyModule } from "./model/voting-policy.ts";
+export { readCrashes, recordCrash } from "./own-agents/crashes.ts";
 export {
   type AgentMessage,
   countMessageEvents,
@@ -161,7 +162,13 @@ export {
   type TeamSummary,
 } from "./own-agents/results.ts";
 export { whyNotWithOwnTeam } from "./own-agents/scenario.ts";
-export { hasReplied, readFirstState, readStateChanges, recordCallback } from "./own-agents/state-log.ts";
+export {
+  hasReplied,
+  readFirstChanges,
+  readFirstState,
+  readStateChanges,
+  recordCallback,
+} from "./own-agents/state-log.ts";
 export {
   type DeclaredResult,
   type Fields,

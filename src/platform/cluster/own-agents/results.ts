@@ -5,6 +5,7 @@ import { type RunResult, TEAM_MESSAGES_RESULT, TEXT_VALUES_MAX } from "../../../
 import type { SummaryInput } from "../../../engine/world/scenario.ts";
 import type { PlatformFeature } from "../features/feature.ts";
 import { featureSample } from "../features/readers.ts";
+import { type AgentCrash, readCrashes } from "./crashes.ts";
 import { type MessageCounts, readMessageCounts } from "./message-log.ts";
 import { agentsRun } from "./mistakes.ts";
 import { type ModelResult, readModelResults } from "./model-results.ts";
@@ -70,11 +71,16 @@ export interface TeamSummary {
   readonly results?: readonly ModelResult[];
   /** Only if there are any: sentences on probable mistakes that did not fail the run. */
   readonly notes?: readonly string[];
+  /** Only if a callback has called `exit`: `{ agent, kind, reason, atUs }` for the newest six such crashes. */
+  readonly crashes?: readonly Pick<AgentCrash, "agent" | "kind" | "reason" | "atUs">[];
 }
 
 export function summarizeTeam(nodes: readonly Node[], { network, measured }: SummaryInput): TeamSummary {
   const [results, notes] = [readModelResults({ nodes, measured }), readTeamNotes({ nodes, measured })];
   const agents = readOwnAgents(nodes);
+  const crashes = readCrashes(nodes).flatMap(({ agent, kind, reason, atUs, isMistake }) =>
+    isMistake ? [] : { agent, kind, reason, atUs },
+  );
   return {
     kinds: tally(agents.map(({ kind }) => kind)),
     messages: readMessageCounts({ nodes, network }),
@@ -84,6 +90,7 @@ export function summarizeTeam(nodes: readonly Node[], { network, measured }: Sum
     ),
     ...(results.length > 0 && { results }),
     ...(notes.length > 0 && { notes }),
+    ...(crashes.length > 0 && { crashes }),
   };
 }
 

@@ -15,6 +15,7 @@ import { indexOfAgent } from "./messages.ts";
 
 /** Changes that each node keeps under each key. */
 const CHANGES_KEPT = 80;
+const FIRST_CHANGES_KEPT = 24;
 
 interface StateChange {
   readonly agent: string;
@@ -33,6 +34,14 @@ const CHANGES: ObservationLog = {
     ...((newest ?? []) as Term[]).slice(1 - CHANGES_KEPT),
     { ...(change as object), atUs },
   ],
+};
+const FIRST_CHANGES: ObservationLog = {
+  name: "agent_first_changes",
+  keysKept: 1,
+  reduce(summary, change, atUs) {
+    const first = (summary ?? []) as Term[];
+    return first.length < FIRST_CHANGES_KEPT ? [...first, { ...(change as object), atUs }] : first;
+  },
 };
 const FIRST: ObservationLog = {
   name: "agent_first_states",
@@ -54,6 +63,7 @@ export function recordCallback(ctx: Context, record: CallbackRecord): void {
   else if (before !== after) {
     const change = { agent, node: ctx.node, before, after };
     ctx.observe(CHANGES, hasReceived || hasSent ? WITH_MESSAGE : QUIET, change);
+    ctx.observe(FIRST_CHANGES, 0, change);
   }
 }
 
@@ -61,6 +71,11 @@ export function recordCallback(ctx: Context, record: CallbackRecord): void {
 export function readFirstState(nodes: readonly Node[], agent: string): Term {
   const found = readObservations<readonly [number, Term]>(nodes, FIRST, indexOfAgent(agent));
   return found.toSorted(([a], [b]) => a - b)[0]?.[1];
+}
+
+/** Each node's first changes, which are never evicted. */
+export function readFirstChanges(nodes: readonly Node[]): readonly StateChange[] {
+  return readObservations<readonly StateChange[]>(nodes, FIRST_CHANGES, 0).flat();
 }
 
 /** The changes that are kept, oldest first, and whether they are all that there have been. */

@@ -177,12 +177,17 @@ function describeField(data: OwnTeamData): string | undefined {
 
 /** The model's own results come first. Without any, the sentence is about the field that the page shows. */
 export function describePoint(data: OwnTeamData): string {
-  if (!data.rows.some(({ fields, isWorking }) => fields !== null && isWorking)) return introduction(data);
+  const crash = data.crash
+    ? [`${data.crash.name} crashed at ${exactSeconds(data.crash.atUs)} (${data.crash.reason}).`]
+    : [];
+  if (!data.rows.some(({ fields, isWorking }) => fields !== null && isWorking))
+    return [...crash, introduction(data)].join(" ");
   const held = data.conditions
     .slice(0, CONDITIONS_TOLD_MAX)
     .flatMap(({ name, heldAtUs }) =>
       heldAtUs === null ? [] : `“${capitalize(name)}” became true at ${exactSeconds(heldAtUs)}.`,
     );
   const state = data.results.length === 0 ? describeField(data) : describeResults(data.results);
-  return [...held, state ?? introduction(data)].join(" ");
+  // The sentence has room for two parts, and the picture shows the state too.
+  return [...crash, ...held, state ?? introduction(data)].slice(0, 2).join(" ");
 }

@@ -34,8 +34,10 @@ export function abbreviateNumber(value: Fields[string] | undefined, length: numb
   return text.length <= length ? text : undefined;
 }
 
-/** Formats a field's value. Integers are exact, and other numbers are rounded, mostly to four significant digits. */
+/** Formats a field's value. Integers are exact, and other numbers are rounded, mostly to four significant digits, also inside a map or a list. */
 export function valueText(value: Fields[string]): string {
+  if (typeof value === "string" && /^%?[\w.]*[{[]/.test(value))
+    return value.replace(/\d+\.\d{5,}(e[+-]?\d+)?/g, (digits) => valueText(Number(digits)));
   if (typeof value !== "number" || Number.isSafeInteger(value)) return String(value);
   const rounded =
     Math.abs(value) >= 1_000 && Math.abs(value) < 1e9 ? Math.round(value) : value.toPrecision(4);

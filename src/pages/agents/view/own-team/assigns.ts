@@ -41,6 +41,8 @@ export interface OwnTeamData {
   readonly messages: MessageCounts;
   readonly selected: SelectedAgent | null;
   readonly mistake: Mistake | null;
+  /** The newest crash by a callback's own `exit`. `name` is the agent's name in a sentence. */
+  readonly crash: { readonly name: string; readonly reason: string; readonly atUs: number } | null;
   readonly offers: Offers;
 }
 

@@ -31,35 +31,44 @@ const BOOKKEEPING = /^(x|y|neighbou?rs|(round|generation|step|tick|clock|time|se
 const FEW_AGENTS = 4;
 
 type Shape = Pick<TeamMap, "space" | "links">;
-type Choice = FieldChoice & { readonly picture: PictureName };
-export type Chooser = (
+
+interface Choice extends FieldChoice {
+  readonly picture: PictureName;
+  /** Whether the model opens on Messages, whichever picture is shown. */
+  readonly suitsMessages: boolean;
+}
+
+/** The choices belong to the run and not to a view, because every rewind creates the view anew. */
+const latestOf = memoizeByObject((_run: Run) => new Map<string, readonly [atUs: number, choice: unknown]>());
+
+/** A rewind keeps the choice of the latest moment that was shown, because the first moments of a run say too little about its model. */
+function keepLatest<T>(run: Run, key: string, decide: () => T): T {
+  const [atUs = 0, latest] = latestOf(run).get(key) ?? [];
+  if (run.world.nowUs < atUs) return latest as T;
+  const choice = decide();
+  latestOf(run).set(key, [run.world.nowUs, choice]);
+  return choice;
+}
+
+export function choose(
   run: Run,
   team: Team,
   map: Shape,
   wanted: Record<"picture" | "field", string>,
-) => Choice;
-
-/** A rewind keeps the choice of the latest moment that was shown, because the first moments of a run say too little about its model. */
-export function createChooser(): Chooser {
-  const latestOf = memoizeByObject((_run: Run) => new Map<string, Choice & { readonly atUs: number }>());
-  return (run, team, map, wanted) => {
-    const [atUs, key] = [run.world.nowUs, `${wanted.picture} ${wanted.field}`];
-    const latest = latestOf(run).get(key);
-    if (latest !== undefined && atUs < latest.atUs) return latest;
-    const picture = choosePicture(run.world, map, wanted.picture);
-    const choice = { ...chooseFields(run, team, picture, wanted.field), picture, atUs };
-    latestOf(run).set(key, choice);
-    return choice;
-  };
+): Choice {
+  const suited = keepLatest(run, "picture", () => choosePicture(run.world, map));
+  const picture = PICTURES.find((one) => one === wanted.picture) ?? suited;
+  const fields = keepLatest(run, `${picture} ${wanted.field}`, () =>
+    chooseFields(run, team, picture, wanted.field),
+  );
+  return { ...fields, picture, suitsMessages: suited === "messages" };
 }
 
 /**
  * Agents with positions get the map. A small team gets Messages if it is a protocol: its agents answer each other, have different
  * roles, or take no steps of their own. Of the rest, those with neighbours get the map, and a few that talk get Messages.
  */
-function choosePicture({ nodes, nowUs }: Run["world"], map: Shape, wanted: string): PictureName {
-  const chosen = PICTURES.find((one) => one === wanted);
-  if (chosen !== undefined) return chosen;
+function choosePicture({ nodes, nowUs }: Run["world"], map: Shape): PictureName {
   if (map.space !== null) return "map";
   const kinds = ownTeamOf(nodes[0])?.kinds.filter(({ count }) => count > 0) ?? [];
   const size = kinds.reduce((sum, { count }) => sum + count, 0);

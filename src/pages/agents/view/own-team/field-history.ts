@@ -37,10 +37,10 @@ const isNumber = (value: Value | undefined): value is number => typeof value ===
 export const isBlank = (value: Value): boolean =>
   value === "nil" || value === "null" || value === "undefined";
 
-/** Numbers stay numbers beside `nil`. In a protocol, `nil` and one number, such as the leader's id, are two states. */
+/** Numbers stay numbers beside `nil` and `NaN`. In a protocol, `nil` and one number, such as the leader's id, are two states. */
 export function isNumeric(values: readonly Value[], isProtocol: boolean): boolean {
   if (values.every(isNumber)) return true;
-  const known = values.filter((value) => !isBlank(value));
+  const known = values.filter((value) => !isBlank(value) && value !== "NaN");
   return known.every(isNumber) && new Set(known).size > (isProtocol ? 1 : 0);
 }
 
@@ -102,14 +102,16 @@ export function readField(
   ];
   const first = start.values.map(([, value]) => value);
   const between = isProtocol ? past.changes.flatMap(({ after }) => valueIn(after, name)) : [];
-  // The order gives the colours, which must stay when the single changes replace the samples.
   const all = [
     ...first,
     ...(burst && !isProtocol ? valuesIn(sampled) : []),
     ...valuesIn(seconds),
     ...between,
   ];
-  const category = isNumeric(all, isProtocol) ? undefined : categoryOf(seconds, all, first);
+  const category = isNumeric(all, isProtocol)
+    ? undefined
+    : (categoryOf(seconds, [...listByFirstUse(past, name, sampled), ...all], first) ??
+      categoryOf(seconds, all, first));
   const common = { name, burstS: burst?.spanS };
   if (category !== undefined) return { ...common, type: "category", ...category };
   const numbers = all.filter(isNumber);
@@ -126,6 +128,18 @@ export function readField(
     extent,
     lines: statistic === "each" ? linesOfAgents(seconds) : [totalOf(statistic, seconds)],
   };
+}
+
+/** A field's values in the order of their times. That order gives the colours, so it must be the same at every moment and in every picture. */
+function listByFirstUse(past: TeamPast, name: string, sampled: readonly Second[]): readonly Value[] {
+  return [
+    ...sampled.map(({ atS, values }) => ({ atS, values: values.map(([, value]) => value) })),
+    ...past
+      .listEarlyStates()
+      .map(({ atUs, after }) => ({ atS: atUs / SECOND_US, values: valueIn(after, name) })),
+  ]
+    .sort((a, b) => a.atS - b.atS)
+    .flatMap(({ values }) => values);
 }
 
 /** The lowest and the highest of any number of values. `Math.min` takes only as many as fit on the stack. */

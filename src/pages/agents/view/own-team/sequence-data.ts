@@ -4,7 +4,12 @@ import type { Run } from "../../../../analysis/run/run.ts";
 import { memoizeByObject, nodeName } from "../../../../engine/base/index.ts";
 import { faultActionsOf } from "../../../../host/views/fault-spans.ts";
 import { faultsNow } from "../../../../host/views/instant.ts";
-import { type Envelope, readFirstMessages, readMessageHistory } from "../../../../platform/cluster/index.ts";
+import {
+  type Envelope,
+  readCrashes,
+  readFirstMessages,
+  readMessageHistory,
+} from "../../../../platform/cluster/index.ts";
 import { createNamer } from "./agent-names.ts";
 import { copyId, createEndFinder, shortText } from "./arrows.ts";
 import { type LaneMessage, OTHERS, type OwnRow, type TeamLane, type TeamSequence } from "./assigns.ts";
@@ -23,7 +28,7 @@ export const LANES_MAX = 12;
  * @limit Your code
  */
 const MESSAGES_SHOWN_MAX = 40;
-const [FAULTS_MAX, COLOURS_MAX] = [6, 6];
+const [FAULTS_MAX, COLOURS_MAX, REASON_LENGTH_MAX] = [6, 6, 40];
 
 interface SequenceRequest {
   /** The names of the field that colours the lanes, and of the one beside each lane's name. */
@@ -64,23 +69,30 @@ export function readSequence(run: Run, team: Team, request: SequenceRequest): Te
   const fromUs = messages[0]?.sentUs ?? nowUs;
   const nameOf = createNamer(team.rows);
   const told = history.map((one) => ({ ...one, from: nameOf(one.from), to: nameOf(one.to) }));
-  const faults = readFaults(run, rows, messages.length < MESSAGES_SHOWN_MAX ? 0 : fromUs);
+  const sinceUs = messages.length < MESSAGES_SHOWN_MAX ? 0 : fromUs;
+  const faults = readFaults(run, rows, sinceUs);
+  const crashes = readCrashMarks(run, team.rows, laneOf).filter(({ mark }) => mark.fromUs >= sinceUs);
   const texts = [...listFirstTexts(run), ...messages.map(({ text }) => text).sort()];
   // While the colours suffice, a yes and a no with the same tag each get one.
   const findColoured = new Set(texts.map(findVariant)).size <= COLOURS_MAX ? findVariant : findKind;
-  const sentences = [...describeFaultsNow(run, faults), ...describeInstant(told, nowUs)];
+  const sentences = [
+    ...describeFaultsNow(run, faults),
+    ...describeInstant(told, nowUs),
+    ...crashes.flatMap(({ mark, caption }) => (mark.fromUs === nowUs ? caption : [])),
+  ];
   return {
     lanes: rows.map((row) => readLane(row, team, { ...request, fromUs })),
     others: team.rows.filter(({ id, isCopy }) => !isCopy && !ids.has(id)).length,
     messages: messages.map((one) => ({ ...one, kind: findColoured(one.text) })),
     kinds: orderKinds(texts.map(findColoured)),
-    faults,
+    faults: [...faults, ...crashes.map(({ mark }) => mark)].sort((a, b) => a.fromUs - b.fromUs),
     openUs: messages.some(({ receivedUs, isLost }) => receivedUs === null && !isLost) ? nowUs : 0,
     instant: sentences.length === 0 ? null : sentences.join(" "),
     nextUs: request.isAtRest ? findNextStepUs(world) : 0,
     firstUs: readFirstMessages(world.nodes)[0]?.sentUs,
     phases: [
       ...faults.map(({ fromUs: atUs, label }) => ({ atUs, caption: `Fault: ${label}.` })),
+      ...crashes.map(({ mark, caption }) => ({ atUs: mark.fromUs, caption })),
       ...listPhases(told, new Set(messages.map(({ id }) => id)), nowUs),
     ].sort((a, b) => a.atUs - b.atUs),
   };
@@ -114,17 +126,20 @@ function chooseLanes(
   return rows.filter((row) => chosen.has(row));
 }
 
+/** The row of an agent's process on a node, which may be that of an old copy. */
+function findRowId(rows: readonly OwnRow[], agent: string, node: number): string {
+  const copy = copyId(agent, nodeName(node));
+  return rows.some(({ id }) => id === copy) ? copy : agent;
+}
+
 function readLane(
   row: OwnRow,
   { rows, past }: Team,
   { colouring = "", remark = "", fromUs }: SequenceRequest & { readonly fromUs: number },
 ): TeamLane {
-  const idOn = (node: number): string => {
-    const copy = copyId(row.agent, nodeName(node));
-    return rows.some(({ id }) => id === copy) ? copy : row.agent;
-  };
   const changes = past.changes.filter(
-    ({ agent, node, atUs }) => agent === row.agent && atUs >= fromUs && idOn(node) === row.id,
+    ({ agent, node, atUs }) =>
+      agent === row.agent && atUs >= fromUs && findRowId(rows, agent, node) === row.id,
   );
   const values = [
     ...valueIn(changes[0]?.before ?? row.fields, colouring).map((value) => [0, value] as const),
@@ -149,6 +164,25 @@ function readFaults(run: Run, rows: readonly OwnRow[], sinceUs: number): TeamSeq
       };
       return { label, fromUs, toUs, hit: rows.filter(isHit).map(({ id }) => id) };
     });
+}
+
+export function shortReason({ reason }: { readonly reason: string }): string {
+  return reason.length > REASON_LENGTH_MAX ? `${reason.slice(0, REASON_LENGTH_MAX - 1)}…` : reason;
+}
+
+/** The crashes that the agents' own callbacks have caused, each as a fault without a duration and as a sentence. */
+function readCrashMarks(
+  { world }: Run,
+  rows: readonly OwnRow[],
+  laneOf: (id: string) => string,
+): readonly { readonly mark: TeamSequence["faults"][number]; readonly caption: string }[] {
+  return readCrashes(world.nodes).map((crash) => {
+    const [id, reason] = [findRowId(rows, crash.agent, crash.node), shortReason(crash)];
+    return {
+      mark: { label: `crash: ${reason}`, fromUs: crash.atUs, toUs: crash.atUs, hit: [laneOf(id)] },
+      caption: `${createNamer(rows)(id)} crashes (${reason}).`,
+    };
+  });
 }
 
 function describeFaultsNow(run: Run, faults: TeamSequence["faults"]): readonly string[] {

@@ -7,6 +7,7 @@ import {
   formatState,
   type OwnTeam,
   ownTeamOf,
+  readFirstChanges,
   readFirstState,
   readStateChanges,
 } from "../../../../platform/cluster/index.ts";
@@ -25,6 +26,8 @@ export interface TeamPast {
   readonly first: ReadonlyMap<string, Fields>;
   /** The newest changes, oldest first. They are formatted at the first use, because most models need none. */
   readonly changes: readonly FieldChange[];
+  /** The states after the run's first changes, which stay known. */
+  readonly listEarlyStates: () => readonly Pick<FieldChange, "atUs" | "after">[];
   /** Whether `changes` has every change since the start. */
   readonly isComplete: boolean;
 }
@@ -57,6 +60,8 @@ export function readTeamPast(nodes: readonly Node[], rows: readonly OwnRow[]): T
   return {
     first: new Map(first),
     isComplete,
+    listEarlyStates: () =>
+      readFirstChanges(nodes).map(({ agent, atUs, after }) => ({ atUs, after: format(agent, after) })),
     get changes() {
       formatted ??= changes.map((one) => ({
         ...one,

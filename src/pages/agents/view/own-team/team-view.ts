@@ -14,6 +14,7 @@ import { shownSamples } from "../../../../host/views/scenario-series.ts";
 import {
   type OwnAgentReading,
   ownTeamOf,
+  readCrashes,
   readExchanges,
   readMessageCounts,
   readMistake,
@@ -30,29 +31,28 @@ import { TROUBLE } from "../agent-notes.ts";
 import { createNamer, spellAgentNames } from "./agent-names.ts";
 import { copyId, readArrows, readMapArrows, shortText } from "./arrows.ts";
 import type { ChosenField, OwnRow, OwnTeamData, SelectedAgent } from "./assigns.ts";
-import { type Chooser, createChooser } from "./choices.ts";
+import { choose } from "./choices.ts";
 import { findBurstS, readField } from "./field-history.ts";
 import { readMap, readPointers } from "./map-data.ts";
-import { listFirstKinds, readSequence } from "./sequence-data.ts";
+import { listFirstKinds, readSequence, shortReason } from "./sequence-data.ts";
 import { readTeamPast } from "./team-past.ts";
 
 const SPAN_MIN_S = 3;
 
 /** Parameters: `picture`; `field` and `chart`, the field that is drawn and its statistic; and `agent`, the selected row. */
 export function createTeamView(): LiveView<"team"> {
-  const choose = createChooser();
   return {
     name: "team",
     render: (run, driving, params) => ({
       data:
         ownTeamOf(run.world.nodes[0]) === undefined
           ? null
-          : spellAgentNames(readTeamPage(run, driving, params, choose)),
+          : spellAgentNames(readTeamPage(run, driving, params)),
     }),
   };
 }
 
-function readTeamPage(run: Run, driving: Driving, params: ViewParams, choose: Chooser): OwnTeamData {
+function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamData {
   const { world } = run;
   const status = readStatus(world);
   const picture = readClusterPicture(run, status);
@@ -69,7 +69,7 @@ function readTeamPage(run: Run, driving: Driving, params: ViewParams, choose: Ch
   const { picture: shown, names, charted, colouring, remark, pointer, caption = null } = choice;
   const isProtocol = shown === "messages";
   const spanS = [0, Math.max(SPAN_MIN_S, Math.ceil(world.nowUs / SECOND_US))] as const;
-  const burstS = findBurstS(team.past, world.nowUs, isProtocol);
+  const burstS = findBurstS(team.past, world.nowUs, isProtocol || choice.suitsMessages);
   const hasResults = readModelResults(world).some(({ type }) => type === "number");
   const read = (name: string | undefined): ChosenField | null =>
     name === undefined
@@ -104,8 +104,16 @@ function readTeamPage(run: Run, driving: Driving, params: ViewParams, choose: Ch
     messages: readMessageCounts(world),
     selected: selected === undefined ? null : detailOf(run, selected, rows),
     mistake: readMistake(world.nodes) ?? null,
+    crash: readNewestCrash(run, rows),
     offers: teamOffers(run, selected, status, picture),
   };
+}
+
+function readNewestCrash({ world }: Run, rows: readonly OwnRow[]): OwnTeamData["crash"] {
+  const crash = readCrashes(world.nodes).findLast(({ isMistake }) => !isMistake);
+  return crash
+    ? { name: createNamer(rows)(crash.agent), reason: shortReason(crash), atUs: crash.atUs }
+    : null;
 }
 
 function readResults(
