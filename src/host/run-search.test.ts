@@ -111,6 +111,26 @@ describe("the advice", () => {
     expect(range.min ?? range.start).toBeGreaterThanOrEqual(40);
   });
 
+  test("confirms each of many choices on both further seeds", async () => {
+    const choices = [..."abcdefg"];
+    for (const failing of [2, 3]) {
+      const { range } = await search([variable("policy", "a", { choices })], (policy, seed) => ({
+        bad: policy === "e" && seed === failing ? 900 : 0,
+      }));
+      expect(range.choices).toEqual([..."abcdfg"]);
+    }
+  });
+
+  test("confirms each end of three ranges on both further seeds", async () => {
+    const { advice, state } = await search([size, other, { ...size, name: "third" }], () => ({}));
+    const confirming = state.runs.filter(({ stage }) => stage === "confirmation");
+    const seedsOf = (at, end) =>
+      new Set(confirming.filter(({ values }) => values[at] === end).map(({ seed }) => seed));
+    expect(advice.ranges.flatMap(({ min, max }, at) => [seedsOf(at, min), seedsOf(at, max)])).toEqual(
+      Array(6).fill(new Set([2, 3])),
+    );
+  });
+
   test("has no corner that loses requests, though each variable alone could go there", async () => {
     const diagonal = (a, b) => ({ bad: Math.abs(a - b) > 30 ? 2_000 : 0, tuned: 300 - a - b });
     const { advice } = await search([size, other], diagonal);
@@ -126,6 +146,15 @@ describe("the advice", () => {
     }));
     expect(range.min ?? range.start).toBeGreaterThan(50);
     expect(advice.meetsLimits).toBe(true);
+  });
+
+  test("moves to a corner if only that meets the constraint", async () => {
+    const searched = new Set();
+    const { advice } = await search([size, other], (a, b, seed) => {
+      if (seed === 1) searched.add(`${a},${b}`);
+      return { cost: searched.has(`${a},${b}`) ? 2 : 0.5 };
+    });
+    expect(advice).toMatchObject({ meetsLimits: true, isConfirmed: true });
   });
 
   test("puts an interest's limit before the tuned metric", async () => {
@@ -222,6 +251,23 @@ test.each([1, 2, 3, 4, 5])(
     }
   },
 );
+
+test.each([
+  ["one start after another", (_a, _b, seed) => ({ cost: seed === 1 ? 0.5 : 2 }), false],
+  [
+    "one corner after another",
+    (...given) => {
+      const source = createPrng("erratic", 1, ...given);
+      const [bad, cost, tuned] = [1, 2, 3].map(() => nextOpenUnit(source));
+      return { bad: bad < 0.9 ? 0 : 900 * bad, cost: 1.3 * cost, tuned };
+    },
+    true,
+  ],
+])("a confirmation in which %s fails ends at the budget", async (_, service, isConfirmed) => {
+  const { state, advice } = await search([size, other], service);
+  expect(state.runs.filter(({ stage }) => stage !== "comparison")).toHaveLength(50);
+  expect(advice.isConfirmed).toBe(isConfirmed);
+});
 
 test("a trial is stopped against the earlier rounds, and the CSV has every run", async () => {
   const { trials, answer, state } = await search([size], valley);

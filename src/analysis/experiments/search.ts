@@ -19,7 +19,7 @@ type Steps<Value> = Generator<readonly SearchJob[], Value, undefined>;
 
 /** After the finalists, so many further starts are tried before the best confirmed one is taken. */
 const EXTRA_STARTS = 2;
-/** Up to this many corners are each run on both further seeds. More alternate, which still puts each end on both. */
+/** Up to this many corners are each run on both further seeds. More alternate if several variables have ranges, which still puts each end on both. */
 const FEW_CORNERS = 4;
 
 /** The rounds of a search. `update` hears of each new stage. */
@@ -122,10 +122,13 @@ function* confirmRanges(
   let within: readonly VariableRange[] | undefined;
   for (;;) {
     const ranked = rankPoints(runs);
-    const cornerJobs = (ranges: readonly VariableRange[]): readonly SearchJob[] =>
-      listCorners(ranges).flatMap(({ values, parity }, _, { length }) =>
-        missingJobs(plan, ranked, values, length <= FEW_CORNERS ? seeds : seeds.slice(parity, parity + 1)),
+    const cornerJobs = (ranges: readonly VariableRange[]): readonly SearchJob[] => {
+      const corners = listCorners(ranges);
+      const alternates = corners.length > FEW_CORNERS && ranges.filter((one) => !hasOneValue(one)).length > 1;
+      return corners.flatMap(({ values, parity }) =>
+        missingJobs(plan, ranked, values, alternates ? seeds.slice(parity, parity + 1) : seeds),
       );
+    };
     // The agents' own runs within the ranges need room too.
     const left = plan.budget - runs.length - seeds.length;
     const canConfirm = (ranges: readonly VariableRange[]): boolean => cornerJobs(ranges).length <= left;
