@@ -1,6 +1,6 @@
 /** Public API: changing a variable by the agents' vote. */
 
-import { err, ok } from "../engine/base/index.ts";
+import { err, ok, type Result } from "../engine/base/index.ts";
 import { receiveWithin } from "../engine/kernel/index.ts";
 import { decodedValue, isSearchOn, ownTeamOf } from "../platform/cluster/index.ts";
 import {
@@ -10,7 +10,8 @@ import {
   localView,
   proposeAndAwait,
 } from "../platform/mabeam/coordination/index.ts";
-import { changeOf } from "../platform/mabeam/variables/index.ts";
+import { changeOf, type VariableValue } from "../platform/mabeam/variables/index.ts";
+import { FEATURE_VARIABLES, isInRange } from "../platform/tuning/model/index.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import { requireName, requirePlatform } from "./features/on-platform.ts";
 import { SERVICE_NAMES } from "./features/services.ts";
@@ -26,7 +27,7 @@ type Consensus<Value> = {
 };
 
 /** A refusal takes as long as a vote, so that a team which proposes again at once cannot stop the clock. */
-export const REFUSAL_US = 50_000;
+const REFUSAL_US = 50_000;
 
 /** An amended value is not the literal that was proposed. */
 type Decided<Value> = Value extends number ? number : Value;
@@ -59,11 +60,15 @@ export function* proposeVariableChange<Value extends Term>(
     1,
     DECISION_TIMEOUT_MAX_US,
   );
-  if (ownTeamOf(ctx) && !isSearchOn(ctx)) {
+  const allowed =
+    ownTeamOf(ctx) && !isSearchOn(ctx)
+      ? err("tuning is off in this run")
+      : limitToRange(ctx, variable, value);
+  if (!allowed.ok) {
     yield* receiveWithin(REFUSAL_US, () => false);
-    return err({ type: "not_permitted", message: "tuning is off in this run" });
+    return err({ type: "not_permitted", message: allowed.error });
   }
-  const ended = yield* proposeAndAwait(ctx, { variable, value }, proposerOf, timeoutUs);
+  const ended = yield* proposeAndAwait(ctx, { variable, value: allowed.value }, proposerOf, timeoutUs);
   if (!ended.ok) return ended;
   const proposal = ended.value;
   const { value: decided, version = 0 } = changeOf(proposal, variable) ?? {};
@@ -75,15 +80,35 @@ export function* proposeVariableChange<Value extends Term>(
   });
 }
 
-/** The caller cannot choose its name, because permissions depend on it. A task proposes for the process that started it. */
+/** An agent's number outside the variable's range in the parameter `ranges` becomes the nearer end. Another such value is refused. */
+function limitToRange(ctx: Context, variable: string, proposed: Term): Result<Term> {
+  const range = FEATURE_VARIABLES.valuesIn(ctx).find(({ spec }) => spec.name === variable)?.range;
+  if (range === undefined || findCallingAgent(ctx) === undefined) return ok(proposed);
+  const { start, min = start, max = start, choices } = range;
+  const isNumber = typeof proposed === "number" && typeof start === "number" && choices === undefined;
+  const value = isNumber ? Math.max(Number(min), Math.min(Number(max), proposed)) : proposed;
+  return isInRange(range, value as VariableValue)
+    ? ok(value)
+    : err(`the parameter ranges does not allow this value of ${variable}`);
+}
+
+/** The caller cannot choose its name, because permissions depend on it. */
 function proposerOf(ctx: Context): string {
+  return (
+    findCallingAgent(ctx) ?? `${findCaller(ctx, SERVICE_NAMES.valuesIn(ctx)) ?? "process"}@${ctx.nodeName}`
+  );
+}
+
+function findCallingAgent(ctx: Context): string | undefined {
+  const agents = Object.values(localView(ctx).agents).map(({ agent }) => agent);
+  return findCaller(ctx, agents);
+}
+
+/** A task proposes for the process that started it. */
+function findCaller(ctx: Context, names: readonly string[]): string | undefined {
   const own = [ctx.self, ctx.parent()];
-  const isCaller = (name: string): boolean => {
+  return names.find((name) => {
     const pid = ctx.whereis(name);
     return pid !== undefined && own.includes(pid);
-  };
-  const agents = Object.values(localView(ctx).agents).map(({ agent }) => agent);
-  return (
-    agents.find(isCaller) ?? `${SERVICE_NAMES.valuesIn(ctx).find(isCaller) ?? "process"}@${ctx.nodeName}`
-  );
+  });
 }

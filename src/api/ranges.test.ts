@@ -1,6 +1,7 @@
 // The parameter `ranges`: starting values, and the values within which agents move.
 
 import { expect, test } from "vitest";
+import { receiveWithin } from "../engine/kernel/index.ts";
 import { overridesIn } from "../engine/world/edition.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
 import { readConfig, readLiveStudy, readTeam } from "../platform/cluster/index.ts";
@@ -8,6 +9,7 @@ import { FEATURE_VARIABLES, formatRanges, parseRanges } from "../platform/tuning
 import { propose } from "./agents.ts";
 import { defineFeature } from "./define-feature.ts";
 import { definePlatform } from "./define-platform.ts";
+import { proposeVariableChange } from "./proposals.ts";
 import { runTuning } from "./testkit/tuning.ts";
 
 const objective = { metric: "app.cost" };
@@ -79,14 +81,14 @@ test("a run without ranges does not list the parameter, and the variables' own l
   expect((await runWith("workers:4:1..64")).report.hash).toBe((await runWith("")).report.hash);
 });
 
-test("a text variable can be held at its empty value, as a search does", async () => {
-  const variables = [{ name: "label", type: "string", initial: "", objective }];
+test.each(["", "10\u00a0ms"])("a text variable can be held at %j, as a search does", async (initial) => {
+  const variables = [{ name: "label", type: "string", initial, objective }];
   const app = defineFeature({ id: "app", metrics: { "app.cost": { kind: "gauge" } }, variables });
   const { currentOf } = await runTuning(definePlatform({ edition: "latest", features: [app] }), {
     until: "1s",
-    parameters: { ranges: formatRanges([{ name: "label", start: "" }]) },
+    parameters: { ranges: formatRanges([{ name: "label", start: initial }]) },
   });
-  expect(currentOf("label")).toBe("");
+  expect(currentOf("label")).toBe(initial);
 });
 
 test("a person can still set a value outside the range", async () => {
@@ -123,6 +125,34 @@ test("a user's agent proposes the nearer end of the range, and no choice outside
   };
   expect(await finalValues("")).toEqual([60, "lfu"]);
   expect(await finalValues("workers:8:6..25+policy:lru")).toEqual([25, "lru"]);
+});
+
+test.each([
+  ["an agent at its start", { onStart: (ctx) => propose(ctx, "workers", 60) }, 25],
+  ["an agent's task", { onStart: (ctx) => void ctx.spawn(["proposer", "run", []]) }, 25],
+  ["another process", { onStart: (ctx) => void ctx.spawn(["proposer", "delegate", []]) }, 60],
+])("a range binds the proposal of %s only if it counts as an agent's", async (_, callbacks, expected) => {
+  const functions = {
+    *run(ctx) {
+      yield* proposeVariableChange(ctx, "workers", 60);
+    },
+    *delegate(ctx) {
+      ctx.spawn(["proposer", "run", []]);
+      yield* receiveWithin(1, () => false);
+    },
+  };
+  const app = defineFeature({
+    id: "app",
+    modules: [{ name: "proposer", functions }],
+    settings: { "app.workers": { initial: 4, min: 1, max: 64, isWhole: true } },
+    variables: [{ name: "workers", setting: "app.workers" }],
+    agents: { scaler: { count: 1, ...callbacks } },
+  });
+  const { currentOf } = await runTuning(definePlatform({ edition: "latest", features: [app] }), {
+    until: "3s",
+    parameters: { ranges: "workers:8:6..25" },
+  });
+  expect(currentOf("workers")).toBe(expected);
 });
 
 test("a user's own parameter named ranges wins", async () => {

@@ -57,8 +57,8 @@ export function parseRanges(
 ): Result<readonly VariableRange[]> {
   const live = variables.filter(({ definition }) => takesRange(definition));
   const ranges: VariableRange[] = [];
-  // A plus before a digit belongs to an exponent.
-  for (const part of text.split(/[\s,;+]+(?![\d\s,;+])/).filter(Boolean)) {
+  // A plus before a digit belongs to an exponent. Spaces beyond ASCII are not encoded, so they belong to a value.
+  for (const part of text.split(/[ \t\r\n,;+]+(?![\d \t\r\n,;+])/).filter(Boolean)) {
     const [, name, start = "", span] = /^([^:]+):([^:]*)(?::([^:]+))?$/.exec(part) ?? [];
     if (name === undefined)
       return err(`write NAME:START:MIN..MAX, NAME:START:CHOICE/CHOICE or NAME:VALUE; got "${part}"`);
