@@ -10,18 +10,23 @@ interface RangeShadeProps {
   readonly shareOf: VariableAxis["shareOf"];
 }
 
+/** A narrow range hides behind a slider's thumb, so its ends are also written out. */
+export function describeRange({ start, min = start, max = start, choices }: VariableRange): string {
+  const text = choices ? placeText(choices) : `${placeText([min])} to ${placeText([max])}`;
+  return choices || min !== max
+    ? `The agents’ range: ${text}`
+    : `The agents leave it at ${placeText([start])}`;
+}
+
 export function RangeShade({ range, shareOf }: RangeShadeProps): ReactNode {
   if (range === undefined) return null;
   const { start, min = start, max = start, choices } = range;
-  const text = choices
-    ? placeText(choices)
-    : [...new Set([min, max])].map((end) => placeText([end])).join(" to ");
   const percentOf = (value: typeof start): number => 100 * Math.max(0, Math.min(1, shareOf(value)));
   return (choices?.map((one) => [one, one] as const) ?? [[min, max] as const]).map(([from, to]) => (
     <i
       key={String(from)}
       className="range-shade"
-      title={`The agents’ range: ${text}`}
+      title={describeRange(range)}
       style={{ left: `${percentOf(from)}%`, right: `${100 - percentOf(to)}%` }}
     />
   ));

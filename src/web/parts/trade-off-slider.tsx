@@ -4,7 +4,7 @@ import { type ReactNode, type Ref, useEffect, useEffectEvent, useState } from "r
 import type { VariableValue } from "../../platform/mabeam/variables/index.ts";
 import type { VariableRange } from "../../platform/tuning/model/index.ts";
 import { placeText, type VariableAxis } from "../picture/search/scales.ts";
-import { RangeShade } from "./range-shade.tsx";
+import { describeRange, RangeShade } from "./range-shade.tsx";
 import { sliderProps } from "./slider-props.ts";
 import "./trade-off-slider.css";
 
@@ -68,6 +68,7 @@ export function TradeOffSlider({
       </div>
       <span>{ends[0]}</span>
       <span>{ends[1]}</span>
+      {range && <span className="hint">{describeRange(range)}</span>}
     </div>
   );
 }

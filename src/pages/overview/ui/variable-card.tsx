@@ -4,7 +4,7 @@ import { type CSSProperties, memo, type ReactNode } from "react";
 import type { VariableWords } from "../../../analysis/tuning/variable-wording.ts";
 import { goalLevelText } from "../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
-import { RangeShade } from "../../../web/parts/range-shade.tsx";
+import { describeRange, RangeShade } from "../../../web/parts/range-shade.tsx";
 import { placeText, textWidth, variableAxis, withoutOverlap } from "../../../web/picture/search/scales.ts";
 import { capitalised, capitalisedName } from "../../shared/view/messages.ts";
 import type { Rules } from "../view/challenge/rules.ts";
@@ -58,6 +58,7 @@ export const VariableCard = memo(function VariableCard({ track, rules, push }: V
         {rules && <ChallengeButton rules={rules} onEnter={keepChoice} />}
       </header>
       <ul className="variable-track">{track && <Marks track={track} />}</ul>
+      {track?.range && <p className="hint">{describeRange(track.range)}</p>}
       {track?.goals.map((goal) => (
         <p key={goal.id} className="hint variable-goal" data-broken={goal.breaches.length > 0}>
           {capitalisedName(goalLevelText(goal))}
