@@ -14,6 +14,7 @@ import type {
   SearchPlan,
   SearchPolicy,
   SearchRun,
+  SearchStage,
   SearchState,
   SearchTrial,
 } from "./search-types.ts";
@@ -39,10 +40,12 @@ export function answerSearch(plan: SearchPlan, state: SearchState): SearchAnswer
   const [tuned = null] = mergeResultSpecs([outcome?.score?.levels.filter(({ isTuned }) => isTuned) ?? []]);
   const starts = state.ranges?.map(({ start }) => start);
   const start = starts ? ranked.find(({ values }) => isSamePoint(values, starts)) : chooseStart(plan, ranked);
+  const count = (name: SearchStage): number => runs.filter((run) => run.stage === name).length;
   const facts = {
     variables: plan.variables,
     isComplete: stage === "done",
     trials,
+    runCounts: { search: count("search"), confirmation: count("confirmation"), comparison: compared.length },
     badTitle:
       typeof outcome?.score?.bad !== "number" ? null : hasRequests ? "Late or failed requests" : "Bad events",
     tuned,

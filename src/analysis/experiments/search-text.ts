@@ -78,17 +78,15 @@ function describeRange(range: VariableRange): string {
 
 function describeLoad({ run, surge }: SearchPlan, { runs }: SearchState): string {
   const seconds = (us: number): string => `${us / SECOND_US}${NBSP}s`;
-  const tested = `Tested for ${seconds(run.untilUs)}`;
+  const tested = `${runs.length > 0 ? "Tested" : "Testing"} for ${seconds(run.untilUs)}`;
   if (surge !== null)
     return `${tested}, with ${surge.factor} times the normal traffic from ${seconds(surge.atUs)} on. The search added this surge, because the run has no plan.`;
   if (run.inputs.length === 0) return `${tested}, with the run’s own traffic.`;
   const lines = runs.find(({ outcome }) => outcome !== null)?.outcome?.score?.plan ?? [];
   const more = run.inputs.length - lines.length;
-  const parts = [
-    ...lines.map((line) => `“${line}”`),
-    ...(more > 0 && lines.length > 0 ? [`${more} more`] : []),
-  ];
-  return `${tested}, under the run’s plan${parts.length > 0 ? `: ${listed(parts)}` : ""}.`;
+  const parts = [...lines, ...(more > 0 ? [`and ${more} more`] : [])];
+  // A plan's lines have quotation marks of their own.
+  return `${tested}, under the run’s plan${lines.length > 0 ? ` (${parts.join("; ")})` : ""}.`;
 }
 
 /** Names the first run that went wrong, or else the first action that had no effect. */

@@ -112,6 +112,8 @@ export interface SearchAnswer {
   readonly isComplete: boolean;
   /** The runs with fixed values of the search and its confirmation. */
   readonly trials: readonly SearchTrial[];
+  /** The number of finished runs in each stage, with those of the agents. */
+  readonly runCounts: Readonly<Record<SearchStage, number>>;
   /** The title of `bad`, such as "Late or failed requests"; null if the run counts nothing of that kind. */
   readonly badTitle: string | null;
   /** The tuned metric, for `resultText`. */

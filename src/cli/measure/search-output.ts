@@ -20,7 +20,11 @@ const SEEDS_LISTED_MAX = 3;
 const TRIALS_LISTED_MAX = 20;
 
 export function searchText(plan: SearchPlan, answer: SearchAnswer, editionNote = ""): string {
-  const { text, advice, comparison, trials, isComplete } = answer;
+  const { text, advice, comparison, runCounts, isComplete } = answer;
+  const counts = Object.entries(runCounts).flatMap(([stage, count]) =>
+    count > 0 ? pluralize(count, `${stage} run`) : [],
+  );
+  if (counts.length === 0) return joinParagraphs([["Stopped before the first result."]]);
   const isCompared = comparison.some((row) => row.trials.length > 0);
   const paragraphs = [
     [text.headline, text.detail],
@@ -28,7 +32,7 @@ export function searchText(plan: SearchPlan, answer: SearchAnswer, editionNote =
     isCompared ? comparisonLines(plan, answer) : trialLines(answer),
     [text.verdict],
     [
-      `${isComplete ? "The search had" : "Stopped after"} ${pluralize(trials.length, "trial")} of fixed values; --csv and --json list all runs.`,
+      `${isComplete ? "This took" : "Stopped after"} ${listed(counts)}; --csv and --json list them.`,
       editionNote,
     ],
   ];
@@ -76,7 +80,7 @@ function trialLines(answer: SearchAnswer): readonly string[] {
     .map((one) => [
       ...[...one.run.values, one.run.seed].map(String),
       ...columns.map(({ cell }) => cell(one)),
-      one.verdict,
+      one.missed.length > 0 ? `${one.verdict}, missed ${one.missed.join("; ")}` : one.verdict,
     ]);
   const names = answer.variables.map(({ name }) => name);
   return alignedLines([[...names, "seed", ...columns.map(({ title }) => title), ""], ...rows]);
