@@ -37,11 +37,14 @@ test("a search answers while another page is open, and its answer is applied", a
   await waitForRun(page, ({ parameters }) =>
     String(parameters["ranges"]).startsWith("inference_batch_size:1+"),
   );
+  await expect(page.getByRole("navigation").getByText("Good values")).toBeVisible();
   await press(page, "Back to the search");
+  await expect(page.locator("#page")).toBeFocused();
 
   await press(page, "Run with these values");
   await waitForRun(page, ({ parameters }) => parameters["tuning"] === "on" && "ranges" in parameters);
   await expect(page.locator(".variable-track .range-shade")).toBeVisible();
+  await expect(page.locator(".variable-card")).toContainText(/The agents(’ range: \d+ to| leave it at) \d/);
   await expect(page).toHaveURL(/ranges:inference_batch_size/);
 });
 

@@ -55,7 +55,7 @@ export function chooseStart(plan: SearchPlan, ranked: readonly RankedPoint[]): R
   return own !== undefined && isTied(own) ? own : findSafest(plan, ranked, safe.filter(isTied));
 }
 
-function isInside(ranges: readonly VariableRange[], values: Point): boolean {
+export function isInside(ranges: readonly VariableRange[], values: Point): boolean {
   return ranges.every((range, at) => isInRange(range, values[at] as SweepValue));
 }
 

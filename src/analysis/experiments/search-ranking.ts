@@ -55,6 +55,11 @@ export function listMisses({ outcome }: SearchRun): readonly RunResult[] {
   return results.filter((one) => one.limit !== undefined && missOf([one], one).length > 0);
 }
 
+/** The constraints and interests' limits that a run broke. */
+export function listBrokenLimits(run: SearchRun): readonly RunResult[] {
+  return listMisses(run).filter(({ objectiveTitle }) => objectiveTitle === undefined);
+}
+
 export function isInterest({ id }: RunResult): boolean {
   return id.startsWith("interest/");
 }
@@ -64,7 +69,7 @@ export function scoreRun(run: SearchRun, others: readonly SearchRun[]): Scored |
   const score = run.outcome?.score;
   if (score === undefined || score.hasLost || !isComparable(marksOf(run))) return undefined;
   const misses = listMisses(run);
-  const limits = misses.filter(({ objectiveTitle }) => objectiveTitle === undefined);
+  const limits = listBrokenLimits(run);
   // A service that answers hardly anything has few late answers, so the answers that it lacks count as well.
   const { total } = others
     .flatMap(({ seed, outcome }) => (seed === run.seed && outcome?.score) || [])

@@ -86,6 +86,8 @@ export interface XyData {
   /** Drawn in this order. */
   readonly series: readonly XySeries[];
   readonly dots?: readonly XyDot[];
+  /** A dot's tooltip stands above it, even outside the plot. Within a low plot, a long one would cover its dot. */
+  readonly hasTooltipAbove?: boolean;
   /** Reference lines across the plot. */
   readonly rules?: readonly XyRule[] | undefined;
 }
@@ -124,6 +126,7 @@ export interface XyDot {
   readonly isSelected?: boolean;
   /** It is drawn as a cross. */
   readonly isCross?: boolean;
+  readonly isSquare?: boolean;
 }
 
 export interface XyRule {

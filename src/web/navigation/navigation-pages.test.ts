@@ -72,3 +72,7 @@ test("the pages that a user's own team does not use are folded away, unless one 
   expect(added({}, "consensus")).toEqual(["Consensus"]);
   expect(navigationOf({ scenario: "platform" }).some(({ isFolded }) => isFolded)).toBe(false);
 });
+
+test("Good values stays listed on other pages once there is a search", () => {
+  expect(titles({ scenario: "platform" }, "overview", 0, true)).toEqual([...STANDARD, "Good values"]);
+});

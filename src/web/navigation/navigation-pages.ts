@@ -56,12 +56,16 @@ export function navigationOf(
   run: RunOutline,
   open?: PageId,
   processes: number = 0,
+  hasSearch: boolean = false,
 ): readonly NavigationPage[] {
   if (isSessionRun({ code: String(run.parameters?.[CODE_PARAMETER]) }))
     return playgroundNavigation(run, open);
   const applicable: readonly string[] = pagesOf(run);
   const isUseful = ({ id, isDialog, replacedBy = "", processesMin = 0 }: PageEntry): boolean =>
-    applicable.includes(id) && !isDialog && !applicable.includes(replacedBy) && processes >= processesMin;
+    applicable.includes(id) &&
+    (!isDialog || (hasSearch && id === "advice")) &&
+    !applicable.includes(replacedBy) &&
+    processes >= processesMin;
   const listed = PAGE_IDS.filter(
     (id) => id === open || id === firstPageOfRun(run) || isUseful(PAGE_ENTRIES[id]),
   );

@@ -78,6 +78,8 @@ export interface UiState {
   readonly lens: PageId;
   /** The page that the user came from, to which a dialog returns. */
   readonly lensBefore?: PageId;
+  /** The scenario of the newest search for good values. The navigation of its runs lists that page. */
+  readonly searchedScenario?: string;
   readonly selection: string | null;
   readonly params: Readonly<Partial<Record<ViewName, Params>>>;
   /** False hides the inspector until the next selection. Without a selection it is closed either way. */

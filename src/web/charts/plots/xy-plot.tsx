@@ -28,7 +28,7 @@ interface XyPlotProps {
 const RULE_LABELS = { x: { position: "top", offset: 8 }, y: { position: "insideBottomRight" } } as const;
 
 export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPlotProps): ReactNode {
-  const { x, y, series, dots, band, columns = [], rules = [] } = data;
+  const { x, y, series, dots, band, columns = [], rules = [], hasTooltipAbove = false } = data;
   const Root = dots === undefined ? ComposedChart : ScatterChart;
   // Without data, recharts draws an axis only if it may keep the given domain.
   const isEmpty = dots?.length === 0;
@@ -83,7 +83,13 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
             cursor={onPick === undefined ? "default" : "pointer"}
             onClick={({ payload }) => onPick?.((payload as XyDot).id)}
           />
-          <Tooltip isAnimationActive={false} cursor={false} content={DotLabel} />
+          <Tooltip
+            isAnimationActive={false}
+            cursor={false}
+            content={DotLabel}
+            allowEscapeViewBox={{ y: hasTooltipAbove }}
+            reverseDirection={{ y: hasTooltipAbove }}
+          />
         </>
       )}
       {series.some(({ label }) => label !== undefined) ? (
@@ -126,7 +132,9 @@ function Series({ series }: { readonly series: XySeries }): ReactNode {
 }
 
 function Dot({ cx = 0, cy = 0, payload }: ScatterShapeProps): ReactNode {
-  const { id, colour, radiusPx, fillOpacity, isSelected, isCross } = payload as XyDot;
+  const { id, colour, radiusPx, fillOpacity, isSelected, isCross, isSquare } = payload as XyDot;
+  const isRound = !isCross && !isSquare;
+  const half = radiusPx - 1;
   return (
     <>
       <circle
@@ -134,9 +142,20 @@ function Dot({ cx = 0, cy = 0, payload }: ScatterShapeProps): ReactNode {
         {...{ cx, cy }}
         r={radiusPx}
         fill={colour}
-        fillOpacity={isCross ? 0 : fillOpacity}
-        stroke={isCross ? "none" : colour}
+        fillOpacity={isRound ? fillOpacity : 0}
+        stroke={isRound ? colour : "none"}
       />
+      {isSquare && (
+        <rect
+          x={cx - half}
+          y={cy - half}
+          width={2 * half}
+          height={2 * half}
+          fill={colour}
+          fillOpacity={fillOpacity}
+          stroke={colour}
+        />
+      )}
       {isCross && <path d={`M${cx - 5} ${cy - 5}l10 10m-10 0l10 -10`} stroke={colour} strokeWidth={2} />}
       {isSelected === true ? (
         <circle {...{ cx, cy }} r={radiusPx + 3} fill="none" stroke="var(--text)" strokeWidth={2} />

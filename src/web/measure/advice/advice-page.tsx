@@ -16,7 +16,7 @@ import { parseTime } from "../../state/url-state.ts";
 import { Button } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import type { BaseRun } from "../sweep/form.ts";
-import { dismissWayBack, openMeasuredRun, pageOfRun, useBaseRun } from "../sweep/open-run.ts";
+import { dismissWayBack, focusPage, openMeasuredRun, pageOfRun, useBaseRun } from "../sweep/open-run.ts";
 import { adviceStore, type StartedSearch, startSearch, stopSearch } from "./advice-store.ts";
 import type { PlottedTrial } from "./plot-data.ts";
 import { PolicyTable } from "./policy-table.tsx";
@@ -73,7 +73,7 @@ function AdvicePage({ space, params, setParams }: AdvicePageProps): ReactNode {
     if (isRunning) stopSearch();
     else start();
   };
-  const names = listed(space.variables.map(labelVariable));
+  const hint = chooseHint(search, base, baseKey);
   return (
     <section className="part-page sweep advice" aria-label="Find good values">
       <div className="sweep-bar">
@@ -93,9 +93,7 @@ function AdvicePage({ space, params, setParams }: AdvicePageProps): ReactNode {
           <button type="submit" className={search ? "button" : "button button-primary"}>
             {isRunning ? "Stop" : search ? "Search again" : "Start the search"}
           </button>
-          {search && search.baseKey !== baseKey && (
-            <span className="hint">The run has changed since this search began.</span>
-          )}
+          {hint && <span className="hint">{hint}</span>}
         </form>
         <Button onPress={() => setPage(uiStore, pageOfRun())}>Back to the run</Button>
       </div>
@@ -104,16 +102,40 @@ function AdvicePage({ space, params, setParams }: AdvicePageProps): ReactNode {
           {problem}
         </p>
       )}
-      {search ? (
+      {search && (isRunning || search.state.runs.length > 0) ? (
         <Results search={search} />
       ) : (
-        <EmptyState
-          title="Where should the agents start, and how far may they go?"
-          reason={`The search repeats the open run with many values of ${names}. The answer is a starting value and a tested range.`}
-        />
+        <NoResults space={space} isStopped={search !== null} />
       )}
     </section>
   );
+}
+
+function NoResults({
+  space,
+  isStopped,
+}: {
+  readonly space: SearchSpace;
+  readonly isStopped: boolean;
+}): ReactNode {
+  const names = listed(space.variables.map(labelVariable));
+  return (
+    <EmptyState
+      title={
+        isStopped
+          ? "Stopped before the first result"
+          : "Where should the agents start, and how far may they go?"
+      }
+      reason={`The search repeats the open run with many values of ${names}. The answer is a starting value and a tested range.`}
+    />
+  );
+}
+
+function chooseHint(search: StartedSearch | null, { parameters }: BaseRun, baseKey: string): string {
+  if (search && search.baseKey !== baseKey) return "The run has changed since this search began.";
+  return parameters["ranges"]
+    ? "The search ignores this run’s ranges, and covers each variable’s own limits."
+    : "";
 }
 
 function isAbout(search: StartedSearch | null, { scenario, parameters }: BaseRun): boolean {
@@ -135,11 +157,15 @@ function planOf(space: SearchSpace, base: BaseRun, until: string): Result<Search
 
 /** Tells a user who is on another page when the answer is there. */
 async function searchAndAnnounce(plan: SearchPlan, baseKey: string): Promise<void> {
+  uiStore.setState({ searchedScenario: plan.run.scenario });
   const isDone = await startSearch(plan, baseKey);
   if (!isDone || uiStore.getState().lens === "advice") return;
   addNotice(uiStore, "info", "The search for good values has finished.", {
     label: BACK_LABEL,
-    press: () => setPage(uiStore, "advice"),
+    press() {
+      setPage(uiStore, "advice");
+      focusPage();
+    },
   });
 }
 

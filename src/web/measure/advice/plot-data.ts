@@ -1,6 +1,8 @@
 /** A search's trials as plots: one for each variable, with a dot for each trial over its value. */
 
 import { placeOf } from "../../../analysis/experiments/search-grid.ts";
+import { isInside } from "../../../analysis/experiments/search-ranges.ts";
+import { listBrokenLimits } from "../../../analysis/experiments/search-ranking.ts";
 import type {
   SearchAnswer,
   SearchTrial,
@@ -8,7 +10,7 @@ import type {
 } from "../../../analysis/experiments/search-types.ts";
 import type { SweepValue } from "../../../analysis/experiments/sweep.ts";
 import { marksOf, markText } from "../../../analysis/experiments/sweep-runs.ts";
-import { pointText, resultText } from "../../../analysis/experiments/sweep-text.ts";
+import { limitText, pointText, resultText } from "../../../analysis/experiments/sweep-text.ts";
 import { formatCount, formatNumber } from "../../../analysis/figures/numbers.ts";
 import { labelVariable, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
 import { listed } from "../../../engine/base/index.ts";
@@ -24,10 +26,16 @@ export type Figure = "bad" | "tuned";
 
 export interface PlottedTrial extends SearchTrial {
   readonly caption: string;
+  readonly mark: Mark;
 }
 
-const VERDICT_COLOURS = {
+/** How a trial is drawn. `broken`: it broke a constraint or limit. `spare`: it is good, but outside the advised ranges. */
+type Mark = SearchTrial["verdict"] | "broken" | "spare";
+
+const MARK_COLOURS = {
   good: "var(--good)",
+  spare: "var(--good)",
+  broken: "var(--warning)",
   worse: "var(--series-1)",
   stopped: "var(--text-hint)",
   unusable: "var(--warning)",
@@ -68,6 +76,28 @@ export function figureText({ tuned }: SearchAnswer, figure: Figure, value: numbe
   return figure === "tuned" && tuned !== null ? resultText(tuned, value) : formatCount(Math.round(value));
 }
 
+function chooseMark({ advice }: SearchAnswer, trial: SearchTrial): Mark {
+  const { run, verdict } = trial;
+  if (isComplete(trial) && listBrokenLimits(run).length > 0) return "broken";
+  if (verdict !== "good" || run.stage === "comparison" || !advice?.isConfirmed) return verdict;
+  return isInside(advice.ranges, run.values as readonly SweepValue[]) ? "good" : "spare";
+}
+
+/** The marks that the trials have, each with its meaning. */
+export function listLegend(answer: SearchAnswer): readonly (readonly [mark: string, text: string])[] {
+  const marks: readonly string[] = answer.trials.map((trial) => chooseMark(answer, trial));
+  const limits = answer.trials.filter(isComplete).flatMap(({ run }) => listBrokenLimits(run).map(limitText));
+  const texts: Record<Mark, string> = {
+    good: "as good as the best",
+    spare: "good, but left out to be safe",
+    broken: `breaks ${listed([...new Set(limits)], "or")}`,
+    worse: "worse",
+    stopped: "stopped early",
+    unusable: "failed",
+  };
+  return Object.entries(texts).filter(([mark]) => marks.includes(mark));
+}
+
 /** `name` stands for the trial's values, which the runs of the agents lack. */
 export function describeTrial(answer: SearchAnswer, trial: SearchTrial, name?: string): PlottedTrial {
   const { run, verdict, missed } = trial;
@@ -81,7 +111,8 @@ export function describeTrial(answer: SearchAnswer, trial: SearchTrial, name?: s
     ...marksOf(run).map(markText),
   ];
   const text = [`${subject}, seed ${run.seed}`, ...figures].join(". ");
-  return { ...trial, caption: `${text}${remarks.length > 0 ? ` (${remarks.join("; ")})` : ""}.` };
+  const caption = `${text}${remarks.length > 0 ? ` (${remarks.join("; ")})` : ""}.`;
+  return { ...trial, caption, mark: chooseMark(answer, trial) };
 }
 
 /** The trials from left to right in the plot of one variable. An index in this list is the id of a dot. */
@@ -116,12 +147,13 @@ export function plotOf({ answer, at, trials, figure, widthPx, selected }: PlotRe
     (trial, id): XyDot => ({
       id,
       label: trial.caption,
-      colour: VERDICT_COLOURS[trial.verdict],
+      colour: MARK_COLOURS[trial.mark],
       radiusPx: trial.verdict === "stopped" ? 4 : widthPx < 500 ? 5 : 6,
       x: xOf(trial),
       y: yOf(trial),
-      fillOpacity: trial.verdict === "stopped" ? 0 : 0.6,
+      fillOpacity: trial.mark === "stopped" || trial.mark === "spare" ? 0 : 0.6,
       isCross: trial.verdict === "unusable",
+      isSquare: trial.mark === "broken",
       isSelected: id === selected,
     }),
   );
@@ -135,7 +167,8 @@ export function plotOf({ answer, at, trials, figure, widthPx, selected }: PlotRe
         ? []
         : [joinMedians(dots.filter(({ id }) => isComplete(trials[id])))],
     dots,
-    columns: range && listSpans(variable, range).map((span) => ({ ...span, colour: VERDICT_COLOURS.good })),
+    hasTooltipAbove: true,
+    columns: range && listSpans(variable, range).map((span) => ({ ...span, colour: MARK_COLOURS.good })),
     rules: range && [
       {
         axis: "x",

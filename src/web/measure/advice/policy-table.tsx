@@ -74,7 +74,7 @@ function PolicyBar({ answer, row, figure, percentOf, onOpen }: PolicyBarProps): 
         <i
           key={trial.run.seed}
           title={trial.caption}
-          data-mark={trial.verdict}
+          data-mark={trial.mark}
           data-selected={at === selected}
           style={{ left: percentOf(trial[figure]) }}
           onClick={() => onOpen(trial)}

@@ -11,6 +11,7 @@ import {
   type Figure,
   figureAxisTitle,
   listFigures,
+  listLegend,
   type PlottedTrial,
   plotOf,
   plottedTrials,
@@ -21,13 +22,6 @@ interface TrialPlotsProps {
   readonly onOpen: (trial: PlottedTrial) => void;
 }
 
-const MARKS = {
-  good: "as good as the best",
-  worse: "worse",
-  stopped: "clearly worse, so stopped early",
-  unusable: "failed",
-} as const;
-
 export function TrialPlots({ answer, onOpen }: TrialPlotsProps): ReactNode {
   const [chosen, setChosen] = useState<string>();
   const figures = listFigures(answer);
@@ -35,9 +29,6 @@ export function TrialPlots({ answer, onOpen }: TrialPlotsProps): ReactNode {
   // One variable leaves room for both figures: one shows the range, and the other why the start is the best.
   const isSingle = answer.variables.length === 1;
   const shown = isSingle && figures.length > 0 ? figures : [figure];
-  const marks = Object.entries(MARKS).filter(([mark]) =>
-    answer.trials.some(({ verdict }) => verdict === mark),
-  );
   return (
     <section className="part-card advice-trials" aria-label="Trials">
       <header>
@@ -52,10 +43,10 @@ export function TrialPlots({ answer, onOpen }: TrialPlotsProps): ReactNode {
             ))}
           </select>
         )}
-        <span className="part-hint">Each dot is a run. Click one to open it.</span>
+        <span className="part-hint">Click a dot to open its run.</span>
         <ul className="legend advice-legend" aria-label="Legend">
           {answer.advice?.ranges.every(hasOneValue) === false && <li data-mark="range">range</li>}
-          {marks.map(([mark, text]) => (
+          {listLegend(answer).map(([mark, text]) => (
             <li key={mark} data-mark={mark}>
               {text}
             </li>

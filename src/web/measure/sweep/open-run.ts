@@ -59,7 +59,7 @@ export async function openMeasuredRun(
   if (!(await session.openLink(address, outcome === null))) return;
   addNotice(uiStore, "info", caption, {
     label: backLabel,
-    press: () => void session.returnTo(link, runId),
+    press: () => void session.returnTo(link, runId).then(focusPage),
     takesFocus: true,
   });
   if (outcome === null) return;
@@ -70,6 +70,11 @@ export async function openMeasuredRun(
       if (!isSame) addRunProblem(uiStore, text);
     },
   );
+}
+
+/** The notice with the way back goes when it has been used, and would take the focus with it. */
+export function focusPage(): void {
+  document.getElementById("page")?.focus();
 }
 
 export function dismissWayBack(backLabel: string): void {
