@@ -133,7 +133,14 @@ test.each([
     { release: "0.4.0", edition: 3, outcome: "0 failed, 0 late, 1 lost" },
     { release: "0.5.0", edition: 4, outcome: "9 failed in all" },
   ];
-  const facts = { outcome: "2 failed just now, 7 late", shows: [], story: [], invariants: [], former };
+  const facts = {
+    outcome: "2 failed just now, 7 late",
+    shows: [],
+    story: [],
+    invariants: [],
+    violated: [],
+    former,
+  };
   const condition = { words: "At most three", check: { kind: "outcome", text, isNegated } };
   expect(judgeCondition(condition, facts, edition)).toMatchObject(verdict);
 });
