@@ -2,7 +2,7 @@
 
 import { err, ok, type Result } from "../engine/base/index.ts";
 import { receiveWithin } from "../engine/kernel/index.ts";
-import { decodedValue, isSearchOn, ownTeamOf } from "../platform/cluster/index.ts";
+import { decodedValue, isSearchOn, TEAM_TUNES } from "../platform/cluster/index.ts";
 import {
   DECISION_TIMEOUT_MAX_US,
   DECISION_TIMEOUT_US,
@@ -61,7 +61,7 @@ export function* proposeVariableChange<Value extends Term>(
     DECISION_TIMEOUT_MAX_US,
   );
   const allowed =
-    ownTeamOf(ctx) && !isSearchOn(ctx)
+    TEAM_TUNES.valuesIn(ctx).length > 0 && !isSearchOn(ctx)
       ? err("tuning is off in this run")
       : limitToRange(ctx, variable, value);
   if (!allowed.ok) {

@@ -178,6 +178,7 @@ export {
   type OwnTeamIn,
   ownTeamOf,
   sizeOf,
+  TEAM_TUNES,
   type Topology,
 } from "./own-agents/team.ts";
 export { listTeamVariables } from "./own-agents/variables.ts";

@@ -14,7 +14,7 @@ import {
 import { REPLICATED_BEHAVIOURS } from "../model/replicas.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
 import { NO_TASK } from "../own-agents/no-training.ts";
-import { OWN_TEAM, type OwnTeam } from "../own-agents/team.ts";
+import { OWN_TEAM, type OwnTeam, TEAM_TUNES } from "../own-agents/team.ts";
 import { editionOf } from "../setup/editions.ts";
 import { handwritingHooks } from "../setup/handwriting.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
@@ -27,7 +27,14 @@ import { ADDED_OUTSIDE_NODE, outsideSupervisor } from "./deployment.ts";
 import { EXTRA_NODE_MONITORING } from "./extra-node-monitor.ts";
 import { EXTRA_NODES } from "./extra-nodes.ts";
 import type { ClusterExtension, PlatformFeature, PlatformSetup } from "./feature.ts";
-import { addedOutsideNode, judgesOutcomes, layoutOf, monitorsExtraNodes, withExtraNode } from "./layout.ts";
+import {
+  addedOutsideNode,
+  hasService,
+  judgesOutcomes,
+  layoutOf,
+  monitorsExtraNodes,
+  withExtraNode,
+} from "./layout.ts";
 
 export function extendCluster(
   features: readonly PlatformFeature[],
@@ -57,11 +64,13 @@ export function extendCluster(
   );
   const defined = variablesOfFeatures(owners, parameters);
   const variables = applyRanges(defined.ok ? defined.value : mistake(defined.error), features, parameters);
+  const isTuned = hasService(features) || features.some(({ objectiveIds = [] }) => objectiveIds.length > 0);
   const hooks = [
     ...(parameters.resilience === "on" ? [RESILIENCE.add(true)] : []),
     ...(editionOf(parameters).fencing === "durable" ? [DURABLE_FENCING.add(true)] : []),
     ...(editionOf(parameters).behaviours === "replicated" ? [REPLICATED_BEHAVIOURS.add(true)] : []),
     ...(team ? [OWN_TEAM.add(team)] : handwritingHooks(parameters)),
+    ...(team && isTuned ? [TEAM_TUNES.add(true)] : []),
     ...variables.map(FEATURE_VARIABLES.add),
     ...tuningHooks(features, parameters),
     ...features.flatMap((feature) => feature.hooks?.(setupOf(feature)) ?? []),

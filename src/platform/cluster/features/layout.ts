@@ -41,6 +41,10 @@ export function judgesOutcomes(
   return !isTaken && editionOf(parameters).health !== "services";
 }
 
+export function hasService(features: readonly PlatformFeature[]): boolean {
+  return features.some(({ service, variables = [] }) => service || variables.some(({ setting }) => setting));
+}
+
 export function monitorsExtraNodes(parameters: PlatformParameters): boolean {
   return editionOf(parameters).health !== "services";
 }

@@ -3,6 +3,7 @@
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import { DATA_ACTIONS } from "../calls/actions.ts";
 import type { PlatformFeature } from "../features/feature.ts";
+import { hasService } from "../features/layout.ts";
 import { editionOf } from "../setup/editions.ts";
 import { HANDWRITING_ACTIONS } from "../setup/handwriting-actions.ts";
 import { TUNING_PARAMETER } from "../setup/parameters.ts";
@@ -27,9 +28,7 @@ export function withoutTraining(
   teamIn: OwnTeamIn,
   features: readonly PlatformFeature[],
 ): Scenario {
-  const hasTeamBesideService = features.some(
-    ({ service, variables = [] }) => service || variables.some(({ setting }) => setting),
-  );
+  const hasTeamBesideService = hasService(features);
   const canTune = features.some(({ variables = [] }) => variables.length > 0);
   const { baselines: _baselines, trainedModel: _trainedModel, ...rest } = platform;
   return {
