@@ -11,7 +11,8 @@ interface RangeShadeProps {
 }
 
 /** A narrow range hides behind a slider's thumb, so its ends are also written out. */
-export function describeRange({ start, min = start, max = start, choices }: VariableRange): string {
+export function describeRange(range: VariableRange): string {
+  const { start, min = start, max = start, choices } = range;
   const text = choices ? placeText(choices) : `${placeText([min])} to ${placeText([max])}`;
   return choices || min !== max
     ? `The agents’ range: ${text}`

@@ -25,10 +25,11 @@ interface XyPlotProps {
   readonly onPick: ((id: number) => void) | undefined;
 }
 
+const ABOVE = { allowEscapeViewBox: { y: true }, reverseDirection: { y: true } } as const;
 const RULE_LABELS = { x: { position: "top", offset: 8 }, y: { position: "insideBottomRight" } } as const;
 
 export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPlotProps): ReactNode {
-  const { x, y, series, dots, band, columns = [], rules = [], hasTooltipAbove = false } = data;
+  const { x, y, series, dots, band, columns = [], rules = [], hasTooltipAbove: isAbove } = data;
   const Root = dots === undefined ? ComposedChart : ScatterChart;
   // Without data, recharts draws an axis only if it may keep the given domain.
   const isEmpty = dots?.length === 0;
@@ -83,13 +84,7 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
             cursor={onPick === undefined ? "default" : "pointer"}
             onClick={({ payload }) => onPick?.((payload as XyDot).id)}
           />
-          <Tooltip
-            isAnimationActive={false}
-            cursor={false}
-            content={DotLabel}
-            allowEscapeViewBox={{ y: hasTooltipAbove }}
-            reverseDirection={{ y: hasTooltipAbove }}
-          />
+          <Tooltip isAnimationActive={false} cursor={false} content={DotLabel} {...(isAbove && ABOVE)} />
         </>
       )}
       {series.some(({ label }) => label !== undefined) ? (

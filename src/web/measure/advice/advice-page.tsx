@@ -8,6 +8,7 @@ import type { SearchAnswer, SearchPlan, SearchSpace } from "../../../analysis/ex
 import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
 import { err, listed, pluralize, type Result, SECOND_US } from "../../../engine/base/index.ts";
 import { codeIn } from "../../../host/user-code.ts";
+import { RANGES_PARAMETER } from "../../../platform/tuning/model/index.ts";
 import type { PageProps } from "../../page.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { runStore, uiStore } from "../../state/hooks.ts";
@@ -133,7 +134,7 @@ function NoResults({
 
 function chooseHint(search: StartedSearch | null, { parameters }: BaseRun, baseKey: string): string {
   if (search && search.baseKey !== baseKey) return "The run has changed since this search began.";
-  return parameters["ranges"]
+  return parameters[RANGES_PARAMETER.name]
     ? "The search ignores this run’s ranges, and covers each variable’s own limits."
     : "";
 }
