@@ -56,7 +56,7 @@ test("a crash lowers the traders' sum, which a rewind, a link and a journal show
 
   await page.getByRole("listbox", { name: "Team" }).press("ArrowDown");
   await expect(page.getByRole("list", { name: "Last messages" })).toContainText(
-    /to agent_\d+ \{:coins, \d+\}/,
+    /to Trader \d+ \{:coins, \d+\}/,
   );
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
   const save = async (entry: RegExp): Promise<string> => {
