@@ -44,6 +44,9 @@ test("the autoscaler meets a surge on the Overview, and one press compares three
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
   await expect(page.getByRole("button", { name: "Back to the cluster" })).toBeFocused();
   await page.keyboard.press("Enter");
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect.poll(() => compare.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  await page.setViewportSize({ width: 1366, height: 650 });
 
   await page.getByRole("button", { name: "End the surge" }).press("Enter");
   await advance(page, 20);
