@@ -1,6 +1,6 @@
 // The kit's tokens follow the virtual clock, and its controls work with keys.
 // @vitest-environment happy-dom
-import { cleanup, fireEvent, render, screen } from "@testing-library/react";
+import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import { SessionProvider } from "../shell/session-context.tsx";
@@ -11,7 +11,7 @@ import { Flow, Token } from "./links.tsx";
 import { MotionContext, useMotion } from "./motion.ts";
 import { Pace, paceOf } from "./pace.ts";
 import { Picture } from "./picture.tsx";
-import { Details, TopicBar } from "./topic.tsx";
+import { Details, OutcomeText, TopicBar } from "./topic.tsx";
 
 afterEach(cleanup);
 
@@ -151,4 +151,22 @@ test("a playing picture is not drawn again while its time stands still", async (
   for (nowUs of [5, 5, 6, 6]) for (const frame of frames.splice(0)) frame(0);
   vi.unstubAllGlobals();
   expect(draw.mock.calls.map(([us]) => us)).toEqual([5, 6]);
+});
+
+test("a screen reader's status does not keep a sentence that is no longer true", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const show = (text: string, isSteady = false) => (
+    <OutcomeText outcome={{ tone: "neutral", text, isSteady }} />
+  );
+  const { rerender } = render(show("4 agents are starting."));
+  const readLater = (): string | null => {
+    act(() => vi.advanceTimersByTime(1_000));
+    return screen.getByRole("status").textContent;
+  };
+  expect(readLater()).toBe("4 agents are starting.");
+  rerender(show("Heard is 1."));
+  expect(readLater()).toBe("");
+  rerender(show("Heard is 4.", true));
+  expect(readLater()).toBe("Heard is 4.");
 });

@@ -1,5 +1,5 @@
 /** The top of a page: the outcome in one sentence, one primary button, and a picture. The rest is one click further. */
-import { type MouseEvent, type ReactNode, use, useState } from "react";
+import { type MouseEvent, type ReactNode, use, useEffect, useState } from "react";
 import { IncidentLine } from "../shell/incident-line.tsx";
 import { SessionContext } from "../shell/session-context.tsx";
 import { runStore } from "../state/hooks.ts";
@@ -122,8 +122,15 @@ export function OutcomeSign({ tone }: Pick<TopicOutcome, "tone">): ReactNode {
   );
 }
 
+/** An outdated announcement is removed once a screen reader has had time to queue it. */
 function Announcement({ text }: { readonly text: string }): ReactNode {
-  return useState(text)[0];
+  const [announced, setAnnounced] = useState(text);
+  const isOutdated = announced !== text;
+  useEffect(() => {
+    const timer = isOutdated ? setTimeout(() => setAnnounced(""), 1_000) : undefined;
+    return () => clearTimeout(timer);
+  }, [isOutdated]);
+  return announced;
 }
 
 /** Tables, forms and raw terms. They are rendered only while it is open. */

@@ -67,6 +67,7 @@ export function topicOf({
   act,
   params,
   setParams,
+  playing,
 }: TopicInput<"team">): TopicParts | null {
   if (data === null) return null;
   const failure = failureText(data.mistake, run.invariants);
@@ -75,7 +76,11 @@ export function topicOf({
   return {
     outcome: failure
       ? { tone: "bad", text: failure }
-      : { tone: data.messages.lost > 0 ? "warning" : "neutral", text: describeMoment(data) + losses },
+      : {
+          tone: data.messages.lost > 0 ? "warning" : "neutral",
+          text: describeMoment(data) + losses,
+          isSteady: !playing,
+        },
     action: { label: title, onPress: action === null ? undefined : () => act(action) },
     picture: <TeamPicture data={data} onSelect={(agent) => setParams({ ...params, agent })} namesField />,
     stepping: steppingOf(data),
