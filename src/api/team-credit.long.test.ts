@@ -4,15 +4,18 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { incidentText } from "../analysis/incident/cards.ts";
+import { incidentCards, incidentText } from "../analysis/incident/cards.ts";
 import { readIncident, readIncidents } from "../analysis/incident/read-incident.ts";
 import { listTimeline } from "../analysis/incident/timeline-text.ts";
 import { Run } from "../analysis/run/run.ts";
 import { describeVerdict } from "../analysis/tuning/team-verdict.ts";
 import { runCommand } from "../dev/testkit/released.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
+import { counterDifferences } from "../pages/overview/ui/charts/differences.ts";
+import { describeIncident } from "../pages/overview/ui/overview-topic.tsx";
 import { createOverviewView } from "../pages/overview/view/overview-view.ts";
 import { loadCode } from "../user-code/load.ts";
+import { playModel } from "../user-code/testkit/play-model.ts";
 import { settingsOf } from "./options.ts";
 import { definePlatform, propose, readVariable, recordMetric } from "./platform.ts";
 
@@ -144,9 +147,32 @@ describe("the cards", () => {
     expect(story(workers([3, 9], [4, 20], [5, 12]))).toContain(
       "raised the workers from 3 to 20, then lowered that to 12.",
     );
-    expect(story(workers([3, 9], [4, 2], [5, 7]))).toContain("moved the workers between 2 and 9, last to 7.");
+    expect(story(workers([3, 9], [4, 2], [5, 7]))).toBe(
+      "agent_01 made 3 proposals. The agents changed the workers from 3 to 7. They took 3 steps, with values between 2 and 9.",
+    );
     expect(story([[3, "policy", "lifo"]])).toContain("The agents switched policy from fifo to lifo.");
     expect(readIncident(play({ steps: workers([3, 3]), hasRequests: false }, 11))).toBeNull();
+  });
+
+  test("count the proposers, and have no result where nothing was measured", () => {
+    const incident = readIncident(play({ steps: workers([3, 9], [4, 20]), hasRequests: false }, 11));
+    const cause = { ...incident.cause, proposers: ["agent_01", "agent_02"] };
+    expect(incidentCards({ ...incident, cause }).map(({ title }) => title)).toEqual([
+      "2 agents made 2 proposals.",
+      "The agents raised the workers from 3 to 20.",
+    ]);
+  });
+
+  test("name the autoscaler's problem, and tell no capacity beside a later value", async () => {
+    const plan = "at 3.4 s: configure app.traffic = 5\nat 7 s: configure app.traffic = 1";
+    const text = readFileSync("examples/agents/autoscaler.ex", "utf8");
+    const { run } = await playModel("autoscaler.ex", text, { seconds: 6.9, plan });
+    expect(incidentText(readIncident(run))).toMatch(/could answer only \d+ .* Capacity rose to/);
+    run.advance(11e6, Infinity);
+    expect(incidentText(readIncident(run))).not.toContain("Capacity");
+    expect(describeIncident(readIncident(run)).replace(/\s/g, " ")).toMatch(
+      /^Traffic went to 5 times the normal rate. The agents raised the workers from 3 to \d+. No request failed. Traffic returned to normal at 7.0 s. The value of workers is now 3.$/,
+    );
   });
 
   test("do not say that nothing changed once the run has dropped the steps", () => {
@@ -183,6 +209,14 @@ test("the Overview has the team's variable, and the traffic or else the counters
   });
   expect(counted.chart).toMatchObject({ canCompare: true, hasBuiltInTuner: false });
   expect(counted.chart.subject.counters[0].points.at(-1)).toEqual([4, 30]);
+});
+
+test("a counter with the same total in both runs is equal, not similar", () => {
+  const counted = (count: number) => [{ id: "reads", title: "reads", points: [[1, count]] }];
+  const verdicts = [1000, 1010, 1100].map(
+    (own) => counterDifferences(counted(own), counted(1000))[0].verdict,
+  );
+  expect(verdicts).toEqual(["equal", "same", "more"]);
 });
 
 test("a team without variables has no parameter tuning", () => {

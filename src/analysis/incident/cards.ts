@@ -1,6 +1,6 @@
 /** An incident in words: its problem, the response and the result. Pages, figures, Why? and the command line all use these. */
 
-import { listedUpTo, pluralize } from "../../engine/base/index.ts";
+import { pluralize } from "../../engine/base/index.ts";
 import { fieldOf } from "../../engine/world/faults/action.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import { formatCount } from "../figures/numbers.ts";
@@ -12,7 +12,7 @@ import { dipSentence, resultCard } from "./result-card.ts";
 import { describeStep } from "./team-text.ts";
 import { inLowerCase, settingsText, shortValue } from "./words.ts";
 
-/** One to three cards, as far as the incident has come. A timeline has only its result. */
+/** One to three cards, as far as the incident has come and has a measured result. A timeline has only its result. */
 export function incidentCards(incident: Incident): readonly IncidentCard[] {
   const { status, impact, responses, dip, cure, timeline } = incident;
   if (timeline) return [resultCard(incident)];
@@ -25,7 +25,7 @@ export function incidentCards(incident: Incident): readonly IncidentCard[] {
     problemCard(incident),
     ...(hasResponse ? [responseCard(incident)] : []),
     ...(hasResult ? [resultCard(incident)] : []),
-  ];
+  ].filter(({ title }) => title !== "");
   const isLong = status === "routine" && countWords(cards.map(cardText)) > ROUTINE_WORDS_MAX;
   const present = incident.replaced?.map(presentValueSentence) ?? [];
   return cards.map((one) =>
@@ -33,7 +33,7 @@ export function incidentCards(incident: Incident): readonly IncidentCard[] {
   );
 }
 
-function presentValueSentence({ words, to }: Change): string {
+export function presentValueSentence({ words, to }: Change): string {
   const subject = `The ${words.title && !words.isLabel ? "" : "value of "}${variableTitle(words)}`;
   return `${subject} is now ${shortValue(to)}${words.unit ? ` ${words.unit}` : ""}.`;
 }
@@ -91,7 +91,7 @@ function problemCard(incident: Incident): IncidentCard {
       ]);
     case "team":
       return card("neutral", [
-        `${listedUpTo(3, cause.proposers)} made ${cause.proposals === 1 ? "a proposal" : `${cause.proposals} proposals`}.`,
+        `${cause.proposers.length > 1 ? `${cause.proposers.length} agents` : cause.proposers[0]} made ${cause.proposals === 1 ? "a proposal" : `${cause.proposals} proposals`}.`,
       ]);
     case "unknown":
       return card("problem", [

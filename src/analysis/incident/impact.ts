@@ -28,7 +28,9 @@ export interface ImpactSpan {
   readonly changedUs?: number | undefined;
 }
 
-export function readImpact(history: Pick<History, "clients" | "proposals">, span: ImpactSpan): Impact | null {
+type Source = Pick<History, "clients" | "proposals"> & Partial<Pick<History, "run">>;
+
+export function readImpact(history: Source, span: ImpactSpan): Impact | null {
   const { clients } = history;
   if (clients === undefined) return null;
   const { atUs, settledUs, overUs = settledUs, isBystander, changedUs = Infinity } = span;
@@ -72,7 +74,7 @@ export function countCost(seconds: Seconds): Pick<Impact, "failed" | "late"> {
 
 function readCapacities(
   { seconds }: Clients,
-  { proposals }: Pick<History, "proposals">,
+  { proposals, run }: Source,
   { atUs, changedUs = Infinity }: ImpactSpan,
 ): Pick<Impact, "capacityBefore" | "capacityAfter" | "isBeyondCapacity"> {
   // A training setting has no effect on the capacity.
@@ -89,9 +91,13 @@ function readCapacities(
   const before = measuredBetween(changesUs.findLast((us) => us < atUs) ?? -Infinity, atUs).at(-1);
   const [after] = measuredBetween(changedUs, changesUs.find((us) => us > changedUs) ?? Infinity);
   const first = seconds.find((one) => endUsOf(one) >= atUs + SECOND_US / 2);
+  // A surge may begin too late in `first` to show there. Released chapters check the words of runs without a team.
+  const whole = run?.world.scenario.hasTeamBesideService
+    ? seconds.find((one) => endUsOf(one) >= atUs + SECOND_US)
+    : undefined;
   return {
     capacityBefore: before ?? null,
     capacityAfter: changesUs.includes(changedUs) ? (after ?? null) : null,
-    isBeyondCapacity: (first?.sent ?? 0) > (before ?? Infinity),
+    isBeyondCapacity: Math.max(first?.sent ?? 0, whole?.sent ?? 0) > (before ?? Infinity),
   };
 }

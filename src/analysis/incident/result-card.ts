@@ -253,7 +253,7 @@ function harmText({ failed, late, worstP95Ms, usesErrorBudget }: Impact, isOpen:
 
 /**
  * Sentences on what a change gained and what it cost. The gain is the tuned metric of a user's service, or else the capacity if
- * that rose.
+ * that rose. A user's team has no trials, so only a change of the capacity is told, and there may be no sentence.
  */
 function gainAndCost(incident: Incident): Sentences {
   const { effects = [], isOfOwnService, team } = findResponse(incident, "decision") ?? {};
@@ -264,8 +264,11 @@ function gainAndCost(incident: Incident): Sentences {
     change < -CAPACITY_CHANGE_MIN
       ? `capacity fell to ${formatCount(after)} requests a second`
       : loss && effectClause(loss);
-  if (team && change < -CAPACITY_CHANGE_MIN)
-    return [`Capacity fell to ${formatCount(after)} requests a second.`];
+  // The cards name a team's present value, so the capacity of an earlier one would be misread.
+  if (team)
+    return incident.replaced || Math.abs(change) <= CAPACITY_CHANGE_MIN
+      ? []
+      : [`Capacity ${change > 0 ? "rose" : "fell"} to ${formatCount(after)} requests a second.`];
   const gained =
     change > CAPACITY_CHANGE_MIN && !(gain && isOfOwnService)
       ? `Capacity rose to ${formatCount(after)} requests a second.`

@@ -8,23 +8,37 @@ import { shortValue } from "./words.ts";
 /** More variables than these are only counted. */
 const VARIABLES_NAMED = 2;
 
-/** "raised the workers from 3 to 24". A value that went both ways is told with its turning point, or with its range. */
-function describePath({ words, values }: ValuePath): string {
+function formatValue({ words }: ValuePath, value: string | number | undefined): string {
+  return shortValue(String(value)) + (words.unit ? ` ${words.unit}` : "");
+}
+
+/** The numbers at which a path changed its direction. */
+function listTurns({ values }: ValuePath): readonly number[] {
+  const numbers = values.map(Number);
+  return numbers.filter((one, at) => (one - (numbers[at - 1] ?? one)) * ((numbers[at + 1] ?? one) - one) < 0);
+}
+
+/** "raised the workers from 3 to 24". A value that turned once is told with its turning point. */
+function describePath(path: ValuePath): string {
+  const { words, values } = path;
   const subject = `${words.title ? "the " : ""}${variableTitle(words)}`;
-  const text = (value: string | number | undefined): string =>
-    shortValue(String(value)) + (words.unit ? ` ${words.unit}` : "");
-  const [from, to, numbers] = [text(values[0]), text(values.at(-1)), values.map(Number)];
-  if (!numbers.every(Number.isFinite))
+  const [from, to] = [formatValue(path, values[0]), formatValue(path, values.at(-1))];
+  const [isNumeric, turns] = [values.map(Number).every(Number.isFinite), listTurns(path)];
+  if (!isNumeric || turns.length > 1)
     return from === to
       ? `changed ${subject} and returned to ${to}`
-      : `switched ${subject} from ${from} to ${to}`;
-  const rises = numbers.slice(1).map((value, at) => value > (numbers[at] ?? value));
-  const turns = values.filter((_, at) => at > 0 && at < rises.length && rises[at] !== rises[at - 1]);
-  const [verb, reverse] = rises[0] ? ["raised", "lowered"] : ["lowered", "raised"];
+      : `${isNumeric ? "changed" : "switched"} ${subject} from ${from} to ${to}`;
+  const [verb, reverse] =
+    Number(values[1]) > Number(values[0]) ? ["raised", "lowered"] : ["lowered", "raised"];
   if (turns.length === 0) return `${verb} ${subject} from ${from} to ${to}`;
-  if (turns.length === 1)
-    return `${verb} ${subject} from ${from} to ${text(turns[0])}, then ${reverse} that to ${to}`;
-  return `moved ${subject} between ${text(Math.min(...numbers))} and ${text(Math.max(...numbers))}, last to ${to}`;
+  return `${verb} ${subject} from ${from} to ${formatValue(path, turns[0])}, then ${reverse} that to ${to}`;
+}
+
+/** The range of a single variable that went up and down. Otherwise it is empty. */
+function describeRange([path, other]: readonly ValuePath[]): string {
+  if (!path || other || listTurns(path).length < 2) return "";
+  const numbers = path.values.map(Number);
+  return `, with values between ${formatValue(path, Math.min(...numbers))} and ${formatValue(path, Math.max(...numbers))}`;
 }
 
 /** The predicate of a sentence about the agents. */
@@ -48,7 +62,7 @@ export function describeSteps(
 ): readonly string[] {
   return [
     `The agents ${describePaths(paths)}.`,
-    ...(steps > 1 ? [`They took ${steps} steps.`] : tally),
+    ...(steps > 1 ? [`They took ${steps} steps${describeRange(paths)}.`] : tally),
     ...(rejected > 0 ? [`They rejected ${pluralize(rejected, "other proposal")}.`] : []),
   ];
 }

@@ -56,15 +56,21 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
       {resultActions?.(incident)}
     </>,
   ];
+  const isPending = incident.status === "pending";
   const cards = listDatedCards(incident).map(
-    ({ tone, title, detail }, place): StoryCard => ({
+    ({ tone, title, detail }, place, { length }): StoryCard => ({
       tone,
       title: unbroken(title),
       detail: detail && unbroken(detail),
-      actions: actions[place],
+      // Without a result card, the response has its buttons.
+      actions: actions[!isPending && place === length - 1 ? 2 : place],
     }),
   );
-  return <StoryCards cards={isPaused && !isInLesson && cards.length < 3 ? [...cards, PAUSED] : cards} />;
+  return (
+    <StoryCards
+      cards={isPaused && isPending && !isInLesson && cards.length < 3 ? [...cards, PAUSED] : cards}
+    />
+  );
 });
 
 /** A finished incident can stay for long, so the first or the last card, whichever has more room, says when it began. */

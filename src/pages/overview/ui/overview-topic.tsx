@@ -1,7 +1,13 @@
 /** The overview's pictures as figures. The parameter `picture` chooses: the cluster, `tuning` (the cluster with trials and votes) or `search`. */
 
-import { incidentCards, incidentText, incidentTone } from "../../../analysis/incident/cards.ts";
-import type { Incident } from "../../../analysis/incident/incident.ts";
+import { cardText } from "../../../analysis/incident/card.ts";
+import {
+  incidentCards,
+  incidentText,
+  incidentTone,
+  presentValueSentence,
+} from "../../../analysis/incident/cards.ts";
+import { findResponse, type Incident } from "../../../analysis/incident/incident.ts";
 import { responseSentences } from "../../../analysis/incident/response-text.ts";
 import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
 import type { StoryStep, TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
@@ -16,6 +22,19 @@ function outcomeAtRest({ picture: { nodes, leader }, figures }: OverviewData): T
     tone: "neutral",
     text: `${name} is the leader, and ${figures.running} of ${figures.agents} agents are running.`,
   };
+}
+
+/** The story of a user's team leaves out the details of its problem and response, and ends with the present values. */
+export function describeIncident(incident: Incident): string {
+  const [problem, , result] = incidentCards(incident);
+  if (incident.timeline || !problem || !findResponse(incident, "decision")?.team)
+    return incidentText(incident);
+  return [
+    incident.cause.kind === "unknown" ? cardText(problem) : problem.title,
+    ...incident.responses.flatMap((one) => responseSentences(one, incident).slice(0, 1)),
+    ...(result ? [cardText(result)] : []),
+    ...(incident.replaced ?? []).map(presentValueSentence),
+  ].join(" ");
 }
 
 function stepsIn(incident: Incident): readonly StoryStep[] {
@@ -59,7 +78,9 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
   const speed = run.slowMotion ?? run.speed;
   return {
     outcome:
-      incident == null ? outcomeAtRest(data) : { tone: incidentTone(incident), text: incidentText(incident) },
+      incident == null
+        ? outcomeAtRest(data)
+        : { tone: incidentTone(incident), text: describeIncident(incident) },
     action: { label, onPress: action ? () => act(action) : undefined },
     ...(incident && { steps: stepsIn(incident) }),
     picture:

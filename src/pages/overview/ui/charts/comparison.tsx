@@ -45,6 +45,7 @@ const VERDICTS = {
   gain: "Gain",
   cost: "Cost",
   same: "Similar",
+  equal: "Same",
   kept: "Kept",
   broken: "Broken",
   more: "More",

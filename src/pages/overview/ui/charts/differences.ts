@@ -25,7 +25,7 @@ import type { Curves } from "./curve-chart.tsx";
 
 export interface Difference {
   readonly name: string;
-  readonly verdict: "gain" | "cost" | "same" | "kept" | "broken" | "more" | "fewer";
+  readonly verdict: "gain" | "cost" | "same" | "equal" | "kept" | "broken" | "more" | "fewer";
   readonly tuned: string;
   readonly untuned: string;
   /** When a constraint was broken. */
@@ -133,8 +133,10 @@ export function counterDifferences(
     const shared = points.filter(([atS]) => others.has(atS));
     const totals = [sumBy(shared, ([, count]) => count), sumBy(shared, ([atS]) => others.get(atS) ?? 0)];
     return compare({ name: title, format: formatCount, tolerance: TIMING_NOISE }, totals).map(
-      (one): Difference =>
-        one.verdict === "same" ? one : { ...one, verdict: one.verdict === "cost" ? "more" : "fewer" },
+      (one): Difference => {
+        if (one.verdict === "same") return one.tuned === one.untuned ? { ...one, verdict: "equal" } : one;
+        return { ...one, verdict: one.verdict === "cost" ? "more" : "fewer" };
+      },
     );
   });
 }
