@@ -148,7 +148,7 @@ describe("the cards", () => {
       "raised the workers from 3 to 20, then lowered that to 12.",
     );
     expect(story(workers([3, 9], [4, 2], [5, 7]))).toBe(
-      "agent_01 made 3 proposals. The agents changed the workers from 3 to 7. They took 3 steps, with values between 2 and 9.",
+      "agent_01 made 3 proposals. The agents changed the workers from 3 to 7. They took 3 steps, between 2 and 9.",
     );
     expect(story([[3, "policy", "lifo"]])).toContain("The agents switched policy from fifo to lifo.");
     expect(readIncident(play({ steps: workers([3, 3]), hasRequests: false }, 11))).toBeNull();

@@ -38,7 +38,7 @@ function describePath(path: ValuePath): string {
 function describeRange([path, other]: readonly ValuePath[]): string {
   if (!path || other || listTurns(path).length < 2) return "";
   const numbers = path.values.map(Number);
-  return `, with values between ${formatValue(path, Math.min(...numbers))} and ${formatValue(path, Math.max(...numbers))}`;
+  return `, between ${formatValue(path, Math.min(...numbers))} and ${formatValue(path, Math.max(...numbers))}`;
 }
 
 /** The predicate of a sentence about the agents. */
