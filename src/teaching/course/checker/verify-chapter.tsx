@@ -136,7 +136,7 @@ async function verifyRun(
     onEnd?.(block, figure);
     for (const { action, reason } of run.skipped)
       report(block.line, `“${describeAction(action, run.world.actions)}” is skipped: ${reason}`);
-    const [violated] = facts.violated;
+    const violated = facts.violated.find((id) => reading.run.invariants[id]?.violation);
     if (block.code !== undefined) reviewCode(block.code.line, reading, report, onRemark);
     else if (violated !== undefined && block.defects.length === 0)
       report(block.line, `the run violates the invariant ${violated} without a seeded bug`);
