@@ -144,7 +144,10 @@ test("Next message stays where it is after the last message, and says so", async
     timeout: 30_000,
   });
   await expect(page.locator("body")).toContainText(/t\s2\.000\ss/);
-  await page.getByRole("button", { name: "Go to the first message" }).click();
+  await page.keyboard.press("Tab");
+  await expect(page.getByRole("button", { name: "Go to the first message" })).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("button", { name: "Next message" })).toBeFocused();
   await expect(page.locator(".page-intro > p")).toContainText("sends {:elect");
   const team = page.getByRole("listbox", { name: "Team" });
   await team.press("ArrowDown");

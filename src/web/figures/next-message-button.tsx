@@ -24,7 +24,7 @@ export function NextMessageButton({ steppingIn, looksAheadUs, firstUs }: Props):
   const step = async (): Promise<void> => {
     const { assigns } = runStore.getState();
     if (assigns.run === undefined || isLocked(uiStore, "time")) return;
-    const press = ++presses.current;
+    const [press, pressed] = [++presses.current, document.activeElement];
     const { nowUs } = assigns.run;
     const endUs = nowUs + (looksAheadUs ?? LOOKS_AHEAD_US);
     const stepping = steppingIn(assigns);
@@ -39,7 +39,11 @@ export function NextMessageButton({ steppingIn, looksAheadUs, firstUs }: Props):
     await arriveAt(runStore, nowUs, session.transport);
     const rewind = (us: number) => ({
       label: "Go to the first message",
-      press: () => void session.transport({ kind: "seek", us }),
+      takesFocus: true,
+      press() {
+        if (pressed instanceof HTMLElement) pressed.focus();
+        void session.transport({ kind: "seek", us });
+      },
     });
     const text = `No message follows in the next ${looksAheadUs / 1_000_000} s.`;
     addMomentNotice({ runStore, uiStore }, text, firstUs === undefined ? undefined : rewind(firstUs));
