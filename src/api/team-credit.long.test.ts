@@ -7,9 +7,12 @@ import { describe, expect, test } from "vitest";
 import { incidentCards, incidentText } from "../analysis/incident/cards.ts";
 import { readIncident, readIncidents } from "../analysis/incident/read-incident.ts";
 import { listTimeline } from "../analysis/incident/timeline-text.ts";
+import { tellEvent } from "../analysis/narration/narrate.ts";
+import { eventsOfNames } from "../analysis/run/event-index.ts";
 import { Run } from "../analysis/run/run.ts";
 import { describeVerdict } from "../analysis/tuning/team-verdict.ts";
 import { runCommand } from "../dev/testkit/released.ts";
+import { voteSteps } from "../host/views/why-vote.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
 import { counterDifferences } from "../pages/overview/ui/charts/differences.ts";
 import { describeIncident } from "../pages/overview/ui/overview-topic.tsx";
@@ -293,4 +296,15 @@ test.each([
   expect(stdout).toContain(
     isCompared ? "Built-in tuner: 0 late or failed" : "The built-in tuner is left out",
   );
+});
+
+test("Why? and the narration claim no test or measurement for a team's vote", () => {
+  const run = play({ steps: workers([3, 10]) }, 5);
+  const events = eventsOfNames(run.domain, "variables.proposal_opened", "variables.vote_cast");
+  const told = ["novice", "operator"].flatMap((level) =>
+    events.map((event) => tellEvent(event, String, level, run.world)),
+  );
+  const text = [...voteSteps(run.world, events[0].data.proposal), ...told].join("\n");
+  expect(text).toMatch(/The agents voted on .*10\.[\s\S]* proposes [\s\S]* votes for /);
+  expect(text).not.toMatch(/compared|test|evaluate|measure|gave no reason/);
 });

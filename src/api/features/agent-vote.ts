@@ -1,7 +1,12 @@
 /** Asks a user's behaviour for its vote, and checks the answer. */
 
 import type { Context, Term } from "../../engine/kernel/index.ts";
-import { type AgentRole, type AgentState, changesForPolicy } from "../../platform/cluster/index.ts";
+import {
+  type AgentRole,
+  type AgentState,
+  changesForPolicy,
+  NO_REASON,
+} from "../../platform/cluster/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { AgentFacts } from "../feature-options.ts";
 import type { Behaviour } from "./agent-options.ts";
@@ -44,11 +49,7 @@ export function voteOf(
     return vote.state;
   });
   const chosen = vote.decision ?? decision;
-  const otherwise = isUnmeasured
-    ? "gave no reason"
-    : chosen === decision
-      ? undefined
-      : `decided by ${feature}`;
+  const otherwise = isUnmeasured ? NO_REASON : chosen === decision ? undefined : `decided by ${feature}`;
   const reason = vote.reason || otherwise;
   return { agent: next, decision: chosen, ...(reason && { reason: reason.slice(0, REASON_LENGTH_MAX) }) };
 }

@@ -17,6 +17,8 @@ import {
 import { listed, nodeName, pluralize } from "../../engine/base/index.ts";
 import type { World } from "../../engine/world/world.ts";
 import {
+  NO_REASON,
+  ownTeamOf,
   type ProposalReading,
   readEvidence,
   readFinding,
@@ -75,7 +77,11 @@ function trialText(
   const trial = decidingTrial(nodes, id);
   if (trial === undefined) {
     const example = votes.find(({ decision }) => decision === (state === "rejected" ? "reject" : "accept"));
-    return `The agents compared ${change} with the value in force.${example?.reason ? ` The reason of ${example.agent} was: ${example.reason}.` : ""}`;
+    const reason = example?.reason ? ` The reason of ${example.agent} was: ${example.reason}.` : "";
+    // A user's own agents vote as their code says, which need not compare anything.
+    if (ownTeamOf(nodes[0]))
+      return `The agents voted on ${change}.${example?.reason === NO_REASON ? "" : reason}`;
+    return `The agents compared ${change} with the value in force.${reason}`;
   }
   const finding = readFinding(nodes, trial);
   if (finding !== undefined) return `The agents found that ${change} ${finding}.`;

@@ -43,6 +43,19 @@ function momentAt(run: Run, us: number) {
 }
 
 describe("Messages", () => {
+  test("what an agent sends at its start is not told as its answer to a message that waited", async () => {
+    const path = "examples/agents/ring-election.ex";
+    const arrivals = readMessageHistory((await play(path, 2)).world).map(({ receivedUs }) => receivedUs);
+    const run = await play(path, 0);
+    const told = [...new Set(arrivals)].sort((a, b) => a - b).map((us) => momentAt(run, us).outcome.text);
+    expect(told.join("\n")).toMatch(/starts, and sends .* to Candidate \d. It also gets/);
+    const answers = [
+      ...told.join(" ").matchAll(/gets \{:elect, (\d+)\} from Candidate \d, and sends \{:elect, (\d+)/g),
+    ];
+    expect(answers.length).toBeGreaterThan(5);
+    for (const [, got, sent] of answers) expect(sent).toBe(got);
+  });
+
   test("a two-phase commit can be read long after it has ended, with the states between", async () => {
     const data = show(await playFixture("twopc.ex", 12));
     const { messages, lanes, phases } = sequenceOf(data);

@@ -163,6 +163,7 @@ export {
 } from "./own-agents/results.ts";
 export { whyNotWithOwnTeam } from "./own-agents/scenario.ts";
 export {
+  hasBegunAt,
   hasReplied,
   readFirstChanges,
   readFirstState,
@@ -174,6 +175,7 @@ export {
   type Fields,
   kindAt,
   type Link,
+  NO_REASON,
   type OwnTeam,
   type OwnTeamIn,
   ownTeamOf,

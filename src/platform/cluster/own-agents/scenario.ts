@@ -1,5 +1,6 @@
 /** The platform's scenario for a user's own team: without the parameters, actions and results of training. */
 
+import type { EventMessages } from "../../../engine/world/messages.ts";
 import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
 import { DATA_ACTIONS } from "../calls/actions.ts";
 import type { PlatformFeature } from "../features/feature.ts";
@@ -22,6 +23,35 @@ const EFFECTS: ReadonlyMap<string, string> = new Map([
   ["resume_agent", "A suspended agent takes steps and votes again."],
 ]);
 
+/** Replacements for the sentences that would mention training or measurements. */
+const TEAM_MESSAGES: EventMessages = {
+  "agent.restored": { importance: 2, operator: "{agent} on {node} restarted from its saved state." },
+  "variables.proposal_opened": {
+    importance: 2,
+    novice: {
+      by: "proposer",
+      cases: { person: "A proposal for {settings} is opened." },
+      otherwise: "{proposer} proposes {settings}.",
+    },
+    operator: {
+      by: "proposer",
+      cases: { person: "Proposal {number}, on request: {settings}." },
+      otherwise: "Proposal {number}, by {proposer}: {settings}.",
+    },
+  },
+  "variables.vote_cast": {
+    importance: 1,
+    operator: {
+      by: "decision",
+      cases: {
+        accept: "{agent} votes for proposal {number}.",
+        reject: "{agent} votes against proposal {number}.",
+      },
+      otherwise: "{agent} abstains from the vote on proposal {number}.",
+    },
+  },
+};
+
 /** Adapts the bare platform scenario, which has no features yet, to a user's own team. */
 export function withoutTraining(
   platform: Scenario,
@@ -42,6 +72,7 @@ export function withoutTraining(
     checkers: platform.checkers.filter((checker) => checker !== restoresModel),
     messages: {
       ...platform.messages,
+      en: { ...platform.messages?.en, ...TEAM_MESSAGES },
       purposes: { ...platform.messages?.purposes, learner: "Runs the callbacks of one of your agents." },
     },
     resources: [],

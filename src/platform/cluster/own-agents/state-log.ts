@@ -73,6 +73,12 @@ export function readFirstState(nodes: readonly Node[], agent: string): Term {
   return found.toSorted(([a], [b]) => a - b)[0]?.[1];
 }
 
+/** Whether an agent got its first state at this time. */
+export function hasBegunAt(nodes: readonly Node[], agent: string, us: number): boolean {
+  const found = readObservations<readonly [number, Term]>(nodes, FIRST, indexOfAgent(agent));
+  return Math.min(...found.map(([atUs]) => atUs)) === us;
+}
+
 /** Each node's first changes, which are never evicted. */
 export function readFirstChanges(nodes: readonly Node[]): readonly StateChange[] {
   return readObservations<readonly StateChange[]>(nodes, FIRST_CHANGES, 0).flat();

@@ -53,6 +53,9 @@ export const OWN_TEAM = defineHook<OwnTeam>("own_team");
 /** Present if the team has a service or objectives to tune for. Only then does `tuning=off` refuse its proposals; in another model, votes are part of the model. */
 export const TEAM_TUNES = defineHook<true>("team_tunes");
 
+/** The reason that is recorded for a vote whose callback gave none. */
+export const NO_REASON = "gave no reason";
+
 /** The run's user-defined team; undefined if it has the built-in learning agents. Takes a process's context, or any node. */
 export function ownTeamOf(where: Pick<Context, "code"> | undefined): OwnTeam | undefined {
   return where && OWN_TEAM.valuesIn(where)[0];

@@ -75,8 +75,12 @@ function describeStep(messages: readonly Told[]): string {
   return `${senders} ${describeSending(messages)}.${describeLosses(messages)}`;
 }
 
-/** What is received and sent at one instant, as a sentence for each agent. */
-export function describeInstant(messages: readonly Told[], nowUs: number): readonly string[] {
+/** What is received and sent at one instant, as a sentence for each agent. `starting` names those that begin at that instant. */
+export function describeInstant(
+  messages: readonly Told[],
+  nowUs: number,
+  starting: readonly string[],
+): readonly string[] {
   const received = messages.filter(({ receivedUs }) => receivedUs === nowUs);
   const sent = messages.filter(({ sentUs }) => sentUs === nowUs);
   const agents = distinct([...received.map(({ to }) => to), ...sent.map(({ from }) => from)]);
@@ -84,6 +88,9 @@ export function describeInstant(messages: readonly Told[], nowUs: number): reado
     const own = sent.filter(({ from }) => from === agent);
     const got = received.findLast(({ to }) => to === agent);
     const parts = [got && `gets ${got.text} from ${got.from}`, own.length > 0 && describeSending(own)];
+    // An agent that starts gets the messages that waited for it. What it sends need not be an answer to them.
+    if (starting.includes(agent) && parts.every(Boolean))
+      return `${agent} starts, and ${parts[1]}.${describeLosses(own)} It also ${parts[0]}.`;
     return `${agent} ${parts.filter(Boolean).join(", and ")}.${describeLosses(own)}`;
   });
 }

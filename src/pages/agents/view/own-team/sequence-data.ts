@@ -6,6 +6,7 @@ import { faultActionsOf } from "../../../../host/views/fault-spans.ts";
 import { faultsNow } from "../../../../host/views/instant.ts";
 import {
   type Envelope,
+  hasBegunAt,
   readCrashes,
   readFirstMessages,
   readMessageHistory,
@@ -75,9 +76,17 @@ export function readSequence(run: Run, team: Team, request: SequenceRequest): Te
   const texts = [...listFirstTexts(run), ...messages.map(({ text }) => text).sort()];
   // While the colours suffice, a yes and a no with the same tag each get one.
   const findColoured = new Set(texts.map(findVariant)).size <= COLOURS_MAX ? findVariant : findKind;
+  const current = new Set(history.flatMap(({ to, isCurrent }) => (isCurrent ? to : [])));
+  const starting = team.rows.filter(
+    ({ id, agent }) => current.has(id) && hasBegunAt(world.nodes, agent, nowUs),
+  );
   const sentences = [
     ...describeFaultsNow(run, faults),
-    ...describeInstant(told, nowUs),
+    ...describeInstant(
+      told,
+      nowUs,
+      starting.map(({ id }) => nameOf(id)),
+    ),
     ...crashes.flatMap(({ mark, caption }) => (mark.fromUs === nowUs ? caption : [])),
   ];
   return {
