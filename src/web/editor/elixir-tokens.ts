@@ -9,6 +9,8 @@ interface Context {
   readonly close: string;
   /** The indentation of the statement that opened it. */
   readonly indent: number;
+  /** The indentation of that statement's first line, which applies again once the context is closed. */
+  readonly statementIndent: number;
   readonly text?: "plain" | "interpolated";
   /** For a tuple, map or list whose first item is on the opening line, the column of that item. */
   readonly itemColumn?: number;
@@ -37,6 +39,7 @@ const KEYWORD =
 const SECTION = /^(else|rescue|catch|after)$/;
 const SECTION_LINE = /^(end|else|rescue|catch|after)\b(?![:?!])/;
 const CLAUSE_LINE = /^((?!\bfn\b|#).)*->/;
+const GUARD_LINE = /^\s*when\s/;
 const CONTINUES = /^(=|<-|\+\+|<>|&&|\|\||and|or|\w+[?!]?:)$/;
 const NAME = /^[\p{L}_][\p{L}\p{N}_]*[?!]?/u;
 
@@ -45,7 +48,13 @@ const FILE_HEADING = /^# ==> .+ <==\s*$/;
 
 function open(state: State, close: string, text?: Context["text"]): void {
   const indent = close === "end" ? state.statementIndent : state.lineIndent;
-  state.context = { outer: state.context, close, indent, ...(text && { text }) };
+  state.context = {
+    outer: state.context,
+    close,
+    indent,
+    statementIndent: state.statementIndent,
+    ...(text && { text }),
+  };
 }
 
 function readText(stream: StringStream, state: State, { close, text, outer }: Context): string {
@@ -91,7 +100,8 @@ function readCode(stream: StringStream, state: State): string {
   if (!stream.match(/^(<<<|>>>(?!>)|<<|>>|->|<-|=>|[=!<>]==?|\+\+|<>|&&|\|\||\.\.)/)) stream.next();
   const sign = stream.current();
   const { context } = state;
-  if (sign === context?.close) state.context = context.outer;
+  if (sign === context?.close)
+    Object.assign(state, { context: context.outer, statementIndent: context.statementIndent });
   else if (sign !== "<" && CLOSERS[sign] !== undefined) open(state, CLOSERS[sign]);
   else if (sign === "->" && context !== undefined && context === state.lineContext)
     state.context = { ...context, hasClauses: true };
@@ -111,7 +121,8 @@ function token(stream: StringStream, state: State): string | null {
     }
     state.lineContext = state.context;
     state.lineIndent = stream.indentation();
-    if (state.previous !== "," || isInBrackets(state)) state.statementIndent = state.lineIndent;
+    const continues = (state.previous === "," && !isInBrackets(state)) || GUARD_LINE.test(stream.string);
+    if (!continues) state.statementIndent = state.lineIndent;
   }
   if (state.context?.text !== undefined) return readText(stream, state, state.context);
   if (stream.eatSpace()) return null;
@@ -137,6 +148,7 @@ function indent(state: State, line: string, { unit }: IndentContext): number | n
   // A heredoc drops the indentation of its closing line. In any other text, indentation would be content.
   if (context?.text !== undefined) return context.close.length === 3 ? context.indent : 0;
   if (closes(line, state)) return context?.indent ?? 0;
+  if (GUARD_LINE.test(line)) return state.statementIndent + 2 * unit;
   if (line.startsWith("|>")) return state.lineIndent;
   if (CONTINUES.test(previous) || (previous === "," && !isInBrackets(state)))
     return Math.max(state.lineIndent, state.statementIndent + unit);
@@ -171,7 +183,7 @@ export const ELIXIR_TOKENS = StreamLanguage.define<State>({
   languageData: {
     commentTokens: { line: "#" },
     // A word is indented again at its next letter, in case it is `ending` and not `end`.
-    indentOnInput: /^\s*((end|else|rescue|catch|after).?|[)\]}]|>>|\|>|.*\s->)$/,
+    indentOnInput: /^\s*((end|else|rescue|catch|after).?|when |[)\]}]|>>|\|>|.*\s->)$/,
     closeBrackets: { brackets: ["(", "[", "{", '"'] },
   },
 });

@@ -44,6 +44,17 @@ f(1) # :(
 two"
 end
 `,
+  "a guard on its own line": `def f(x)
+    when x > 0 do
+  x
+end
+`,
+  "options after a list of several lines": `use A,
+  a: [
+    1
+  ],
+  b: 2
+`,
   "brackets over several lines": `def f(items) do
   children = [
     {A, name: A},
