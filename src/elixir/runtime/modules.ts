@@ -134,9 +134,12 @@ const active: { program: Program; library: Library } = {
 const links = new Map<string, Map<string, Link[]>>();
 /** Puts back the links that have found a function of the active program. */
 let unlinks: (() => void)[] = [];
+/** Puts back those that have found a function of the library. */
+const libraryUnlinks: (() => void)[] = [];
 
 export function installLibrary(library: Library): void {
   active.library = library;
+  for (const unlink of libraryUnlinks.splice(0)) unlink();
 }
 
 /** Those of the active program and of the library. */
@@ -298,10 +301,9 @@ export function linkTo(module: string, name: string, arity: number): Link {
     if (MACHINE.context === undefined) requireModule(module);
     const definition = findExported(module, name, arity) ?? raiseUndefined(module, name, args);
     link.run = definition.compiled();
-    if (!isLibraryModule(module))
-      unlinks.push(() => {
-        link.run = resolve;
-      });
+    (isLibraryModule(module) ? libraryUnlinks : unlinks).push(() => {
+      link.run = resolve;
+    });
     return link.run(...args);
   };
   const link: Link = { run: resolve };
