@@ -22,14 +22,19 @@ const textOf = (reading: FigureReading): string =>
     .map(({ text }) => text)
     .join(" | ");
 
-test("boosting tells the takeover and the comparison with one machine once", LONG, async () => {
-  const figure = await openFigure({ scenario: "boosting", startUs: 6 * SECOND_US });
-  expect(textOf(figure.read())).toContain("The trees are exactly those that one machine grows");
-  const after = await figure.press(5 * SECOND_US);
-  expect(after.outcome.text).toMatch(/(took over|stood in) .* the model is still exactly/);
-  expect(textOf(after)).toMatch(/\d rounds? trained since the takeover at/);
-  expect(textOf(after)).not.toMatch(/agents took over|exactly/);
-});
+test(
+  "boosting tells the takeover once, and its picture shows that the trees are still the same",
+  LONG,
+  async () => {
+    const figure = await openFigure({ scenario: "boosting", startUs: 6 * SECOND_US });
+    expect(textOf(figure.read())).toContain("The trees are exactly those that one machine grows");
+    const after = await figure.press(5 * SECOND_US);
+    expect(after.outcome.text).toMatch(/(took over|stood in) .* the model is still exactly/);
+    expect(textOf(after)).toMatch(/\d rounds? trained since the takeover at/);
+    expect(textOf(after)).not.toContain("agents took over");
+    expect(textOf(after).match(/The trees are exactly/g)).toHaveLength(1);
+  },
+);
 
 test("the compute market tells the overbidder's loss once", LONG, async () => {
   const figure = await openFigure({ scenario: "compute-market", startUs: SECOND_US });

@@ -24,6 +24,7 @@ const OVERRIDES: [RegExp, Record<string, string>][] = [
   [/^campaign .*protocol-bug/, { "--seeds": "12", "--threads": "1" }],
   [/^campaign .*(--plant|singleton )/, { "--threads": "1" }],
   [/^campaign /, { "--seeds": "1", "--threads": "1" }],
+  [/^measure .*--search/, { "--until": "4s", "--seeds": "1", "--threads": "1" }],
   [/^measure /, { "--until": "2s", "--seeds": "1", "--threads": "1" }],
   [/^study /, { "--seeds": "1" }],
   [/^optimise /, { "--seeds": "1", "--trials": "12" }],

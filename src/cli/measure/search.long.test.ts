@@ -30,8 +30,8 @@ test("a choice, a boolean and a fraction get the same advice on any number of th
 test("a comparison offers the search of the same run, until the run has the advice", async () => {
   const compare = async (options: string) =>
     (await runBinary(`run ${MIXED} ${options} --compare-untuned --summary`)).stdout;
-  expect(await compare("--seed 4 --set taskEveryMs=900 --set examplesPerTask=8")).toContain(
-    `Find good values before the run:\n  mabeam measure ${MIXED} --seed 4 --set taskEveryMs=900,examplesPerTask=8 --search\n`,
+  expect(await compare("--seed 4 --set taskEveryMs=900 --set examplesPerTask=24")).toContain(
+    `Find good values before the run:\n  mabeam measure ${MIXED} --seed 4 --set taskEveryMs=900,examplesPerTask=24 --search\n`,
   );
   const advised = await compare("--set ranges=policy:lru+warm:true+sample:0.01");
   expect(advised).toMatch(/without tuning/i);

@@ -74,7 +74,8 @@ test("the manual's goal reads results by their ids, whatever letters those have"
   const [figure] = figuresOf(chapterOf(text.replace("calls/answered", "fairness/Jain's index")));
   const results = [{ id: "fairness/Jain's index", unit: "", value: 2_000 }];
   expect(
-    judgeCondition(figure.goal.conditions[1], { outcome: "", shows: [], story: [], results }).isMet,
+    judgeCondition(figure.goal.conditions[1], { outcome: "", shows: [], story: [], violated: [], results })
+      .isMet,
   ).toBe(true);
 });
 
@@ -94,7 +95,13 @@ test.each([
   const [{ goal }] = figuresOf(
     chapterOf(TEXT.replace(/No run fails\n.*/, `${words}\ncheck: result: ${check}`)),
   );
-  const facts = { outcome: "", shows: [], story: [], results: [{ id: "failed", unit: "%", value }] };
+  const facts = {
+    outcome: "",
+    shows: [],
+    story: [],
+    violated: [],
+    results: [{ id: "failed", unit: "%", value }],
+  };
   expect(verdictText(judgeCondition(goal.conditions[0], facts))).toBe(expected);
 });
 
@@ -138,7 +145,13 @@ test.each([
     "At most 1500 ms\ncheck: outcome: took # ms\nmeasure: Wait",
   );
   const [{ goal }] = figuresOf(chapterOf(text));
-  const verdict = judgeCondition(goal.conditions[0], { outcome, shows: [], story: [], invariants: [] });
+  const verdict = judgeCondition(goal.conditions[0], {
+    outcome,
+    shows: [],
+    story: [],
+    violated: [],
+    invariants: [],
+  });
   expect(verdictText(verdict)).toBe(expected);
 });
 
@@ -155,6 +168,7 @@ test.each([
       outcome: "",
       shows: [`of which ${count} failed`],
       story: [],
+      violated: [],
       invariants: [],
     });
     const met = [2, 3, 4].filter((count) => judgeCondition(goal.conditions[0], facts(count)).isMet);
@@ -165,12 +179,18 @@ test.each([
 test("a condition with “not” is met while its text is absent, and a check that cannot be made is never met", () => {
   const isMet = (check, facts) => {
     const [{ goal }] = figuresOf(chapterOf(TEXT.replace(/No run fails\n.*\n.*/, `Calm\ncheck: ${check}`)));
-    return judgeCondition(goal.conditions[0], { outcome: "", shows: [], story: [], invariants: [], ...facts })
-      .isMet;
+    return judgeCondition(goal.conditions[0], {
+      outcome: "",
+      shows: [],
+      story: [],
+      violated: [],
+      invariants: [],
+      ...facts,
+    }).isMet;
   };
   expect(isMet("not story: gave up", { story: ["Restarted b."] })).toBe(true);
   expect(isMet("not story: gave up", { story: ["Root gave up."] })).toBe(false);
-  expect(isMet("not story: gave up", { story: [], isStoryCut: true })).toBe(false);
+  expect(isMet("not story: gave up", { story: [], violated: [], isStoryCut: true })).toBe(false);
 });
 
 test("a chapter that was done before it had a goal stays done", () => {
