@@ -116,7 +116,7 @@ function Ballots({ canvas, data, column, vote }: BallotsProps): ReactNode {
   return (
     <>
       <Label at={{ x: centre, y: 15 }} size={size} isBold>
-        {fitted(changeText(data, vote), cell.width, size)}
+        {fitChange(changeText(data, vote), cell.width, size)}
       </Label>
       {vote.recount === null && (
         <Label at={{ x: centre, y: top / 2 + 12 }} tone="neutral">
@@ -234,4 +234,12 @@ function ProtocolRow({ canvas, data, votes, protocol }: RowProps): ReactNode {
       })}
     </Box>
   );
+}
+
+/** A single change ends with its values, so one that is too long loses its first words. */
+function fitChange(text: string, width: number, size: number): string {
+  const endings = (text.includes(", ") ? [] : text.split(" ")).map((_, at, words) =>
+    words.slice(at).join(" "),
+  );
+  return endings.find((one) => fitted(one, width, size) === one) ?? fitted(text, width, size);
 }
