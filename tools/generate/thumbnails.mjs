@@ -32,6 +32,7 @@ try {
     if (!known.includes(id) && example === undefined) throw new Error(`There is no scenario "${id}".`);
     if (example !== undefined) await openExample(page, example);
     else await (id === "roadmap" ? openRoadmap(page) : pressPrimary(page, id));
+    await closeEditor(page);
     writeFileSync(
       join(folder, `${id}.webp`),
       await thumbnailOf(page, id.startsWith("example-") ? "main" : PICTURE),
@@ -83,8 +84,7 @@ async function openExample(page, title) {
   await cards.filter({ has: page.getByText(title, { exact: true }) }).click();
   await page.waitForURL((url) => !url.hash.includes("supervision-basics"), { timeout: 120_000 });
   await page.locator(PICTURE).first().waitFor({ timeout: 120_000 });
-  const close = page.getByRole("button", { name: "Close the editor" });
-  if (await close.isVisible()) await close.click();
+  await closeEditor(page);
   await skipAhead(page, 6);
   await page.getByText("Diagnosing the project").first().waitFor({ state: "detached", timeout: 120_000 });
   await page.mouse.move(0, 0);
@@ -114,4 +114,17 @@ async function thumbnailOf(page, part) {
   const { data } = await devTools.send("Page.captureScreenshot", { format: "webp", quality: 70, clip });
   await devTools.detach();
   return Buffer.from(data, "base64");
+}
+
+/**
+ * A scenario with code opens the editor, which would narrow its picture and all later ones.
+ *
+ * @param {import("playwright").Page} page
+ */
+async function closeEditor(page) {
+  const close = page.getByRole("button", { name: "Close the editor" });
+  if (!(await close.isVisible())) return;
+  await close.click();
+  await page.mouse.move(0, 0);
+  await page.waitForTimeout(1_000);
 }
