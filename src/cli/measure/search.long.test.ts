@@ -34,7 +34,7 @@ test("a comparison offers the search of the same run, until the run has the advi
     `Find good values before the run:\n  mabeam measure ${MIXED} --seed 4 --set taskEveryMs=900,examplesPerTask=24 --search\n`,
   );
   const advised = await compare("--set ranges=policy:lru+warm:true+sample:0.01");
-  expect(advised).toMatch(/without tuning/i);
+  expect(advised).toMatch(/with tuning, .* without/);
   expect(advised).not.toContain("--search");
 });
 

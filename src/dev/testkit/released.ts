@@ -37,7 +37,7 @@ export async function runCli(...argv: string[]): Promise<CliResult> {
 }
 
 /** These use the standard streams directly, or start confined processes from the bundle. */
-const NEEDS_BINARY = /^(iex|elixir|lab check|lab grade)\b/;
+const NEEDS_BINARY = /^(iex|elixir|lab check|lab grade|measure .*--search)\b/;
 
 /** Runs a command in `folder`, without a process of its own where that is possible. A campaign needs `--threads 1`. */
 export function runCommand(folder: string, args: readonly string[]): Promise<CliResult> {
