@@ -369,6 +369,7 @@ test("recompile keeps each entry's node and an interrupt, also after a rewind an
   await expect(transcript).toContainText("Loaded Box");
   const node = page.getByRole("complementary", { name: "Console" }).getByRole("combobox", { name: "Node" });
   await node.selectOption("n2");
+  await expect(node).toHaveValue("n2");
   await enter(page, "Box.start()");
   await expect(answer(page)).toContainText("{:ok, ");
   await node.selectOption("n1");
