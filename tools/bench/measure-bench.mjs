@@ -20,8 +20,14 @@ const SEEDS = [1, 2];
 const MEMORY_SEEDS = [8, 32];
 const MEMORY_UNTIL = "2s";
 const SURGE = "at 10 s: generate 1000 inference requests per second\n";
-const PRINT_PEAK = `import { isMainThread } from "node:worker_threads";
-if (isMainThread) process.on("exit", () => console.error("peak", process.resourceUsage().maxRSS));`;
+/** On Linux, `maxRSS` starts at the size of the parent, which is large after it has built the bundle. `VmHWM` does not. */
+const PRINT_PEAK = `import { readFileSync } from "node:fs";
+import { isMainThread } from "node:worker_threads";
+const readPeakKb = () =>
+  process.platform === "linux"
+    ? parseInt(readFileSync("/proc/self/status", "utf8").split("VmHWM:")[1])
+    : process.resourceUsage().maxRSS;
+if (isMainThread) process.on("exit", () => console.error("peak", String(readPeakKb())));`;
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-measure-"));
 // MABEAM_BUNDLE saves each command from hashing the sources to find its bundle, which an installed package does not do either.
