@@ -28,6 +28,8 @@ interface State {
    * parentheses.
    */
   statementIndent: number;
+  /** The indentation of a guard on a later line: under the name after `def`, or else under the clause's pattern. */
+  guardIndent: number;
   /** The last token of code. */
   previous: string;
 }
@@ -40,6 +42,7 @@ const SECTION = /^(else|rescue|catch|after)$/;
 const SECTION_LINE = /^(end|else|rescue|catch|after)\b(?![:?!])/;
 const CLAUSE_LINE = /^((?!\bfn\b|#).)*->/;
 const GUARD_LINE = /^\s*when\s/;
+const GUARDED_HEAD = /^ *((def(p|macrop?|guardp?)?|@spec|@callback) )?/;
 const CONTINUES = /^(=|<-|\+\+|<>|&&|\|\||and|or|\w+[?!]?:)$/;
 const NAME = /^[\p{L}_][\p{L}\p{N}_]*[?!]?/u;
 
@@ -123,6 +126,8 @@ function token(stream: StringStream, state: State): string | null {
     state.lineIndent = stream.indentation();
     const continues = (state.previous === "," && !isInBrackets(state)) || GUARD_LINE.test(stream.string);
     if (!continues) state.statementIndent = state.lineIndent;
+    if (!continues && !isInBrackets(state))
+      state.guardIndent = GUARDED_HEAD.exec(stream.string)?.[0].length ?? 0;
   }
   if (state.context?.text !== undefined) return readText(stream, state, state.context);
   if (stream.eatSpace()) return null;
@@ -148,7 +153,7 @@ function indent(state: State, line: string, { unit }: IndentContext): number | n
   // A heredoc drops the indentation of its closing line. In any other text, indentation would be content.
   if (context?.text !== undefined) return context.close.length === 3 ? context.indent : 0;
   if (closes(line, state)) return context?.indent ?? 0;
-  if (GUARD_LINE.test(line)) return state.statementIndent + 2 * unit;
+  if (GUARD_LINE.test(line)) return state.guardIndent;
   if (line.startsWith("|>")) return state.lineIndent;
   if (CONTINUES.test(previous) || (previous === "," && !isInBrackets(state)))
     return Math.max(state.lineIndent, state.statementIndent + unit);
@@ -160,7 +165,14 @@ function indent(state: State, line: string, { unit }: IndentContext): number | n
 }
 
 function startState(): State {
-  return { context: undefined, lineContext: undefined, lineIndent: 0, statementIndent: 0, previous: "" };
+  return {
+    context: undefined,
+    lineContext: undefined,
+    lineIndent: 0,
+    statementIndent: 0,
+    guardIndent: 0,
+    previous: "",
+  };
 }
 
 /** The closing delimiters of the blocks, brackets and strings that are open once `typed` is inserted at this position, innermost first. */

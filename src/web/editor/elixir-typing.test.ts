@@ -48,6 +48,16 @@ end
     when x > 0 do
   x
 end
+
+defp g(
+  x
+)
+     when x > 0 do
+  x
+end
+
+defguard is_big(x)
+         when x > 9
 `,
   "options after a list of several lines": `use A,
   a: [
