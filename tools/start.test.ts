@@ -1,0 +1,17 @@
+/** The address that `npm start` is asked for. A wrong one is refused before the page is built. */
+
+import { spawnSync } from "node:child_process";
+import { expect, it } from "vitest";
+
+it.each([
+  [["--port", "70000"], "80", '--port must be a number from 0 to 65535, not "70000"'],
+  [[], "none", 'PORT must be a number from 0 to 65535, not "none"'],
+  [["--host"], "80", "--host needs a value"],
+  [["--open"], "none", 'The option "open" is ignored'],
+])("npm start with %j and PORT=%s says what is wrong", (args, PORT, message) => {
+  const options = { encoding: "utf8", env: { ...process.env, PORT }, timeout: 60_000 } as const;
+  expect(spawnSync(process.execPath, ["tools/start.mjs", ...args], options)).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining(message),
+  });
+});
