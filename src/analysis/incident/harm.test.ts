@@ -113,3 +113,15 @@ test("the capacity after a change is not read from the time of a later value", (
     ]).capacityAfter;
   expect([2.5e6, 1.9e6].map(capacityUntil)).toEqual([2_000, null]);
 });
+
+test("a capacity is not told if the clients got over twice as many answers", () => {
+  const toldWith = (capacity) => {
+    const { seconds, objectiveMs } = clientsWith(0, 0, 0, 0, 0, 0);
+    const clients = {
+      objectiveMs,
+      seconds: seconds.map((one) => ({ ...one, capacity, agreedCapacity: capacity })),
+    };
+    return readImpact({ clients, proposals: [] }, { atUs: 4e6, settledUs: 6e6 }).capacityBefore;
+  };
+  expect([500, 499].map(toldWith)).toEqual([500, null]);
+});

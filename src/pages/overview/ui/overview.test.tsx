@@ -85,6 +85,17 @@ describe("a surge from 4 s to 9 s", () => {
     );
   });
 
+  test("the comparison counts neither a trial's capacity as a gain, nor a harmless surge as quiet", () => {
+    const calm = { sent: 60, failed: 0, late: 0, capacity: 400, agreedCapacity: 400, p95Ms: 60 };
+    const surge = { ...calm, sent: 300, p95Ms: 80 };
+    const untuned = [calm, surge, surge].map((one, atS) => ({ ...one, atS }));
+    const tuned = untuned.with(2, { ...untuned[2], capacity: 900, agreedCapacity: null });
+    expect(trafficDifferences(tuned, untuned, 150)).toMatchObject([
+      { verdict: "same", tuned: "400/s" },
+      { verdict: "same", tuned: expect.stringMatching(/^60\sms$/) },
+    ]);
+  });
+
   test("the health line states failures in exactly the seconds that had some", () => {
     const failing = moments.map(({ chart }) => chart.traffic.seconds.at(-1).failed > 0);
     expect(failing).toContain(true);

@@ -1,7 +1,7 @@
 /** What tuning has gained and cost, over the whole period that the runs with and without it have both covered. */
 
 import type { CounterSeries } from "../../../../analysis/cluster/counters.ts";
-import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
+import { listCapacities, type TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
 import {
   type NamedObjective,
@@ -63,24 +63,32 @@ function compare(
   return [{ name, tuned, untuned, verdict: isSame ? "same" : own > other === isMaximized ? "gain" : "cost" }];
 }
 
+/** The chart leaves out the capacity of a trial, so the comparison must not count it as a gain. */
+function withChartedCapacity(seconds: readonly TrafficSecond[]): readonly TrafficSecond[] {
+  const capacities = listCapacities(seconds);
+  return seconds.map((second, at) => ({ ...second, capacity: capacities[at] ?? null }));
+}
+
 /**
  * Capacity matters when traffic is above its mean. Its price is latency, which an overload would hide, so latency is compared
- * in the seconds in which both runs met the objective.
+ * in the other seconds, if both runs met the objective in them.
  */
 export function trafficDifferences(
   tuned: readonly TrafficSecond[],
   untuned: readonly TrafficSecond[],
   objectiveMs: number,
 ): readonly Difference[] {
-  const others = new Map(untuned.map((second) => [second.atS, second]));
-  const pairs = tuned.flatMap((own) => {
+  const others = new Map(withChartedCapacity(untuned).map((second) => [second.atS, second]));
+  const pairs = withChartedCapacity(tuned).flatMap((own) => {
     const other = others.get(own.atS);
     return other === undefined ? [] : [[own, other] as const];
   });
   const meanSent = meanOf(pairs.map(([{ sent }]) => sent));
   const busy = pairs.filter(([{ sent }]) => sent >= meanSent);
   const quiet = pairs.filter((pair) =>
-    pair.every(({ failed, p95Ms }) => failed === 0 && (p95Ms ?? Infinity) <= objectiveMs),
+    pair.every(
+      ({ sent, failed, p95Ms }) => sent <= meanSent && failed === 0 && (p95Ms ?? Infinity) <= objectiveMs,
+    ),
   );
   const sides = [0, 1] as const;
   const totals = (field: "failed" | "late") =>
