@@ -59,12 +59,19 @@ function namesIn({ target, args, meta }: Call): (string | undefined)[] {
 
 const atomsIn = (ast: Ast): (string | undefined)[] => (ast.kind === "call" ? ast.args.map(atomIn) : []);
 
-/** The names of the functions that the program calls or captures, other than from within themselves. */
+/**
+ * The names of the functions that the program calls or captures, other than from within themselves. Each use, from anywhere, also
+ * adds `name/arity` if it is a plain call, and otherwise `name/any`.
+ */
 export function namesUsedIn({ modules }: Program): ReadonlySet<string> {
   const used = new Set<string>();
   const visit = (ast: Ast | string, own: string): void => {
     if (typeof ast === "string") return;
-    if (ast.kind === "call") for (const name of namesIn(ast)) if (name && name !== own) used.add(name);
+    if (ast.kind === "call")
+      for (const name of namesIn(ast)) {
+        if (name && name !== own) used.add(name);
+        if (name) used.add(`${name}/${name === ast.target ? ast.args.length : "any"}`);
+      }
     const parts = ast.kind === "call" ? [ast.target, ...ast.args] : ast.kind === "list" ? ast.items : [];
     for (const part of parts) visit(part, own);
   };
@@ -101,6 +108,19 @@ function problemWith(module: ElixirModule, { name, arity, kind }: Definition): s
     : `must be def ${headOf(callback)}`;
 }
 
+/** The warning for a clause that was meant for a callback, but has another number of arguments and so never runs. */
+function warnOfArity(
+  module: ElixirModule,
+  { name, arity, line }: Definition,
+  used: ReadonlySet<string>,
+): string[] {
+  const callback = NAMES.find((one) => one === name);
+  // A default argument defines several arities on one line, and a pipe hides the first argument of a call.
+  if (callback === undefined || callbackIn(module, callback)?.line === line) return [];
+  if ([arity, arity - 1, "any"].some((count) => used.has(`${name}/${count}`))) return [];
+  return [`${module.file}:${line}: ${name}/${arity} is never called; the callback is ${headOf(callback)}`];
+}
+
 /**
  * Throws a `CompileError` for a missing, misspelt or wrongly declared callback. Returns a warning for each other function that
  * nothing calls.
@@ -114,6 +134,7 @@ export function checkFunctions(module: ElixirModule, used: ReadonlySet<string>):
     const isHelper = name === "fields" && arity !== 1 && used.has(name);
     const problem = isHelper ? undefined : problemWith(module, definition);
     if (problem !== undefined) refuseAt(module, `${name}/${arity} ${problem}`, line);
+    warnings.push(...warnOfArity(module, definition, used));
     if (used.has(name) || Object.hasOwn(CALLBACKS, name) || name.startsWith(INVARIANT)) continue;
     const unused = `${name}/${arity} is no callback, and nothing calls it`;
     const meant = meantBy(name);
