@@ -125,7 +125,7 @@ function healthLines(world: World, summary: Summary): string[] {
     ...listLines("objectives without data", titles("no_data")),
     ...listLines("objectives met", titles("met")),
     ...goalLines(world),
-    ...alertLines(summary),
+    ...alertLines(summary, ownTeamOf(world.nodes[0]) !== undefined),
     ...listLines(
       "errors reported",
       errors.map(({ type }) => type),
@@ -171,19 +171,21 @@ function totalLines({ objectives = [] }: Summary): string[] {
   );
 }
 
-/** The newest alert of each rule, with its times. An objective's alert has the objective's title. */
-function alertLines({ alerts, objectives = [] }: Summary): string[] {
+/** The newest alert of each rule, with its times. An objective's alert has the objective's title. A user's team may elect a leader of its own. */
+function alertLines({ alerts, objectives = [] }: Summary, hasOwnTeam: boolean): string[] {
   const inOrder = alerts.toSorted(
     (a, b) => (a.resolvedAtUs ?? Number.MAX_VALUE) - (b.resolvedAtUs ?? Number.MAX_VALUE),
   );
   const [firing, resolved]: [string[], string[]] = [[], []];
   for (const [rule, { firedAtUs, resolvedAtUs }] of new Map(inOrder.map((one) => [one.rule, one]))) {
-    const title = objectives.find(({ id }) => id === rule)?.title ?? rule;
+    const name = hasOwnTeam && rule === "no_leader" ? "no_leader in Raft" : rule;
+    const title = objectives.find(({ id }) => id === rule)?.title ?? name;
     const from = formatSeconds(firedAtUs / 1e6);
     if (resolvedAtUs === null) firing.push(`${title} (since ${from})`);
     else resolved.push(`${title} (last from ${from} to ${formatSeconds(resolvedAtUs / 1e6)})`);
   }
-  return [...listLines("alerts firing", firing), ...listLines("alerts resolved", resolved)];
+  const label = hasOwnTeam ? "platform alerts" : "alerts";
+  return [...listLines(`${label} firing`, firing), ...listLines(`${label} resolved`, resolved)];
 }
 
 function featureLines(world: World, byFeature: Sections): string[] {

@@ -69,6 +69,7 @@ function lightsOf(run: Run): Record<string, InvariantLight> {
   for (const {
     id,
     title,
+    source,
     checked,
     isApplicable,
     violation,
@@ -80,6 +81,7 @@ function lightsOf(run: Run): Record<string, InvariantLight> {
     const found = violation === undefined ? null : shown(violation, violation.text);
     lights[id] = {
       title,
+      source,
       checked,
       violation: found,
       ...(expected && { expectedFailure: expected }),

@@ -1,5 +1,5 @@
 /** Every invariant of the run: how often it was checked, or when and how it was violated. */
-import type { ReactNode } from "react";
+import { Fragment, type ReactNode } from "react";
 import type { InvariantLight } from "../../host/assigns/views.ts";
 import { EventLink } from "../shell/event-link.tsx";
 import { LIGHT_ICONS, type Light, lightOf, summaryOf } from "../shell/invariant-state.ts";
@@ -19,6 +19,22 @@ const URGENCY: Readonly<Record<Light, number>> = {
   inapplicable: 4,
 };
 
+const OWN_SOURCES = ["Your own agents", "MABEAM.Agent", "MABEAM.Simulation", "defineChecker"];
+
+type Entry = readonly [id: string, light: InvariantLight];
+
+/** A user's team may have a leader and elections of its own, so its run keeps the platform's invariants apart. */
+export function groupInvariants(
+  entries: readonly Entry[],
+): readonly (readonly [heading: string, readonly Entry[]])[] {
+  if (!entries.some(([id]) => id === "agents_run")) return [["", entries]];
+  const own = entries.filter(([, { source = "" }]) => OWN_SOURCES.includes(source));
+  return [
+    ["Your code", own],
+    ["The platform that runs it", entries.filter((one) => !own.includes(one))],
+  ];
+}
+
 export function InvariantList({ close }: { readonly close: () => void }): ReactNode {
   const lights = useRun((run) => run.invariants) ?? {};
   const entries = Object.entries(lights).sort(([, a], [, b]) => URGENCY[lightOf(a)] - URGENCY[lightOf(b)]);
@@ -35,8 +51,17 @@ export function InvariantList({ close }: { readonly close: () => void }): ReactN
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a long list scrolls, so the keyboard must reach it. */}
       <ul className="invariants-list" tabIndex={0} aria-label="Invariants">
-        {entries.map(([id, light]) => (
-          <InvariantRow key={id} light={light} close={close} />
+        {groupInvariants(entries).map(([heading, group]) => (
+          <Fragment key={heading}>
+            {heading && (
+              <li>
+                <strong>{heading}</strong>
+              </li>
+            )}
+            {group.map(([id, light]) => (
+              <InvariantRow key={id} light={light} close={close} />
+            ))}
+          </Fragment>
         ))}
         {entries.length === 0 ? <li>This scenario checks no invariant.</li> : null}
       </ul>

@@ -72,8 +72,8 @@ export function teamOffers(
       },
       onNode("Pause", "pause_node", "It freezes, as in a long garbage collection"),
       {
-        title: "Crash the leader",
-        description: "The cluster has to elect another before it can move agents",
+        title: "Crash the Raft leader",
+        description: "The node that leads the platform, not a leader among your agents",
         action: crashOfLeader(picture),
       },
     ],
