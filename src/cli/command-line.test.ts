@@ -108,6 +108,8 @@ describe("options", { timeout: 60_000 }, () => {
   it.each([
     ["run consensus-five --until 500 ms", "without a space: 500ms"],
     [`${SHORT} -seed 7`, "no option -seed; did you mean --seed?"],
+    [`${SHORT} --seeds 3`, "mabeam campaign and mabeam measure run several"],
+    [`${SHORT} --tre x`, "--defect, --flip"],
     [`${SHORT} --seed 1 --seed 2`, "--seed is given twice"],
     [`${SHORT} --seed --json`, "--seed needs a value"],
     [`${SHORT} --json=false`, "--json takes no value"],

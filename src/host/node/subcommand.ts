@@ -104,11 +104,13 @@ function strayWord(word: string, before: string | undefined, known: readonly str
 }
 
 function listOf(known: readonly string[]): string {
-  return known.map((name) => `--${name}`).join(", ") || "none";
+  return [...new Set(known)].map((name) => `--${name}`).join(", ") || "none";
 }
 
 function unknownOption(argument: string, known: readonly string[]): string {
   const written = argument.replace(/=.*/s, "");
+  if (written === "--seeds" && known.includes("seed"))
+    return "there is no option --seeds here; --seed N chooses one seed, and mabeam campaign and mabeam measure run several";
   const nearest = nearestName(written.replace(/^-+/, ""), known);
   if (nearest === undefined) return `there is no option ${written}; this subcommand has none`;
   return `there is no option ${written}; did you mean --${nearest}? Known: ${listOf(known)}`;
