@@ -89,6 +89,13 @@ describe("the texts of arrows that are close together", () => {
     expect(label(arrows, [8], right).map((one) => one.text)).toEqual([text]);
   });
 
+  test("an agent's name is not shown without its tag", () => {
+    const message = { id: "0", from: "a", to: "b", kind: "coordinator", text: "{:coordinator, :agent_05}" };
+    const times = { sentUs: 0, receivedUs: 9, isLost: false, isCurrent: false };
+    const paths = [{ from: { x: 10, y: 0 }, to: { x: 10, y: 60 } }];
+    expect(placeLabels([{ ...message, ...times }], paths, { left: 0, right: 100, lines: [30] })).toEqual([]);
+  });
+
   test("a text does not stand where another arrow is nearer", () => {
     // Both arrows begin at x = 100, and the short one lies to the right of the long one.
     const labels = label(

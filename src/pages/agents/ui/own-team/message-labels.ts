@@ -32,13 +32,14 @@ const MARGIN = 9;
 /** Arrows that are closer than this look like one. */
 const OVERLAP_DISTANCE = 2;
 
-/** A message without its tag, which the colour gives: "17" for `{:elect, 17}`. */
+/** A message without its tag, which the colour gives: "17" for `{:elect, 17}`. An agent's name alone says nothing, and gives no text. */
 function dropKind({ text, kind: words }: LaneMessage): string {
   const [kind] = words.split(" ");
   const rest = text.replace(/^%?[{[]|[\]}]$/g, "").split(", ");
-  return rest
+  const short = rest
     .filter((part) => ![kind, `:${kind}`, `"${kind}"`].includes(part.replace(/^(type|kind|tag): /, "")))
     .join(", ");
+  return /^[:"]?agent_\d+"?$/.test(short) ? "" : short;
 }
 
 /** Whether two arrows between the same lanes have one end in common, and hardly part. */
