@@ -18,11 +18,29 @@ function resultLine(result: ModelResult): string {
   return `  ${name}: ${heldAtUs === null ? "has not held" : `first held at ${(heldAtUs / 1e6).toFixed(3)} s`}`;
 }
 
+function oldCopyLines(copies: NonNullable<TeamSummary["oldCopies"]>): string[] {
+  if (copies.length === 0) return [];
+  const lines = copies.slice(0, AGENTS_LISTED_MAX).flatMap(({ agent, node, fields }) =>
+    wrappedLines(
+      `${agent} on ${node}`,
+      Object.entries(fields).map(
+        ([name, value]) => `${name} ${typeof value === "number" ? numberText(value) : value}`,
+      ),
+    ),
+  );
+  const more = copies.length > AGENTS_LISTED_MAX ? [`and ${copies.length - AGENTS_LISTED_MAX} more`] : [];
+  return [
+    "old copies still run behind the partition; invariants and the figures above leave them out:",
+    ...[...lines, ...more].map((line) => `  ${line}`),
+  ];
+}
+
 export function teamLines({
   kinds,
   messages,
   fields,
   agents,
+  oldCopies = [],
   results = [],
   notes = [],
   crashes = [],
@@ -53,6 +71,7 @@ export function teamLines({
     ),
     ...(states.length === 0 ? ["  none has begun, because the team has not joined yet"] : []),
     ...fieldLines.map((line) => `  ${line}`),
+    ...oldCopyLines(oldCopies),
     `messages: ${sent} sent, ${delivered} delivered, ${underWay > 0 ? `${underWay} under way, ` : ""}${lost} lost`,
   ];
 }

@@ -14,6 +14,7 @@ import {
   messageSlot,
   readTeamNetwork,
   recordDelivered,
+  recordStart,
   replicateChange,
   roleState,
   teamNames,
@@ -131,6 +132,7 @@ export class BehaviourHooks {
    */
   #begin(ctx: Context, agent: AgentState): AgentState {
     if (this.#progress.live(agent) !== null) return agent;
+    if (agent.spec.kind !== undefined) recordStart(ctx, agent.spec.id);
     const { init, state = null, step } = this.#behaviour;
     const marked = this.#progress.withLive(agent, 0);
     const ready =

@@ -3,19 +3,21 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";
+import { briefLines } from "../../cli/summary-brief.ts";
 import { teamLines } from "../../cli/summary-team.ts";
 import { ensure } from "../../engine/base/index.ts";
 import type { ViewParams } from "../../host/live-view.ts";
 import { readMessageHistory } from "../../platform/cluster/index.ts";
-import { playModel } from "../../user-code/testkit/play-model.ts";
+import { loadModel, playModel } from "../../user-code/testkit/play-model.ts";
 import { listPhaseSteps } from "../../web/figure-export/story.ts";
 import { toNextMessage } from "../../web/figures/next-message.ts";
+import { groupInvariants } from "../../web/menus/invariant-list.tsx";
 import { colourKind } from "../../web/parts/message-sequence.tsx";
 import { listSimilarResults, repeatsResult } from "./ui/own-team/field-chart.tsx";
 import { createColourer } from "./ui/own-team/field-colours.ts";
 import { listTicks } from "./ui/own-team/map-places.ts";
 import { describePoint } from "./ui/own-team/team-point.ts";
-import { abbreviateNumber, describeKinds, valueText } from "./ui/own-team/team-words.ts";
+import { abbreviateNumber, describeKinds, failureText, valueText } from "./ui/own-team/team-words.ts";
 import { OTHERS, type OwnTeamData } from "./view/own-team/assigns.ts";
 import { createTeamView } from "./view/own-team/team-view.ts";
 
@@ -181,6 +183,103 @@ describe("Messages", () => {
     run.restore(capture);
     expect(show(run)).toEqual(before);
     expect([before.field?.name, show(run, { field: "q" }).field?.name]).toEqual(["q.a", "q.a"]);
+  });
+});
+
+describe("a bully election", () => {
+  const BULLY = readFileSync("fixtures/agent-models/bully.ex", "utf8");
+  const SPLIT = "at 3 s: cut off n4, n5";
+  const showRole = (run: Run) => show(run, { picture: "messages", field: "role" });
+
+  test("a split brain is counted in the sentence, and listed in the summary", async () => {
+    const { run, team } = await playModel("bully.ex", BULLY, { seconds: 12, plan: SPLIT, seed: 42 });
+    expect(describePoint(showRole(run))).toBe(
+      "Role is :follower for 5 agents and :leader for 2, counting 2 old copies.",
+    );
+    expect(teamLines(team).join("\n")).toMatch(/old copies still run.*agent_05 on n5: [^\n]*role :leader/s);
+    const summary = briefLines(run, run.world.scenario.summarize?.(run.world.nodes, run.world));
+    expect(summary.join("\n")).toMatch(/^platform alerts firing: .*no_leader in Raft/m);
+  });
+
+  test("without a majority no agent is moved, so the invariant sees both leaders", async () => {
+    const plan = /```text\n(at 3 s: cut off.*?)```/s.exec(readFileSync("docs/agents.md", "utf8"))?.[1] ?? "";
+    const { run, team } = await playModel("bully.ex", BULLY, { seconds: 12, plan, seed: 42 });
+    expect(team.oldCopies).toBeUndefined();
+    expect(run.checks.states().find(({ violation }) => violation)?.id).toBe("one_leader");
+  });
+
+  test("a new copy's lane is empty until it starts, and earlier losses end on the old copy's lane", async () => {
+    const slow = BULLY.replace("6000", "1200");
+    const { run } = await playModel("bully.ex", slow.replace("def invariant_", "def count_"), {
+      seconds: 6.3,
+      plan: SPLIT,
+      seed: 42,
+    });
+    const { lanes, messages } = sequenceOf(showRole(run));
+    const [gap] = lanes.find(({ id }) => id === "agent_05")?.gaps ?? [];
+    expect(gap?.fromUs).toBe(0);
+    expect(gap?.toUs).toBeGreaterThan(5e6);
+    const early = messages.filter(
+      ({ to, sentUs, isLost }) => isLost && to.startsWith("agent_05") && sentUs < (gap?.toUs ?? 0),
+    );
+    expect([...new Set(early.map(({ to }) => to))]).toEqual(["agent_05@n5"]);
+  });
+
+  test("an agent that is down is not counted, and its lane is empty until it runs again", async () => {
+    const { run } = await playModel("bully.ex", BULLY, {
+      seconds: 4.5,
+      plan: "at 3.5 s: crash n2",
+      seed: 42,
+    });
+    const data = showRole(run);
+    expect(describePoint(data)).toBe("Role is :follower for 3 agents and :leader for 1. 1 agent is down.");
+    expect(sequenceOf(data).lanes[1]?.gaps).toEqual([{ fromUs: 3_500_000, toUs: null }]);
+    expect(data.offers.faults.at(-1)?.title).toBe("Crash the Raft leader");
+    run.advance(8e6, Infinity);
+    expect(sequenceOf(showRole(run)).lanes[1]?.gaps[0]?.toUs).toBeGreaterThan(4.5e6);
+    run.advance(14e6, Infinity);
+    expect(describePoint(showRole(run))).toBe("Role is :follower for 4 agents and :leader for 1.");
+  });
+
+  test("the list of invariants keeps the platform's apart", async () => {
+    const { run } = await playModel("bully.ex", BULLY, { seconds: 0 });
+    const lights = run.checks
+      .states()
+      .map(({ id, title, source }) => [id, { title, source, checked: 0, violation: null }] as const);
+    const [own, platform] = groupInvariants(lights).map(([, group]) => group.map(([id]) => id));
+    expect(own).toEqual(["one_leader", "agents_run"]);
+    expect(platform).toContain("raft_election_safety");
+  });
+
+  test.each([
+    [
+      "s.rol == :leader",
+      /^The invariant one_leader has an error in its code, line 43: \(KeyError\) key :rol not found in: %\{.*\}$/,
+    ],
+    ["Enum.sum([s, 1])", /^The invariant one_leader has an error in its code, line 43: \(ArithmeticError\)/],
+    ["s.role", undefined],
+  ])("only an exception in an invariant is an error with a line: %s", async (filter, sentence) => {
+    const { run } = await playModel("bully.ex", BULLY.replace("s.role == :leader", filter));
+    const { mistake } = show(run);
+    if (sentence === undefined) return expect(mistake).toBeNull();
+    expect(failureText(mistake, {})).toMatch(sentence);
+    expect(mistake?.file).toBe("bully.ex");
+  });
+
+  test("a clause with too few arguments gets a note, and a helper of a callback's name gets none", async () => {
+    const notesOf = async (text: string) => (await loadModel("bully.ex", text)).loadNotes;
+    expect(await notesOf(BULLY.replace(":alive, state, _agent", ":alive, state"))).toContain(
+      "bully.ex:22: handle_message/2 is never called; the callback is handle_message(message, state, agent)",
+    );
+    for (const step of [
+      "def step(s, _), do: step(s)\n def step(s), do: s",
+      "def step(s, _), do: s |> step()\n def step(s), do: s",
+      "def step(s, _), do: then(s, &step/1)\n def step(s), do: s",
+      "def step(s, _ \\\\ nil), do: s",
+    ])
+      expect(await notesOf(`defmodule A do\n use MABEAM.Agent\n def init(_), do: 0\n ${step}\n end`)).toEqual(
+        [],
+      );
   });
 });
 

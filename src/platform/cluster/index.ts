@@ -167,8 +167,10 @@ export {
   hasReplied,
   readFirstChanges,
   readFirstState,
+  readStarts,
   readStateChanges,
   recordCallback,
+  recordStart,
 } from "./own-agents/state-log.ts";
 export {
   type DeclaredResult,

@@ -129,7 +129,7 @@ function ElixirSteps({
   );
 }
 
-/** The line at which a callback of the open run's agents has failed. */
+/** The line at which a callback or an invariant of the open run's agents has failed. */
 function useMistake({ fileName, text }: UserCode, isShown: boolean): Mark | undefined {
   const mistake = useRunState(({ assigns }) => (isShown ? assigns.team?.data?.mistake : undefined));
   const { file, line, reason: note = "" } = mistake ?? {};

@@ -1,5 +1,6 @@
 /** What a run keeps of a user's own agents for every second, their results, and their section of the summary. */
 
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { type RunResult, TEAM_MESSAGES_RESULT, TEXT_VALUES_MAX } from "../../../engine/world/run-result.ts";
 import type { SummaryInput } from "../../../engine/world/scenario.ts";
@@ -67,6 +68,8 @@ export interface TeamSummary {
   readonly fields: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** The fields of each agent that has begun, by its name. */
   readonly agents: Readonly<Record<string, Fields>>;
+  /** Only while a partition leaves old copies running: `{ agent, node, fields }` for each. Invariants, results and the figures above leave them out. */
+  readonly oldCopies?: readonly { readonly agent: string; readonly node: string; readonly fields: Fields }[];
   /** Only if the model declares `results`. Each is `{ name, type: "number", value }` or `{ name, type: "condition", heldAtUs }`, with null for no value. */
   readonly results?: readonly ModelResult[];
   /** Only if there are any: sentences on probable mistakes that did not fail the run. */
@@ -81,6 +84,9 @@ export function summarizeTeam(nodes: readonly Node[], { network, measured }: Sum
   const crashes = readCrashes(nodes).flatMap(({ agent, kind, reason, atUs, isMistake }) =>
     isMistake ? [] : { agent, kind, reason, atUs },
   );
+  const oldCopies = agents.flatMap(({ agent, isolatedCopies }) =>
+    isolatedCopies.flatMap(({ node, fields }) => (fields ? { agent, node: nodeName(node), fields } : [])),
+  );
   return {
     kinds: tally(agents.map(({ kind }) => kind)),
     messages: readMessageCounts({ nodes, network }),
@@ -88,6 +94,7 @@ export function summarizeTeam(nodes: readonly Node[], { network, measured }: Sum
     agents: Object.fromEntries(
       agents.flatMap(({ agent, fields }) => (fields === null ? [] : [[agent, fields]])),
     ),
+    ...(oldCopies.length > 0 && { oldCopies }),
     ...(results.length > 0 && { results }),
     ...(notes.length > 0 && { notes }),
     ...(crashes.length > 0 && { crashes }),

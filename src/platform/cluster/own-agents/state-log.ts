@@ -16,6 +16,7 @@ import { indexOfAgent } from "./messages.ts";
 /** Changes that each node keeps under each key. */
 const CHANGES_KEPT = 80;
 const FIRST_CHANGES_KEPT = 24;
+const STARTS_KEPT = 8;
 
 interface StateChange {
   readonly agent: string;
@@ -48,6 +49,11 @@ const FIRST: ObservationLog = {
   keysKept: MEMBERS_MAX,
   reduce: (first, state, atUs) => first ?? [atUs, state],
 };
+const STARTS: ObservationLog = {
+  name: "agent_starts",
+  keysKept: MEMBERS_MAX,
+  reduce: (newest, _fact, atUs) => [...((newest ?? []) as number[]).slice(1 - STARTS_KEPT), atUs],
+};
 const REPLIES: ObservationLog = { name: "agent_replies", keysKept: 1, reduce: () => true };
 
 interface CallbackRecord extends Pick<StateChange, "agent" | "before" | "after"> {
@@ -65,6 +71,24 @@ export function recordCallback(ctx: Context, record: CallbackRecord): void {
     ctx.observe(CHANGES, hasReceived || hasSent ? WITH_MESSAGE : QUIET, change);
     ctx.observe(FIRST_CHANGES, 0, change);
   }
+}
+
+export function recordStart(ctx: Context, agent: string): void {
+  ctx.observe(STARTS, indexOfAgent(agent), null);
+}
+
+/** When and where the newest processes of an agent began, oldest first. */
+export function readStarts(
+  nodes: readonly Node[],
+  agent: string,
+): readonly Pick<StateChange, "node" | "atUs">[] {
+  return nodes
+    .flatMap((node) =>
+      readObservations<readonly number[]>([node], STARTS, indexOfAgent(agent))
+        .flat()
+        .map((atUs) => ({ node: node.index, atUs })),
+    )
+    .sort((a, b) => a.atUs - b.atUs);
 }
 
 /** The state that `init` gave an agent; undefined if it has not begun. */

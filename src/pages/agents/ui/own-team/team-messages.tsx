@@ -225,11 +225,17 @@ interface LaneProps {
   readonly isSelected: boolean;
 }
 
-/** The stretches of a lane, one for each value that its agent has had. */
-function listStretches({ values }: TeamLane, { left, right, xOf }: Layout) {
-  if (values.length === 0) return [{ value: undefined, from: left, to: right }];
-  const starts = values.map(([fromUs], at) => (at === 0 ? left : xOf(fromUs)));
-  return values.map(([, value], at) => ({ value, from: starts[at] ?? left, to: starts[at + 1] ?? right }));
+/** The stretches of a lane, one for each value that its agent has had, and one for each time without a process. */
+function listStretches({ values, gaps }: TeamLane, { left, right, xOf }: Layout) {
+  const times = [0, ...values.map(([us]) => us), ...gaps.flatMap(({ fromUs, toUs }) => [fromUs, toUs ?? 0])];
+  const starts = [...new Set(times)].sort((a, b) => a - b);
+  const xs = starts.map((us, at) => (at === 0 ? left : xOf(us)));
+  return starts.flatMap((us, at) => {
+    const isGap = gaps.some(({ fromUs, toUs }) => fromUs <= us && us < (toUs ?? Infinity));
+    const value = isGap ? undefined : values.findLast(([fromUs]) => fromUs <= us)?.[1];
+    const [from, to] = [xs[at] ?? left, xs[at + 1] ?? right];
+    return to === left ? [] : { value, isGap, from, to };
+  });
 }
 
 function Lane({ lane, row, name, layout, colourOf, inset, isSelected }: LaneProps): ReactNode {
@@ -247,10 +253,11 @@ function Lane({ lane, row, name, layout, colourOf, inset, isSelected }: LaneProp
       <Label at={{ x: MARK_ROOM - x, y: 0 }} anchor="start">
         {name}
       </Label>
-      {[...listStretches(lane, layout).entries()].map(([at, { value, from, to }]) => (
+      {[...listStretches(lane, layout).entries()].map(([at, { value, isGap, from, to }]) => (
         <rect
           key={at}
           className="team-band"
+          data-gap={isGap || undefined}
           style={paint(colourOf(value))}
           x={from - x}
           y={-inset}

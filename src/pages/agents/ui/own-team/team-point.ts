@@ -3,8 +3,17 @@
 import { formatRoundedDuration } from "../../../../analysis/figures/numbers.ts";
 import { labelAgent, listed, listedUpTo, pluralize } from "../../../../engine/base/index.ts";
 import type { Fields } from "../../../../platform/cluster/index.ts";
-import type { ChosenField, FieldLine, OwnTeamData, TeamSequence } from "../../view/own-team/assigns.ts";
+import type {
+  ChosenField,
+  FieldLine,
+  OwnRow,
+  OwnTeamData,
+  TeamSequence,
+} from "../../view/own-team/assigns.ts";
+import { findAgentState } from "./team-parts.tsx";
 import { exactSeconds, introduction, valueText } from "./team-words.ts";
+
+type CategoryField = ChosenField & { readonly type: "category" };
 
 /** The sentence names at most this many conditions. The chart's card has the others. */
 export const CONDITIONS_TOLD_MAX = 1;
@@ -68,8 +77,23 @@ function describeAll(count: number, name: string, value: string): string {
 const isFlag = ({ lines }: { readonly lines: readonly FieldLine[] }): boolean =>
   lines[0]?.name === "true" && lines.length === 2;
 
-function describeCategories({ name, lines }: ChosenField & { readonly type: "category" }): string {
-  const counts = lines.map((line) => ({ value: line.name, count: line.points.at(-1)?.[1] ?? 0 }));
+/** Counts the processes that exist, so an old copy counts, and an agent that is down does not. */
+function describeCategories(field: CategoryField, rows: readonly OwnRow[]): string {
+  const holders = rows.filter(({ fields }) => fields?.[field.name] !== undefined);
+  const living = holders.filter((row) => findAgentState(row) !== "down");
+  const [copies, down] = [living.filter(({ isCopy }) => isCopy).length, holders.length - living.length];
+  const counts = describeCounts(field, living);
+  const counted = copies > 0 ? `${counts}, counting ${pluralize(copies, "old copy", "old copies")}` : counts;
+  if (down === 0) return counted;
+  const absent = pluralize(down, "agent is down", "agents are down");
+  return living.length === 0 ? absent : `${counted}. ${absent}`;
+}
+
+function describeCounts({ name, lines }: CategoryField, rows: readonly OwnRow[]): string {
+  const counts = lines.map(({ name: value }) => ({
+    value,
+    count: rows.filter(({ fields }) => String(fields?.[name]) === value).length,
+  }));
   const total = counts.reduce((sum, { count }) => sum + count, 0);
   if (isFlag({ lines })) return `${capitalize(name)} is true for ${counts[0]?.count} of ${total} agents`;
   const held = counts.filter(({ count }) => count > 0);
@@ -91,10 +115,8 @@ function describeCategories({ name, lines }: ChosenField & { readonly type: "cat
 function findExclusiveValue({ lanes, messages, others }: TeamSequence): Fields[string] | undefined {
   // An agent without a lane may have had the value too.
   if (others > 0) return undefined;
-  const [startUs, endUs] = [
-    messages[0]?.sentUs ?? 0,
-    Math.max(...lanes.map(({ values }) => values.at(-1)?.[0] ?? 0)) + 1,
-  ];
+  const startUs = messages[0]?.sentUs ?? 0;
+  const endUs = Math.max(startUs, ...lanes.map(({ values }) => values.at(-1)?.[0] ?? 0)) + 1;
   const holds = lanes.flatMap(({ id, values }) =>
     values.map(([fromUs, value], at) => ({
       id,
@@ -164,13 +186,17 @@ function describeField(data: OwnTeamData): string | undefined {
   if (told.type === "category" && isFlag(told) && told.burstS === undefined && lastStep) return lastStep;
   if (told.type === "category" && isProperColouring(data, told.name))
     return `No two neighbours have the same ${told.name}.`;
-  const sentence = told.type === "category" ? describeCategories(told) : describeNumbers(told, data);
+  const sentence = told.type === "category" ? describeCategories(told, rows) : describeNumbers(told, data);
   const shown = sequence?.messages ?? [];
   const isOver =
     told.burstS !== undefined && messages.delivered === shown.length && messages.sent === shown.length;
   const spanUs = Math.max(...shown.map(({ receivedUs }) => receivedUs ?? 0)) - (shown[0]?.sentUs ?? 0);
   const isAgreed = new Set(rows.map(({ fields }) => fields?.[told.name])).size === 1;
-  return isOver && isAgreed && spanUs > 0 && data.conditions.length === 0
+  return isOver &&
+    isAgreed &&
+    rows.every(({ isWorking }) => isWorking) &&
+    spanUs > 0 &&
+    data.conditions.length === 0
     ? `${sentence}, after ${formatRoundedDuration(spanUs)}.`
     : `${sentence}.`;
 }

@@ -5,7 +5,7 @@ import { listed, pluralize } from "../../../../engine/base/index.ts";
 import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { Fields, MessageCounts, Mistake } from "../../../../platform/cluster/index.ts";
 import { secondsText } from "../../../../web/widgets/words.ts";
-import type { OwnRow, OwnTeamData } from "../../view/own-team/assigns.ts";
+import type { InvariantError, OwnRow, OwnTeamData } from "../../view/own-team/assigns.ts";
 
 export function introduction({ kinds, rows }: OwnTeamData): string {
   const size = kinds.reduce((sum, { count }) => sum + count, 0);
@@ -78,13 +78,17 @@ export function exactSeconds(us: number): string {
   return `${(us / 1_000_000).toFixed(2)}\u00a0s`;
 }
 
-function mistakeSentence({ agent, kind, callback, line, reason }: Mistake): string {
-  return `${agent} (${kind}) failed in ${callback}${line === null ? "" : `, line ${line}`}: ${reason}`;
+function mistakeSentence(mistake: Mistake | InvariantError): string {
+  const subject =
+    "invariant" in mistake
+      ? `The invariant ${mistake.invariant} has an error in its code`
+      : `${mistake.agent} (${mistake.kind}) failed in ${mistake.callback}`;
+  return `${subject}${mistake.line === null ? "" : `, line ${mistake.line}`}: ${mistake.reason}`;
 }
 
 /** The sentence about a failed callback, or else about the invariant that broke first; undefined if nothing has failed. */
 export function failureText(
-  mistake: Mistake | null,
+  mistake: OwnTeamData["mistake"],
   invariants: RunAssigns["invariants"],
 ): string | undefined {
   if (mistake !== null) return mistakeSentence(mistake);

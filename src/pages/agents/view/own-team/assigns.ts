@@ -40,10 +40,15 @@ export interface OwnTeamData {
   readonly faults: readonly FaultSpan[];
   readonly messages: MessageCounts;
   readonly selected: SelectedAgent | null;
-  readonly mistake: Mistake | null;
+  readonly mistake: Mistake | InvariantError | null;
   /** The newest crash by a callback's own `exit`. `name` is the agent's name in a sentence. */
   readonly crash: { readonly name: string; readonly reason: string; readonly atUs: number } | null;
   readonly offers: Offers;
+}
+
+/** An exception in an Elixir invariant, which says nothing on whether the invariant holds. */
+export interface InvariantError extends Pick<Mistake, "reason" | "file" | "line"> {
+  readonly invariant: string;
 }
 
 export interface OwnRow {
@@ -151,6 +156,8 @@ export interface TeamLane {
   readonly remark: string;
   /** The values of the colouring field, each from its time on. The first is from time 0. */
   readonly values: readonly (readonly [fromUs: number, value: Fields[string]])[];
+  /** The times in which the lane has no process: the agent is down, or only its old copy runs. `toUs` is null while that lasts. */
+  readonly gaps: readonly { readonly fromUs: number; readonly toUs: number | null }[];
 }
 
 /** `from` and `to` are ids of lanes. */

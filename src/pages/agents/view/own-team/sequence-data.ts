@@ -10,6 +10,7 @@ import {
   readCrashes,
   readFirstMessages,
   readMessageHistory,
+  readStarts,
 } from "../../../../platform/cluster/index.ts";
 import { createNamer } from "./agent-names.ts";
 import { copyId, createEndFinder, shortText } from "./arrows.ts";
@@ -44,7 +45,7 @@ interface SequenceRequest {
 export function readSequence(run: Run, team: Team, request: SequenceRequest): TeamSequence {
   const { world } = run;
   const { nowUs } = world;
-  const findEnds = createEndFinder(team.rows);
+  const findEnds = createLaneFinder(run, team.rows);
   const history = readMessageHistory(world).map((one): LaneMessage => {
     const { id, sentUs, receivedUs, state } = one;
     const text = shortText(world.nodes, one);
@@ -90,7 +91,10 @@ export function readSequence(run: Run, team: Team, request: SequenceRequest): Te
     ...crashes.flatMap(({ mark, caption }) => (mark.fromUs === nowUs ? caption : [])),
   ];
   return {
-    lanes: rows.map((row) => readLane(row, team, { ...request, fromUs })),
+    lanes: rows.map((row) => ({
+      ...readLane(row, team, { ...request, fromUs }),
+      gaps: listGaps(run, team.rows, row, faults),
+    })),
     others: team.rows.filter(({ id, isCopy }) => !isCopy && !ids.has(id)).length,
     messages: messages.map((one) => ({ ...one, kind: findColoured(one.text) })),
     kinds: orderKinds(texts.map(findColoured)),
@@ -141,11 +145,57 @@ function findRowId(rows: readonly OwnRow[], agent: string, node: number): string
   return rows.some(({ id }) => id === copy) ? copy : agent;
 }
 
+/** The times in which only the process that is now an agent's old copy ran, with that copy's row. */
+function listCopyTimes(
+  { world }: Run,
+  rows: readonly OwnRow[],
+  agent: string,
+): readonly (TeamLane["gaps"][number] & { readonly id: string })[] {
+  const starts = readStarts(world.nodes, agent).map(({ node, atUs }) => ({
+    id: findRowId(rows, agent, node),
+    atUs,
+  }));
+  return starts.flatMap(({ id, atUs }, at) => {
+    const toUs = starts.slice(at).find((later) => later.id === agent)?.atUs ?? null;
+    return id === agent ? [] : { id, fromUs: at === 0 ? 0 : atUs, toUs };
+  });
+}
+
+/** Returns a function that gives a message's two lanes. One that has not arrived was meant for the old copy if no other ran yet. */
+function createLaneFinder(run: Run, rows: readonly OwnRow[]): ReturnType<typeof createEndFinder> {
+  const findEnds = createEndFinder(rows);
+  const copyTimes = new Map(
+    rows.flatMap(({ agent, isCopy }) => (isCopy ? [[agent, listCopyTimes(run, rows, agent)] as const] : [])),
+  );
+  return (message) => {
+    const { to, toNode, sentUs } = message;
+    const copy = copyTimes
+      .get(to)
+      ?.findLast(({ fromUs, toUs }) => fromUs <= sentUs && sentUs < (toUs ?? Infinity));
+    return { ...findEnds(message), ...(toNode === null && copy && { to: copy.id }) };
+  };
+}
+
+function listGaps(
+  run: Run,
+  rows: readonly OwnRow[],
+  row: OwnRow,
+  faults: TeamSequence["faults"],
+): TeamLane["gaps"] {
+  if (row.isCopy) return [];
+  const starts = readStarts(run.world.nodes, row.agent);
+  const outages = faults.flatMap(({ fromUs, hit }) => {
+    const toUs = starts.find(({ atUs }) => atUs >= fromUs)?.atUs ?? null;
+    return hit.includes(row.id) && (toUs !== null || !row.isWorking) ? { fromUs, toUs } : [];
+  });
+  return [...listCopyTimes(run, rows, row.agent).map(({ fromUs, toUs }) => ({ fromUs, toUs })), ...outages];
+}
+
 function readLane(
   row: OwnRow,
   { rows, past }: Team,
   { colouring = "", remark = "", fromUs }: SequenceRequest & { readonly fromUs: number },
-): TeamLane {
+): Omit<TeamLane, "gaps"> {
   const changes = past.changes.filter(
     ({ agent, node, atUs }) =>
       agent === row.agent && atUs >= fromUs && findRowId(rows, agent, node) === row.id,

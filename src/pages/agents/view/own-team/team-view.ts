@@ -30,7 +30,7 @@ import { teamOffers } from "../../../shared/view/team-offers.ts";
 import { TROUBLE } from "../agent-notes.ts";
 import { createNamer, spellAgentNames } from "./agent-names.ts";
 import { copyId, readArrows, readMapArrows, shortText } from "./arrows.ts";
-import type { ChosenField, OwnRow, OwnTeamData, SelectedAgent } from "./assigns.ts";
+import type { ChosenField, InvariantError, OwnRow, OwnTeamData, SelectedAgent } from "./assigns.ts";
 import { choose } from "./choices.ts";
 import { findBurstS, readField } from "./field-history.ts";
 import { readMap, readPointers } from "./map-data.ts";
@@ -103,9 +103,27 @@ function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamDa
     faults: faultSpansOf(run),
     messages: readMessageCounts(world),
     selected: selected === undefined ? null : detailOf(run, selected, rows),
-    mistake: readMistake(world.nodes) ?? null,
+    mistake: readMistake(world.nodes) ?? readInvariantError(run),
     crash: readNewestCrash(run, rows),
     offers: teamOffers(run, selected, status, picture),
+  };
+}
+
+/** Reads the run's first violation, if its text is an exception in Elixir's format: a banner, and a line for each frame of the stack. */
+function readInvariantError({ checks }: Run): InvariantError | null {
+  const [first] = checks
+    .states()
+    .flatMap(({ id, violation }) => (violation ? { ...violation, id } : []))
+    .sort((a, b) => a.atUs - b.atUs);
+  const [, reason, stack = ""] =
+    /^\w+[?!]? failed: \*\* (.*?)((?:\n +\S+:\d+: .*)?)$/s.exec(first?.text ?? "") ?? [];
+  if (first === undefined || reason === undefined) return null;
+  const [, file = null, line] = /^ +(?!mabeam\.ex)(\S+):(\d+): /m.exec(stack) ?? [];
+  return {
+    invariant: first.id,
+    reason: reason.replace(/\s+/g, " ").trim(),
+    file,
+    line: line === undefined ? null : Number(line),
   };
 }
 
