@@ -49,14 +49,25 @@ function routeArrow(
 ): CrashArrow {
   const isColumns = layout.boxPx !== undefined;
   const offset = side * Math.round((layout.boxPx ?? 18) / 4);
-  const [fromY, toY] = [from.y + offset, to.y + offset];
-  if (isColumns && from.level !== to.level) {
+  const isBeside = (upper: PlacedItem, lower: PlacedItem): boolean =>
+    upper.isInner && lower.parent === upper.id;
+  const isDirect = isColumns ? from.level !== to.level : isBeside(from, to) || isBeside(to, from);
+  // In a list, the children of an inner item are in the way, so its arrow runs between two lines.
+  const yOf = ({ y, isInner }: PlacedItem): number =>
+    isInner && !isColumns && !isDirect ? y - layout.linePx / 2 : y + offset;
+  const [fromY, toY] = [yOf(from), yOf(to)];
+  if (isDirect) {
     const direction = Math.sign(to.level - from.level);
     const [fromX, toX] = direction > 0 ? [from.right + 3, to.x - 4] : [from.x - 3, to.right + 4];
+    const head = headPath({ x: toX, y: toY }, direction);
+    if (!isColumns) {
+      const path = `M${fromX} ${fromY}H${fromX + 4 * direction}V${toY}H${toX}`;
+      return { kind, from, to, labelAt: undefined, right: 0, path, head };
+    }
     const x = (fromX + toX) / 2 - HEAD_PX;
     const path = `M${fromX} ${fromY}C${x} ${fromY} ${x} ${toY} ${toX - direction * 2 * HEAD_PX} ${toY}H${toX}`;
     const labelAt = { x, y: (fromY + toY) / 2 + (fromY === toY ? side * LABEL_PX : 0) };
-    return { kind, from, to, labelAt, right: 0, path, head: headPath({ x: toX, y: toY }, direction) };
+    return { kind, from, to, labelAt, right: 0, path, head };
   }
   const between = layout.items.filter(
     ({ y, level }) => (y - from.y) * (y - to.y) <= 0 && (!isColumns || level === to.level),

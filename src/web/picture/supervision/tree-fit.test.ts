@@ -101,6 +101,30 @@ it.each([360, 700, 1600])("draws both arrows and their ends in any height, in a 
   }
 });
 
+it.each([336, 366, 480, 600, 700])("keeps the arrows off all text and inside a card of %i px", (width) => {
+  const pool: Branch = ["placed_children", ["agent 1"], ["agent 2"]];
+  const tree: Branch = ["root", ["agent_layer", ["placement_sup", pool, ["distributed_supervisor"]]]];
+  const rows = ["n1", "n2"]
+    .flatMap((node) => rowsOf(tree, node, 0))
+    .map((row) => ({ ...row, restart: "temporary" }));
+  const options = { ...PAGE, subject: "n1/0/0/0/0/0" };
+  for (const restarter of ["n1/0/0/0/1", "n2/0/0/0/1", "n1/0/0/0/0", "n1/0/0/0"]) {
+    const crash = { exited: [{ id: options.subject, isBack: true }], restarter };
+    const assigns = { ...assignsOf(rows), crash };
+    const layout = layOutToFit(assigns, options, { width, height: 300 });
+    if (layout.boxPx !== undefined) continue;
+    for (const { path } of routeCrash(layout, chooseCrashRoute(assigns, options))) {
+      const [x1, y1, x2, y2, x3] = path.match(/[\d.]+/g).map(Number);
+      expect(x2).toBeLessThan(width - 14);
+      const crosses = (a: number, b: number, atY: number) =>
+        layout.items.filter(
+          ({ x, right, y }) => Math.abs(y - atY) < 12 && x < Math.max(a, b) && right > Math.min(a, b),
+        );
+      expect([...crosses(x1, x2, y1), ...crosses(x2, x3, y2)]).toEqual([]);
+    }
+  }
+});
+
 it.each([360, 1600])("draws a restarter that runs on another node, in a width of %i px", (width) => {
   const rows = [...ROWS, ...rowsOf(["Top", ["Placer"]], "n2", 0)];
   const assigns = { ...assignsOf(rows), crash: { ...CRASH, restarter: "n2/0/0" } };

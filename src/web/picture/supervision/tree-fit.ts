@@ -16,6 +16,8 @@ const LINE_PX = { tight: 26, min: 30, max: 46 } as const;
 const LINES_MIN = { page: 8, compact: 4 } as const;
 /** The padding around the tree, including the room for the lines of links and monitors or for their legend. */
 const MARGIN_PX = { x: 48, y: 44, compactY: 36 } as const;
+/** On a page, what a list keeps free at the right of its boxes: a short note, and beyond it the padding and the arrows of a crash. */
+const ROOM_PX = { note: 96, arrows: 60 } as const;
 /** The most lines that a window can show. A tree with more is always collapsed. */
 const WHOLE_LINES_MAX = 40;
 
@@ -30,14 +32,17 @@ function layOutInWidth(
 ): TreeLayout {
   const { widthPx, heightPx } = room;
   const { isCompact } = options;
+  const [afterNotesPx, afterBoxesPx] = isCompact
+    ? [MARGIN_PX.x, 2 * MARGIN_PX.x]
+    : [ROOM_PX.arrows, ROOM_PX.note + ROOM_PX.arrows];
   const linesMax = Math.max(LINES_MIN[isCompact ? "compact" : "page"], Math.floor(heightPx / room.linePx));
   for (let indentedLevels = 0; ; indentedLevels++) {
     const roots = foldTree(assigns, { ...options, linesMax, indentedLevels });
     const evenPx = 2 * Math.floor(heightPx / linesOf(roots, indentedLevels) / 2);
     const linePx = Math.max(room.linePx, Math.min(LINE_PX.max, evenPx));
-    const layout = layOutTree(roots, indentedLevels, linePx, isCompact ? widthPx - MARGIN_PX.x : undefined);
+    const layout = layOutTree(roots, indentedLevels, linePx, widthPx - afterNotesPx);
     // The notes beside the boxes come and go, so only the boxes decide whether the tree fits.
-    const fits = layout.items.every(({ x, width }) => x + width + 2 * MARGIN_PX.x <= widthPx);
+    const fits = layout.items.every(({ x, width }) => x + width + afterBoxesPx <= widthPx);
     if (fits || layout.items.every(({ level }) => level <= indentedLevels)) return layout;
   }
 }

@@ -132,6 +132,14 @@ function noteOf(
   const { crash, preview, failover } = assigns;
   const { id, state = "stopped", backlog, kind, depth, isIncidental } = entry;
   const waiting = backlog ? `${formatCount(backlog)} in mailbox` : "";
+  // A process that is gone has no state, and is placed directly below its node if it had no supervisor.
+  if (
+    entry.state === undefined &&
+    entry.parent === options.node &&
+    !options.isCompact &&
+    kind !== "supervisor"
+  )
+    return { note: "stopped, no supervisor", tone: "bad" };
   if (state !== "running")
     return { note: waiting ? `${state}, ${waiting}` : state, tone: state === "stopped" ? "bad" : "warning" };
   if (waiting) return { note: waiting, tone: "warning" };
@@ -150,7 +158,8 @@ function noteOf(
   if (exit?.isBack) return { note: summary ? `${back}, ${summary}` : back, tone: "good" };
   const delegated = findDelegatedRestart(assigns, options);
   if (id === delegated?.parent) return { note: "only hosts it" };
-  if (id === delegated?.restarter) return { note: "restarts it" };
+  if (id === delegated?.restarter)
+    return { note: entry.isRemote && !options.countLines ? "" : "restarts it" };
   if (id === delegated?.row) return { note: "temporary child" };
   if (summary !== undefined || entry.label === EVALUATOR_LABEL) return { note: summary ?? "" };
   return { note: depth === 1 && kind !== "supervisor" && !isIncidental ? "no supervisor" : "" };
