@@ -10,6 +10,8 @@ export interface ClusterFacts {
   readonly alerts: readonly string[];
   /** A sentence for each constraint that is broken now, with its level beside its limit; absent without any. */
   readonly broken?: readonly string[];
+  /** The run is at a stage of the roadmap before distributed supervision. */
+  readonly lacksFailover?: true;
 }
 
 export interface RequestFacts extends Pick<PictureClients, "succeeded" | "failed" | "p95Ms" | "objectiveMs"> {

@@ -1,5 +1,6 @@
 /** An incident, with the cluster's and the clients' side of it, for every page. It is read in each frame, so it leaves out the services' health. */
 
+import { lacksFailover } from "../../../analysis/incident/cluster-responses.ts";
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { tryReading } from "../../../engine/world/console-errors.ts";
@@ -53,6 +54,7 @@ function readClusterFacts(run: Run): ClusterFacts {
     .map((goal) => `The ${goal.name} is ${breachText(goal, goal.level)}.`);
   return {
     ...(broken.length > 0 && { broken }),
+    ...(lacksFailover(world.nodes) && { lacksFailover: true }),
     nodes: world.nowUs === 0 ? [] : nodeStatesOf(world, quorum),
     hasQuorum:
       quorum?.state !== "lost" && (world.nowUs === 0 || memberNodes(world.nodes).some(({ up }) => up)),

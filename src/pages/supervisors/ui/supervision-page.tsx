@@ -41,7 +41,9 @@ function Supervisors(props: PageProps<"supervision">): ReactNode {
   const { node, id, isSelected, choose } = subject;
   const onKey = treeKeys({ ...props, subject });
   const rows = Object.values(assigns.rows);
-  const placesAgents = rows.some(isDistributedSupervisor) && rows.some(({ kind }) => kind === "agent");
+  const hasFailover = useRun(({ cluster }) => cluster?.lacksFailover !== true);
+  const placesAgents =
+    hasFailover && rows.some(isDistributedSupervisor) && rows.some(({ kind }) => kind === "agent");
   return (
     <div className="part-page supervisors">
       <PageIntro text={INTROS[placesAgents ? "cluster" : "node"]}>
