@@ -33,9 +33,13 @@ export function incidentCards(incident: Incident): readonly IncidentCard[] {
   );
 }
 
+/** As the subject of a sentence: "The batch size". */
+export function nameSetting({ words }: Pick<Change, "words">): string {
+  return `The ${words.title && !words.isLabel ? "" : "value of "}${variableTitle(words)}`;
+}
+
 export function presentValueSentence({ words, to }: Change): string {
-  const subject = `The ${words.title && !words.isLabel ? "" : "value of "}${variableTitle(words)}`;
-  return `${subject} is now ${shortValue(to)}${words.unit ? ` ${words.unit}` : ""}.`;
+  return `${nameSetting({ words })} is now ${shortValue(to)}${words.unit ? ` ${words.unit}` : ""}.`;
 }
 
 export function incidentText(incident: Incident): string {

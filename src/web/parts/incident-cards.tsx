@@ -2,7 +2,7 @@
 import { memo, type ReactNode } from "react";
 import { formatSeconds } from "../../analysis/figures/numbers.ts";
 import type { IncidentCard } from "../../analysis/incident/card.ts";
-import { incidentCards } from "../../analysis/incident/cards.ts";
+import { incidentCards, nameSetting } from "../../analysis/incident/cards.ts";
 import { findResponse, type Incident } from "../../analysis/incident/incident.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
@@ -78,7 +78,9 @@ export function listDatedCards(incident: Incident): readonly IncidentCard[] {
   const [{ atUs, endUs, status, cause }, cards] = [incident, incidentCards(incident)];
   if (endUs === null) return cards;
   const subject = cause.kind === "action" && cause.role !== "fault" ? "action" : "incident";
-  const routine = cause.kind === "team" ? "The first vote ended" : "The change came";
+  const [change, other] = findResponse(incident, "decision")?.changes ?? [];
+  const settings = change && !other ? nameSetting(change) : "The settings";
+  const routine = cause.kind === "team" ? "The first vote ended" : `${settings} changed`;
   const lead = status === "routine" ? routine : `The ${subject} began`;
   const time = `${lead} at ${formatSeconds(atUs / SECOND_US)}.`;
   const [first, last] = [cards[0], cards.at(-1)];

@@ -177,6 +177,14 @@ test("a finished incident names itself with its time, and a service is named wit
   ]);
 });
 
+test("a routine change dates the setting that changed, and not the traffic", () => {
+  const { incident } = play({})(37);
+  expect(incident.cause.kind).toBe("load");
+  expect(listDatedCards(incident).map(({ detail }) => detail)).toContainEqual(
+    expect.stringMatching(/The batch size changed at 3\d\.\d\ss\.$/),
+  );
+});
+
 test.each([
   [{ 3: "partition n3", 4.5: "crash n3" }, / agents restarted/g, "cut off n3"],
   [{ 3: "partition n3, n4", 4.5: "crash n3" }, / agents restarted/g, "cut off n3 and n4"],
