@@ -4,7 +4,7 @@ export { CRITERIA } from "./criteria/all.ts";
 export { CRITERION_BUGS } from "./criteria/bugs.ts";
 export type { Configuration, Criterion, CriterionKind, Phase, Readings } from "./criteria/criterion.ts";
 export { evaluate, jobKey, planJobs, type Results } from "./measure/evaluate.ts";
-export { formatTarget, formatValue } from "./measure/format.ts";
+export { formatResult, formatTarget, formatValue } from "./measure/format.ts";
 export type { Job } from "./measure/job.ts";
 export { orderOf } from "./measure/order.ts";
 export { describeRun, type ShownRun } from "./measure/shown-run.ts";

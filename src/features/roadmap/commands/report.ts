@@ -4,7 +4,7 @@ import { CRITERIA } from "../criteria/all.ts";
 import { CRITERION_BUGS } from "../criteria/bugs.ts";
 import type { Configuration, Criterion } from "../criteria/criterion.ts";
 import type { Verdict } from "../measure/evaluate.ts";
-import { formatTarget, formatValue } from "../measure/format.ts";
+import { formatResult, formatTarget, formatValue } from "../measure/format.ts";
 import { isStandIn, type Tally, tally } from "../measure/tally.ts";
 
 export interface Row {
@@ -41,7 +41,7 @@ export function reportTable(
     criterion.id,
     criterion.kind,
     String(verdict.samples),
-    formatValue(verdict.value, criterion.unit),
+    formatResult(verdict.value, criterion),
     formatTarget(criterion),
     verdict.met ? "yes" : "NO",
   ]);

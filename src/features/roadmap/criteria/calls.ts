@@ -39,7 +39,7 @@ function edgeDetail(reading: string): Detail {
 export const CALL_CRITERIA: readonly Criterion[] = [
   defineCriterion({
     id: "cast_instead_of_call",
-    title: "Cast instead of call",
+    title: "Cast instead of call: calls removed on four hot paths",
     method:
       "The agents' blocking calls per task to Comms, the event store, telemetry and the gossip barrier are counted against stage 1. The value is the smallest of the four reductions. Every checkpoint, event, metric and release must still arrive.",
     phase: 2,
@@ -76,7 +76,7 @@ export const CALL_CRITERIA: readonly Criterion[] = [
   }),
   defineCriterion({
     id: "cqrs_reads",
-    title: "CQRS read tables",
+    title: "CQRS read tables: correct reads while the writer hangs",
     method: `The five servers that own read tables are suspended for about a second, while the roster and a variable change. Every read is compared with the source of its data, and may be as old as the pause. The value is the share that are correct within ${PROMPT_MS} ms, for the worst table.`,
     phase: 2,
     kind: "simulated",
@@ -98,7 +98,7 @@ export const CALL_CRITERIA: readonly Criterion[] = [
   }),
   defineCriterion({
     id: "task_delegation",
-    title: "Task delegation",
+    title: "Task delegation: wait behind a long job, p99",
     method:
       "Four servers get long jobs: a slow load, a silent peer, a silent probe and a slow commit. The value is the worst p99 of how long other messages have waited in their mailboxes. Each server must deliver results, none may fail once the faults are over, and no task may leak.",
     phase: 2,
@@ -121,7 +121,7 @@ export const CALL_CRITERIA: readonly Criterion[] = [
   }),
   defineCriterion({
     id: "comms_supervised",
-    title: "Comms supervised",
+    title: "Comms supervised: its helpers are killed",
     method:
       "Helpers are killed during a storm of asynchronous requests. Orphaned helpers, crashes that no caller was told of, and requests that fail although their helper was not killed are counted. Some requests must succeed.",
     phase: 3,
@@ -143,7 +143,7 @@ export const CALL_CRITERIA: readonly Criterion[] = [
   }),
   defineCriterion({
     id: "call_reduction",
-    title: "50% call reduction",
+    title: "Blocking calls removed",
     method:
       "The blocking calls of all processes are counted in the kernel, by caller and callee and per finished task, against stage 1 on the same seed. The value is the smaller of two reductions: of all calls, and without those of the busiest caller. No work may be lost.",
     phase: "global",

@@ -114,6 +114,8 @@ export interface Criterion<Name extends string = string> {
   readonly baselineStage?: number;
   /** One seed's value. Null on any seed fails the criterion. Without `baselineStage`, `baseline` is `readings`. */
   sample(readings: Readings<Name>, baseline: Readings<Name>): number | null;
+  /** What it means that `sample` is null, where that is more exact than "no correct result". */
+  readonly noValue?: string;
   readonly combine: Combination;
   readonly details?: readonly Detail<Name>[];
   readonly shownAt: ShownAt;

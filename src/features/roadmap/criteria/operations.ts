@@ -24,7 +24,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
   defineCriterion({
     ...PHASE_4,
     id: "distributed_supervision",
-    title: "Distributed supervision",
+    title: "Distributed supervision: a node with 1 agent crashes",
     method:
       "A node is down for 6.5 s. Agents that do not train before and after its return are counted, and so are any that ever run twice.",
     unit: "agents lost or duplicated",
@@ -47,6 +47,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     method:
       "Three votes run with one node four times slower, then two participants hang. The value is the time until both are suspected; a false alarm fails it.",
     unit: "ms to detect",
+    noValue: "no correct detection",
     target: { comparison: "<", value: 2_500 },
     flags: ["coordination_health"],
     defects: ["coordination_monitor_restarts_clock"],
@@ -117,6 +118,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     method:
       "The longest time from a user's proposal, an agent's vote or a decision until the metrics count it, polled every millisecond. A wrong total fails it.",
     unit: "ms of lag",
+    noValue: "no correct count",
     target: { comparison: "<", value: 1_000 },
     flags: ["workflow_metrics"],
     defects: ["telemetry_overwrites_series"],
@@ -133,6 +135,7 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
     method:
       "An alert server is killed, and then a service on its node hangs for 4 s. The value is the time to the alert, which must fire once and resolve by itself.",
     unit: "ms to alert",
+    noValue: "no correct alert",
     target: { comparison: "<", value: 3_000 },
     flags: ["alerting", "supervised_alert_loop"],
     defects: ["health_ignores_timeout", "alerts_call_again"],
@@ -148,11 +151,12 @@ export const OPERATIONS_CRITERIA: readonly Criterion[] = [
   defineCriterion({
     ...PHASE_4,
     id: "system_health",
-    title: "System health is correct",
+    title: "System health before and after a hang",
     method:
       "The rolled-up health at rest, before and after a health monitor is killed and a service hangs. It must be lower during the hang. Then every server of a node hangs, and each must be shown as unhealthy.",
     unit: "%",
     target: { comparison: "=", value: 100 },
+    noValue: "a hang went unnoticed",
     flags: ["supervised_health_loop"],
     defects: ["health_ignores_timeout", "health_skips_other_servers"],
     experiment: hungService,

@@ -17,7 +17,7 @@ function total(counts: readonly (number | null)[]): number | null {
 export const REGISTRY_CRITERIA: readonly Criterion[] = [
   defineCriterion({
     id: "backend_delegation",
-    title: "Backend delegation",
+    title: "Registry requests that reach the backend",
     method:
       "The platform runs under a lookup storm. Requests are counted at the registry's API, and again where they arrive at the backend. One with a wrong answer does not count as arrived.",
     phase: 1,

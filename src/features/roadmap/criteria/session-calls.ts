@@ -46,6 +46,7 @@ function timeToResult(limitMs: number, own: Own): Criterion {
     unit: "ms",
     target: { comparison: "<", value: limitMs },
     flags: [own.id],
+    noValue: "no result without blocking",
     sample(readings) {
       const worstMs = readings[`${own.id}.worstMs`] ?? null;
       const isBlocked = Number(readings[`${own.id}.blockedMs`]) >= PROMPT_MS;
@@ -80,7 +81,7 @@ export const SESSION_CALL_CRITERIA: readonly Criterion[] = [
   // Half of the manager's pause. The work is the other bids, pricing and one commit.
   timeToResult(500, {
     id: "async_auctions",
-    title: "Auction manager (H1)",
+    title: "Auctions: longest time to settle a bid",
     method:
       "The auction manager is suspended for a second while agents bid. The value is the longest time from a bid until its agent is told of a settled round that contains it.",
     experiment: marketRounds,
@@ -88,7 +89,7 @@ export const SESSION_CALL_CRITERIA: readonly Criterion[] = [
   }),
   promptReads({
     id: "market_read_table",
-    title: "Market data (H2)",
+    title: "Market data: correct reads while its server hangs",
     method: "Two market data servers are suspended for 1.6 s, while the agents read the market for each bid.",
     experiment: marketRounds,
     defects: ["market_read_is_empty"],
@@ -96,7 +97,7 @@ export const SESSION_CALL_CRITERIA: readonly Criterion[] = [
   // Half of a bidder's timeout. A blocking calculator is as fast, so it fails only for blocking.
   timeToResult(100, {
     id: "async_pricing",
-    title: "Pricing calculator (H3)",
+    title: "Pricing: longest time to a price",
     method:
       "Bidders and auctions ask for prices, and each answer is recalculated. The value is the longest time to a correct price.",
     experiment: marketRounds,
@@ -104,7 +105,7 @@ export const SESSION_CALL_CRITERIA: readonly Criterion[] = [
   }),
   promptReads({
     id: "reputation_read_table",
-    title: "Reputation (H4)",
+    title: "Reputation: correct reads while its server hangs",
     method:
       "Two reputation servers are suspended for 1.6 s, while the agents read the scores for each purchase.",
     experiment: marketRounds,
@@ -113,7 +114,7 @@ export const SESSION_CALL_CRITERIA: readonly Criterion[] = [
   // Between the time of three votes at once and that of three in a row.
   timeToResult(750, {
     id: "async_protocols",
-    title: "Protocol engine (H5)",
+    title: "Three votes at once: longest time to a verdict",
     method:
       "Three weighted votes open at once. The value is the longest time until the log has a verdict, which the invariants recount.",
     experiment: parallelSessions,
@@ -122,7 +123,7 @@ export const SESSION_CALL_CRITERIA: readonly Criterion[] = [
   // Room for one poll and a commit, but not for two polls in a row.
   timeToResult(500, {
     id: "async_orchestration",
-    title: "Orchestrator (H13)",
+    title: "Orchestration: longest time for a round",
     method:
       "Three variables are coordinated once a second, and a silent agent costs each round its 300 ms poll. The value is the longest time from the request to the end of a round that heard a quorum.",
     experiment: orchestrationRounds,

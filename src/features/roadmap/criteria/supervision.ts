@@ -95,7 +95,7 @@ export const SUPERVISION_CRITERIA: readonly Criterion[] = [
   }),
   defineCriterion({
     id: "supervision_coverage",
-    title: "100% supervision coverage",
+    title: "Processes under supervision",
     method:
       "The lowest share of processes, counted every 5 ms, that have a supervisor or are linked to their spawner.",
     phase: "global",

@@ -159,7 +159,7 @@ export const TESTING_CRITERIA: readonly Criterion[] = [
   }),
   defineCriterion({
     id: "zero_process_leaks",
-    title: "Zero process leaks",
+    title: "Processes that tests leak",
     method: "The cluster's processes after the fixture and leak suites, less those before.",
     phase: "global",
     kind: "simulated",
@@ -175,7 +175,7 @@ export const TESTING_CRITERIA: readonly Criterion[] = [
   }),
   defineCriterion({
     id: "supervision_overhead",
-    title: "Supervision overhead",
+    title: "Cost of supervision (modelled)",
     method: "The p99 of 400 supervised tasks, less that of 400 bare spawns.",
     phase: "global",
     kind: "model",

@@ -4,6 +4,8 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { resolveParameters } from "../../../engine/world/scenario.ts";
+import { CRITERIA } from "../../../features/roadmap/index.ts";
+import { METRIC_TITLES } from "../ui/wording.ts";
 import { createRoadmapView } from "./roadmap-view.ts";
 import { findStepOfSlide, type RoadmapPageId } from "./steps.ts";
 
@@ -18,6 +20,23 @@ test("a chosen bug is measured first, and changes only its own row", () => {
   expect(rows.filter(({ withBug, after }) => withBug ?? after)).toMatchObject([
     { id: "async_auctions", after: null, withBug: { bug: "bids_not_cast", met: false } },
   ]);
+});
+
+test("a folded row has the scorecard's name for its figure, a plain target, and a reason where it has no value", () => {
+  const run = new Run(optionsFor("platform", 1));
+  const reportWith = (results: object) =>
+    createRoadmapView("roadmap").render(run, undefined as never, { results }).report;
+  const { rows, missing } = reportWith({});
+  const shared = rows.filter(({ id }) => id in METRIC_TITLES);
+  expect(shared).toHaveLength(5);
+  expect(shared.map(({ title }) => title)).toEqual(shared.map(({ id }) => METRIC_TITLES[id][0]));
+  expect(rows.map(({ title, target }) => `${title} ${target}`).join()).not.toMatch(/\(H\d+\)|≥ 100%|=/);
+  const alerts = CRITERIA.find(({ id }) => id === "automated_alerts");
+  const { key } = missing.find(({ job }) => job.experiment === alerts.experiment.id);
+  expect(reportWith({ [key]: {} }).rows.find(({ id }) => id === "automated_alerts").before).toMatchObject({
+    met: false,
+    value: "no correct alert",
+  });
 });
 
 test("the view gives runs that can be opened, and takes any parameters", () => {

@@ -6,6 +6,7 @@ import {
   type Criterion,
   describeRun,
   evaluate,
+  formatResult,
   formatTarget,
   formatValue,
   jobKey,
@@ -45,7 +46,7 @@ function cellOf(
     formatValue(verdict.details[at] ?? null, unit),
   );
   return {
-    value: formatValue(verdict.value, criterion.unit),
+    value: formatResult(verdict.value, criterion),
     met: verdict.met,
     details,
   };
@@ -67,7 +68,10 @@ function reportOf(params: ViewParams): Report {
     const { id, title, method, phase, kind, flags, details = [], experiment, shownAt } = criterion;
     return {
       ...{ id, title, method, phase, kind, flags },
-      target: formatTarget(criterion),
+      target: formatTarget(criterion)
+        .replace(/^= |^>= (?=100%)/, "")
+        .replace(">=", "≥")
+        .replace("<=", "≤"),
       standIn: criterion.standIn ?? null,
       bugs: criterion.defects ?? [],
       withBug: withBug && { ...withBug, bug: bug as string },

@@ -58,7 +58,7 @@ function Rows({ row, bug, onCompare }: RowProps): ReactNode {
             </span>
           </button>
         </th>
-        <td data-label="Target">{row.target.replace(/^= /, "").replace(">=", "≥").replace("<=", "≤")}</td>
+        <td data-label="Target">{row.target}</td>
         <Value label="Before" cell={row.before} />
         <Value label="After" cell={after}>
           {bug === undefined ? null : (
