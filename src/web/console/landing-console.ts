@@ -1,9 +1,7 @@
 /** Runs code that calls the platform's modules in the console of the landing run. */
 
-import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
 import {
   bindNames,
-  callsPlatform,
   listFreeNames,
   PLATFORM_CODE_AT_US,
   removeFences,
@@ -36,15 +34,13 @@ export async function runOnLandingRun(session: Session, typed: readonly string[]
     atUs: PLATFORM_CODE_AT_US + 1 + at,
     action: { kind: "console", target: NODE, text } as const,
   }));
-  // The Overview's card and chart then show what the proposal changes.
-  const variable = PROPOSED_VARIABLE.exec(texts.join("\n"))?.[1] ?? "";
   const address = {
     ...defaultAddress([]),
     ...LANDING_RUN,
     lens: firstPageOf(LANDING_RUN.scenario),
     inputs,
     atUs: PLATFORM_CODE_AT_US,
-    viewParams: { variable },
+    viewParams: { variable: findProposedVariable(texts) },
   };
   if (!(await session.openLink(address, true))) return false;
   consoleStore.setState({ node: NODE });
@@ -52,8 +48,7 @@ export async function runOnLandingRun(session: Session, typed: readonly string[]
   return true;
 }
 
-/** Does nothing with any other text. */
-export async function runPastedCode(session: Session, pasted: string): Promise<void> {
-  const entries = entriesOfPaste(pasted);
-  if (callsPlatform(entries.join("\n"))) await runOnLandingRun(session, entries);
+/** With this parameter, the Overview's card and chart show what a proposal changes. Empty without a proposal. */
+export function findProposedVariable(texts: readonly string[]): string {
+  return PROPOSED_VARIABLE.exec(texts.join("\n"))?.[1] ?? "";
 }

@@ -25,6 +25,8 @@ interface CodeViewProps {
   readonly marks?: readonly Mark[];
   /** Each new object moves the cursor there. */
   readonly place?: Place | undefined;
+  /** The cursor begins there. Unlike `place`, it does not take the focus. */
+  readonly startLine?: number | undefined;
   /** Without it, the text is read-only. */
   readonly onChange?: (text: string) => void;
   /** Answers true if it has taken the text, which is then not inserted. */
@@ -91,6 +93,7 @@ export function CodeView(props: CodeViewProps): ReactNode {
       ],
     });
     view.current = created;
+    goTo(created, latest.current.startLine ?? 0);
     if (passesFocus) created.focus();
     passesFocus = false;
     return () => created.destroy();

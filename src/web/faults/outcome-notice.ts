@@ -1,8 +1,15 @@
 /** Shows a notice when an input was skipped or refused. There is one at a time, and it goes when the run moves to before it. */
 import { useEffect } from "react";
-import { uiStore, useRun } from "../state/hooks.ts";
+import { runStore, uiStore, useRun } from "../state/hooks.ts";
 import { addNotice, dismissNotice } from "../state/ui-store.ts";
 import { formatTime } from "../widgets/format.ts";
+
+let staged: { readonly run: number; readonly timesUs: readonly number[] } | undefined;
+
+/** The app has put inputs at these times into the open run, to show a fault. Their refusal is not the user's mistake. */
+export function expectRefusals(timesUs: readonly number[]): void {
+  staged = { run: runStore.getState().openRequests, timesUs };
+}
 
 export function useOutcomeNotice(): void {
   const text = useRun(({ skipped, refused, skippedCount = 0, refusedCount = 0, outcome }) => {
@@ -11,6 +18,7 @@ export function useOutcomeNotice(): void {
     const last = isRefusal ? lastRefused : lastSkipped;
     // The headline tells how the newest input that was not skipped ended.
     if (last === undefined || (isRefusal && outcome?.atUs === last.atUs && outcome.isRefusal)) return null;
+    if (staged?.run === runStore.getState().openRequests && staged.timesUs.includes(last.atUs)) return null;
     const count = skippedCount + refusedCount;
     const others =
       count > 1 ? ` ${count} inputs were skipped or refused in all; see Inject fault → Plan.` : "";

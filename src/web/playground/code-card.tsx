@@ -85,6 +85,7 @@ interface SourceProps {
 function Source({ draft, error, groups, missingPackages, selected, isRunning }: SourceProps): ReactNode {
   const session = useSession();
   const [place, setPlace] = useState<Place>();
+  const startLine = useStore(playgroundStore, (state) => state.startLine);
   const goTo = (line: number): void => setPlace({ line });
   const notes = useRun((run) => (isRunning ? run.loadNotes : undefined)) ?? [];
   const errorLines = useMemo(() => (error === undefined ? [] : errorLinesOf(draft, error)), [draft, error]);
@@ -106,6 +107,7 @@ function Source({ draft, error, groups, missingPackages, selected, isRunning }: 
         language={LANGUAGE}
         marks={marks}
         place={place}
+        startLine={startLine}
         onChange={(changed) => saveDraft(draft.fileName, changed)}
         onPaste={openInItsEditor}
         onRun={() => void runOpenFile(session)}

@@ -37,6 +37,8 @@ export interface PlaygroundCode extends UserCode {
   readonly nodes?: number | undefined;
   /** The app's own code runs at once. Any other is shown with its entries, and waits for Run. */
   readonly isTrusted?: boolean;
+  /** The editor opens with this line in its middle. */
+  readonly line?: number;
 }
 
 export interface LastRun {
@@ -57,6 +59,7 @@ interface PlaygroundState {
   readonly lastRun: LastRun;
   /** Counts the files that were opened, also the same one again. */
   readonly openings: number;
+  readonly startLine?: number | undefined;
 }
 
 const OPEN_KEY = "mabeam.playground.open";
@@ -120,22 +123,27 @@ function dismissFileNotice(): void {
   if (notice !== undefined) dismissNotice(uiStore, notice.id);
 }
 
-function choose(open: string): void {
+function choose(open: string, startLine?: number): void {
   dismissFileNotice();
   writeText(OPEN_KEY, open);
-  playgroundStore.setState(({ openings }) => ({ open, lastRun: lastRunOf(open), openings: openings + 1 }));
+  playgroundStore.setState(({ openings }) => ({
+    open,
+    startLine,
+    lastRun: lastRunOf(open),
+    openings: openings + 1,
+  }));
 }
 
 /** Opens one of the editor's drafts. */
-export function openFile(name: string): void {
+export function openFile(name: string, startLine?: number): void {
   uiStore.getState().codeOffer?.decide(false);
-  choose(name);
+  choose(name, startLine);
   showPlayground(uiStore, "draft");
 }
 
 export function openCode({ fileName, text, nodes, isTrusted = false, ...given }: PlaygroundCode): void {
   const entries = given.inputs ?? queuedAtStart(given.entries ?? []);
-  openFile(keepDraft(fileName, text));
+  openFile(keepDraft(fileName, text), given.line);
   const textHash = hashOfText(text);
   const { lastRun } = playgroundStore.getState();
   // Entries that still wait for their first Run may be a link's, so they are never offered as the user's.

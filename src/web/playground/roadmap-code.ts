@@ -1,8 +1,8 @@
 /**
  * The roadmap's code for a page's buttons: each debt as an Elixir file before and after its fix, and the three snippets.
  *
- * - `openDebtProgram(DEBT_PROGRAMS.calls.before)` opens a file in the Playground, and runs it.
- * - `runSnippet(session, ROADMAP_SNIPPETS.consensus.text)` opens the landing run with the snippet in its console.
+ * - `openDebtProgram("calls", "before")` opens a file in the Playground at the line that the fix changes, and runs it.
+ * - `runSnippet(session, ROADMAP_SNIPPETS.consensus.text)` enters the snippet in the console of the open run.
  *
  * Both fetch their code when they are called, so a page that imports this file loads only the texts.
  */
@@ -34,12 +34,18 @@ export const DEBT_PROGRAMS = {
   calls: readPair("calls"),
 } as const;
 
-export async function openDebtProgram(program: UserCode): Promise<void> {
+export async function openDebtProgram(
+  debt: keyof typeof DEBT_PROGRAMS,
+  side: "before" | "after",
+): Promise<void> {
+  const { before, after } = DEBT_PROGRAMS[debt];
+  const fixed = after.text.split("\n");
+  const line = 1 + before.text.split("\n").findIndex((text, at) => text !== fixed[at]);
   const { openCode } = await loadCode(() => import("./playground-store.ts"));
-  openCode({ ...program, isTrusted: true });
+  openCode({ ...DEBT_PROGRAMS[debt][side], line, isTrusted: true });
 }
 
 export async function runSnippet(session: Session, text: string): Promise<void> {
-  const { runOnLandingRun } = await loadCode(() => import("../console/landing-console.ts"));
-  await runOnLandingRun(session, [text]);
+  const { runOnPlatform } = await loadCode(() => import("../console/platform-console.ts"));
+  await runOnPlatform(session, [text]);
 }

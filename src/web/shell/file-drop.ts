@@ -55,7 +55,7 @@ function onPaste(session: Session, { target, clipboardData }: ClipboardEvent): v
   if (isInField || !/\b(MABEAM|Foundation)\./.test(text)) return;
   void withCode(
     "The console",
-    () => import("../console/landing-console.ts"),
+    () => import("../console/platform-console.ts"),
     ({ runPastedCode }) => runPastedCode(session, text),
   );
 }

@@ -3,8 +3,9 @@
 import type { ShownRun, Side } from "../../../features/roadmap/index.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import type { ComparisonActions } from "../../../web/compare/use-comparison.ts";
+import { expectRefusals } from "../../../web/faults/outcome-notice.ts";
 import type { PageId } from "../../../web/navigation/index.ts";
-import { DEBT_PROGRAMS, openDebtProgram } from "../../../web/playground/roadmap-code.ts";
+import { type DEBT_PROGRAMS, openDebtProgram } from "../../../web/playground/roadmap-code.ts";
 import { compareStore } from "../../../web/state/compare-store.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import type { Session } from "../../../web/state/session.ts";
@@ -34,30 +35,36 @@ export async function openSide(session: Session, { run }: Side, seed: number, ti
   const wayBack = createWayBack(session);
   const viewParams = run.page === "registry" && { viewParams: { isAtBench: true } };
   if (!(await session.openLink({ ...addressOf(run, seed), ...viewParams }, true))) return;
+  expectRefusals(run.inputs.map(({ atUs }) => atUs));
   dismissWayBack();
   addNotice(uiStore, "info", title, wayBack);
 }
 
-/** Runs a flaw's program in the Playground, and offers the other side of the fix and the way back. */
+/** Runs a debt's program in the Playground, and offers the other side of the fix and the way back. */
 export async function openProgram(
   session: Session,
   debt: keyof typeof DEBT_PROGRAMS,
   side: "before" | "after",
   wayBack: NoticeAction = createWayBack(session),
 ): Promise<void> {
-  await openDebtProgram(DEBT_PROGRAMS[debt][side]);
+  await openDebtProgram(debt, side);
   const otherSide = side === "before" ? "after" : "before";
   dismissWayBack();
-  addNotice(uiStore, "info", side === "before" ? "The flaw" : "The fix", {
+  addNotice(uiStore, "info", side === "before" ? "The debt" : "The fix", {
     ...wayBack,
     other: { label: `Run ${otherSide}`, press: () => void openProgram(session, debt, otherSide, wayBack) },
   });
 }
 
-/** It leads to the step that is open now, and goes away when the browser's Back is used instead. */
+/** It leads to the step that is open now, and goes away when the user returns in another way. */
 function createWayBack(session: Session): NoticeAction {
   const [hash, runId] = [session.linkHash(), runStore.getState().opened?.id];
   addEventListener("hashchange", dismissAtRoadmap);
+  const stop = uiStore.subscribe(({ lens }, before) => {
+    if (lens !== "roadmap" || before.lens === "roadmap") return;
+    stop();
+    dismissWayBack();
+  });
   return {
     label: WAY_BACK,
     press() {
