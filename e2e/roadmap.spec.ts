@@ -95,6 +95,10 @@ test("either side opens live with its fault, and the way back leads to the step"
   await page.getByRole("button", { name: "Open this run: before phase 1" }).click();
   await advanceUntil(page.getByRole("gridcell", { name: /name different holders/ }));
   await expect(page.getByRole("region", { name: "Backends" })).toBeInViewport();
+  const notices = page.getByRole("log", { name: "Notices" });
+  await expect(notices).toHaveText(/^Before phase 1\s*Back to the roadmap$/);
+  await page.getByRole("navigation").getByText("Roadmap", { exact: true }).first().click();
+  await expect(notices).toBeEmpty();
 });
 
 test("Run before and Run after run each program in the Playground, and Back leads to the step", async ({
@@ -109,7 +113,7 @@ test("Run before and Run after run each program in the Playground, and Back lead
   await expect(page.getByText("agents that still wait: 0 of 4").first()).toBeVisible({ timeout: 60_000 });
 });
 
-test("a flaw's program leads to its fix, and both ways back lead to the step", async ({ page }) => {
+test("a debt's program leads to its fix, and both ways back lead to the step", async ({ page }) => {
   await withoutTypeChecker(page);
   await openPaused(page, LINK);
   const notices = page.getByRole("log", { name: "Notices" });
@@ -117,6 +121,8 @@ test("a flaw's program leads to its fix, and both ways back lead to the step", a
   await steps(page).getByRole("button", { name: "Unsupervised processes" }).click();
   await page.getByRole("button", { name: "Run before" }).click();
   await output("the monitor is back: false");
+  await expect(page.locator(".cm-activeLine")).toHaveText(/Task.start\(&Health/);
+  await expect(page.locator(".cm-line").getByText("Supervisor")).toBeInViewport({ ratio: 1 });
   await expect(page).not.toHaveURL(/lens=roadmap/);
   await page.goBack();
   await expect(openStep(page)).toContainText("Unsupervised processes");
@@ -131,11 +137,13 @@ test("a flaw's program leads to its fix, and both ways back lead to the step", a
   await expect(openStep(page)).toContainText("Unsupervised processes");
 });
 
-test("the live flaw 2 draws the hung server, and its timeline fits a narrow page", async ({ page }) => {
+test("the live debt 2 draws the hung server, and its timeline fits a narrow page", async ({ page }) => {
   await openPaused(page, `${LINK}&show=step:supervision`);
   await page.getByRole("button", { name: "Open this run: before phase 1" }).click();
   await advanceUntil(page.locator(".timeline-axis").getByText(/^8\ss$/));
   await expect(page.getByRole("treeitem", { name: /config_server.*suspended/ })).toBeInViewport();
+  await expect(page.getByRole("treeitem", { name: /health_monitor.*no supervisor/ })).toBeInViewport();
+  await expect(page.locator(".page-intro")).not.toContainText("distributed");
   await page.setViewportSize({ width: 830, height: 900 });
   const compare = page.getByRole("button", { name: "Compare without one fault" });
   const overflowPx = () =>
@@ -151,9 +159,12 @@ test("the live flaw 2 draws the hung server, and its timeline fits a narrow page
   expect(Math.min(...gapsPx)).toBeGreaterThan(10);
 });
 
-test("a snippet runs on the landing run, and the flaws lead to the diagnosis", async ({ page }) => {
-  await openPaused(page, `${LINK}&show=step:scorecard`);
-  await expect(page.getByRole("link", { name: "Find these flaws in your own code" })).toHaveAttribute(
+test("a snippet runs in the open run, and the debts lead to the diagnosis", async ({ page }) => {
+  await openPaused(page, "#/run/platform?seed=7&t=1&set=edition:5");
+  await page.getByRole("button", { name: "10× traffic" }).click();
+  await page.getByRole("navigation").getByText("Roadmap", { exact: true }).first().click();
+  await steps(page).getByRole("button", { name: "Scorecard" }).click();
+  await expect(page.getByRole("link", { name: "Find these debts in your own code" })).toHaveAttribute(
     "href",
     "#/run/example-shop",
   );
@@ -164,6 +175,9 @@ test("a snippet runs on the landing run, and the flaws lead to the diagnosis", a
   await expect(page.locator(".console")).toContainText("propose_variable_change(:batch_size, 128)", {
     timeout: 60_000,
   });
+  await expect(page.locator(".console [data-kind=result]")).toContainText("outcome:");
+  expect(await readRun(page)).toMatchObject({ seed: 7 });
+  await expect(page.getByRole("main")).toContainText(/Traffic rose|surge/);
 });
 
 test("Measure again shows its progress, and then the figures of the next seed", async ({ page }) => {
@@ -219,8 +233,8 @@ test("all criteria fill by themselves, catch a seeded bug, and open their paired
   await page.setViewportSize({ width: 1440, height: 900 });
   await openPaused(page, `${LINK}&show=step:scorecard`);
   await page.getByRole("button", { name: "All 39 criteria" }).click();
-  await expect(row(page, "Backend delegation")).toContainText(/Not met: .*Met: 100%/);
-  await page.getByRole("button", { name: "Comms supervised", exact: true }).click();
+  await expect(row(page, "Registry requests that reach the backend")).toContainText(/Not met: .*Met: 100%/);
+  await page.getByRole("button", { name: /^Comms supervised/ }).click();
   await page.getByRole("checkbox", { name: /^comms_requests_not_sent/ }).check();
   await expect(row(page, "Comms supervised").locator("[data-label=After]")).toContainText(
     /Not met: .*with a seeded bug/,

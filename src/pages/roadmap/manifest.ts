@@ -16,9 +16,16 @@ export const TABS: readonly PageEntry[] = [
     id: "roadmap",
     title: "Roadmap",
     needs: ["learning-team"],
-    hint: "Three design flaws, before and after their fixes",
+    hint: "Three technical debts, before and after their fixes",
     keywords: [
-      ...["technical debt", "architectural debt", "success metrics", "success criteria", "technical metrics"],
+      ...[
+        "technical debt",
+        "architectural debt",
+        "design flaws",
+        "success metrics",
+        "success criteria",
+        "technical metrics",
+      ],
       ...["architectural inconsistencies", "process leaks", "supervision overhead"],
       ...["scorecard", "phase", "stage", "feature flags", "rollback", "tour"],
     ],

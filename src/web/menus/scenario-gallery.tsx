@@ -24,7 +24,7 @@ import "./scenario-gallery.css";
 const ROADMAP = {
   id: "roadmap",
   group: "Page",
-  text: "Roadmap: three design flaws",
+  text: "Roadmap: three technical debts",
   description: "An ignored backend, unsupervised processes and blocking calls, before and after their fixes.",
   keywords: [
     "roadmap",

@@ -23,7 +23,7 @@ export const CAPTIONS = {
   supervisor: () => "OTP lets a process crash, because a supervisor is watching it.",
   registry: () => "The registry knows which process holds each name.",
   roadmap: () =>
-    "Once, this platform had processes without a supervisor. That is one of three design flaws that its roadmap has fixed.",
+    "Once, this platform had processes without a supervisor. That is one of three technical debts that its roadmap has fixed.",
   propose: () => "Nodes answer requests in batches. Would larger ones be better? Ask the agents.",
   weigh: () => "A few nodes try the value first, and everyone sees the measurements.",
   contest: ({ decision }) =>

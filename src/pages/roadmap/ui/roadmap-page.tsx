@@ -117,9 +117,9 @@ const Steps = memo(function Steps({ step, more }: StepsProps): ReactNode {
   };
   return (
     <div className="roadmap" data-step={step}>
-      <PageIntro text="Before and after: how this platform's three design flaws were fixed, in the four phases of its roadmap.">
+      <PageIntro text="Before and after: how this platform's three technical debts were fixed, in the four phases of its roadmap.">
         <a className="button page-intro-link" href={`#/run/${EXAMPLE_PROJECTS[0]}`}>
-          Find these flaws in your own code
+          Find these debts in your own code
         </a>
       </PageIntro>
       <StepButtons step={step} />

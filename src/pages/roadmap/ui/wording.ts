@@ -23,9 +23,9 @@ export interface Verdict {
 }
 
 export const STEP_TITLES: Readonly<Record<StepId, readonly [title: string, phases: string]>> = {
-  registry: ["Ignored backend", "Flaw 1, phase 1"],
-  supervision: ["Unsupervised processes", "Flaw 2, phases 1 and 3"],
-  calls: ["Blocking calls", "Flaw 3, phase 2"],
+  registry: ["Ignored backend", "Debt 1, phase 1"],
+  supervision: ["Unsupervised processes", "Debt 2, phases 1 and 3"],
+  calls: ["Blocking calls", "Debt 3, phase 2"],
   failover: ["Failover", "Phase 4"],
   scorecard: ["Scorecard", "All phases"],
 };
@@ -35,7 +35,7 @@ export const METRIC_TITLES: Readonly<Record<MetricId, readonly [title: string, u
   call_reduction: ["Blocking calls removed", "%"],
   supervision_coverage: ["Processes under supervision", "%"],
   zero_process_leaks: ["Processes that tests leak", ""],
-  agents_lost: ["Agents lost when a node crashes", ""],
+  agents_lost: ["Agents lost when a node with 2 agents crashes", ""],
   supervision_overhead: ["Cost of supervision (modelled)", "ms"],
 };
 
@@ -73,7 +73,7 @@ export function describeStep(story: Story, step: StepId): string {
   const { supervision, calls, failover } = story.steps;
   switch (step) {
     case "registry":
-      return "The registry of process names is told which backend to use.";
+      return "The ProcessRegistry is told which backend to use.";
     case "supervision": {
       const { killedUs, hangUs } = supervision[0].facts;
       return `The health monitor is killed, and ${secondsText(hangUs - killedUs)} later a server hangs.`;

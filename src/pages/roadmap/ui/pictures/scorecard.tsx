@@ -7,7 +7,7 @@ import { countMet, describeTarget, formatMetric, METRIC_TITLES, SCORECARD } from
 import type { Size } from "./parts.tsx";
 
 /** What each phase is about. The first column is the platform before any. */
-const SUBJECTS = ["three flaws", "stability", "performance", "tasks and tests", "coordination"];
+const SUBJECTS = ["three debts", "stability", "performance", "tasks and tests", "coordination"];
 const GAP = 5;
 
 const nameStage = (stage: number): string => (stage === 0 ? "Start" : `Phase ${stage}`);
