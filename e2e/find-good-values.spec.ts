@@ -23,9 +23,9 @@ test("a search answers while another page is open, and its answer is applied", a
   await page.getByRole("button", { name: "Back to the search" }).click({ timeout: 240_000 });
   await expect(page.locator(".advice-answer")).toContainText(/a batch size of \d+.*Tested for 4\ss/);
   await expect(page.getByRole("rowheader")).toHaveText([
-    "No tuning",
+    /^No tuning \(.+\)$/,
     "Agents alone",
-    "Best fixed values",
+    /^Best fixed values \(.+\)$/,
     "Agents within the ranges",
   ]);
   expect(await axeFindingsInBothThemes(page)).toEqual([]);

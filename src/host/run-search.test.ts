@@ -95,6 +95,44 @@ describe("the advice", () => {
     );
   });
 
+  test("starts safely inside a plateau, near the run's own value and not at the far end", async () => {
+    const pool = variable("size", 4, { min: 1, max: 100, isLog: true });
+    for (const seed of [1, 11, 21, 31, 41]) {
+      // The size 5 fails only in the confirmation.
+      const service = (value, on) => ({ bad: value < (on === seed ? 5 : 6) ? 2_500 : 0 });
+      const { range } = await search([pool], service, { request: { seed } });
+      expect(range.start).toBeGreaterThanOrEqual(10);
+      expect(range.start).toBeLessThanOrEqual(20);
+    }
+  });
+
+  test("spends the runs that are left on the gap beyond an end", async () => {
+    const pool = variable("size", 4, { min: 1, max: 100, isLog: true });
+    const bad = { 1: 3_859, 2: 3_774, 4: 3_641, 15: 21, 30: 2_851, 58: 2_763, 96: 2_645 };
+    const tuned = { 9: 73.2, 10: 71.6, 11: 72.4 };
+    const { range, text, comparison } = await search([pool], (value, seed) => ({
+      bad: bad[value] ?? (value < 8 || value > 13 ? 3_000 : value === 8 && seed === 2 ? 25 : 0),
+      tuned: tuned[value] ?? 80,
+    }));
+    expect(range).toMatchObject({ start: 11, min: 10, max: 13 });
+    expect(text.ends).toBe(
+      "10 keeps a margin from 8, which had more bad events; above 13, the next value tried (15) had more bad events.",
+    );
+    expect(comparison[0].title).toBe("No tuning (4)");
+  });
+
+  test("says why each range ends", async () => {
+    const few = variable("size", 3, { min: 1, max: 8 });
+    const { text } = await search([few], (value) => ({ cost: value / 5 }));
+    expect(text.ends).toBe(
+      "1 is the variable’s minimum; above 5, the next value tried (6) missed “Cost” (at most 1).",
+    );
+    const flat = await search([variable("size", 500, { min: 1, max: 1_000 })], () => ({}));
+    expect(flat.text.ends).toContain(`othing below ${flat.range.min} was tried`);
+    const two = await search([few, { ...few, name: "other" }], (value) => ({ bad: value > 5 ? 900 : 0 }));
+    expect(two.text.ends).toMatch(/^For size: .*above 5, .* bad events\. For other: /);
+  });
+
   test("does not depend on the order in which a round's runs finish", async () => {
     const [forwards, backwards] = await Promise.all([
       search([size], valley),
@@ -264,9 +302,10 @@ test.each([
     true,
   ],
 ])("a confirmation in which %s fails ends at the budget", async (_, service, isConfirmed) => {
-  const { state, advice } = await search([size, other], service);
+  const { state, advice, text } = await search([size, other], service);
   expect(state.runs.filter(({ stage }) => stage !== "comparison")).toHaveLength(50);
   expect(advice.isConfirmed).toBe(isConfirmed);
+  expect(text.headline.includes("no runs were left to confirm")).toBe(!isConfirmed);
 });
 
 test("a trial is stopped against the earlier rounds, and the CSV has every run", async () => {

@@ -3,7 +3,8 @@
 import { sum } from "../../engine/numeric/index.ts";
 import { mergeResultSpecs } from "../../engine/world/run-result.ts";
 import { formatRanges, RANGES_PARAMETER } from "../../platform/tuning/model/index.ts";
-import { fixedRanges } from "./search-plan.ts";
+import { explainEnds } from "./search-ends.ts";
+import { fixedRanges, initialPoint, type Point } from "./search-plan.ts";
 import { chooseStart, isSamePoint } from "./search-ranges.ts";
 import { listMisses, type RankedPoint, rankPoints } from "./search-ranking.ts";
 import { describeSearch } from "./search-text.ts";
@@ -41,6 +42,13 @@ export function answerSearch(plan: SearchPlan, state: SearchState): SearchAnswer
   const starts = state.ranges?.map(({ start }) => start);
   const start = starts ? ranked.find(({ values }) => isSamePoint(values, starts)) : chooseStart(plan, ranked);
   const count = (name: SearchStage): number => runs.filter((run) => run.stage === name).length;
+  const held: Partial<Record<SearchPolicy, Point | undefined>> = {
+    untuned: initialPoint(plan),
+    fixed: starts,
+  };
+  const rows = ROW_TITLES.map(([policy, title]) =>
+    rowOf(compared, policy, held[policy] ? `${title} (${held[policy].join(", ")})` : title),
+  );
   const facts = {
     variables: plan.variables,
     isComplete: stage === "done",
@@ -49,9 +57,8 @@ export function answerSearch(plan: SearchPlan, state: SearchState): SearchAnswer
     badTitle:
       typeof outcome?.score?.bad !== "number" ? null : hasRequests ? "Late or failed requests" : "Bad events",
     tuned,
-    advice: start === undefined ? null : adviceOf(plan, state, start),
-    comparison:
-      state.ranges === null ? [] : ROW_TITLES.map(([policy, title]) => rowOf(compared, policy, title)),
+    advice: start === undefined ? null : adviceOf(plan, state, ranked, start),
+    comparison: state.ranges === null ? [] : rows,
   };
   return { ...facts, text: describeSearch(plan, state, facts, start) };
 }
@@ -75,11 +82,17 @@ export function readTrial(run: SearchRun, isGood = listMisses(run).length === 0)
   };
 }
 
-function adviceOf(plan: SearchPlan, state: SearchState, start: RankedPoint): SearchAdvice {
+function adviceOf(
+  plan: SearchPlan,
+  state: SearchState,
+  ranked: readonly RankedPoint[],
+  start: RankedPoint,
+): SearchAdvice {
   const ranges = state.ranges ?? fixedRanges(plan, start.values);
   const hasAllSeeds = plan.seeds.confirmation.every((seed) => start.runs.some((run) => run.seed === seed));
   return {
     ranges,
+    ends: state.ranges === null || state.didAgentsHarm ? [] : explainEnds(plan, ranked, ranges),
     set: `${RANGES_PARAMETER.name}=${formatRanges(ranges)}`,
     isConfirmed: state.ranges !== null && hasAllSeeds,
     meetsLimits: start.meetsLimits,

@@ -4,6 +4,7 @@
  * Invariant: the ranges form a box that holds no point which did worse than the best.
  */
 
+import { sumBy } from "../../engine/numeric/index.ts";
 import { isInRange, type VariableRange } from "../../platform/tuning/model/index.ts";
 import { distanceBetween, placeOf } from "./search-grid.ts";
 import { fixedRanges, initialPoint, type Point } from "./search-plan.ts";
@@ -12,7 +13,9 @@ import type { SearchPlan } from "./search-types.ts";
 import type { SweepValue } from "./sweep.ts";
 
 /** A good point this near to a worse one, as a share of the scale, lies at a cliff: on another seed it may be beyond it. */
-const CLIFF_DISTANCE = 0.03;
+export const CLIFF_DISTANCE = 0.03;
+/** A start this far from every worse point is safely inside. Farther out, values may tie only because the load never reached them. */
+const START_CLEARANCE = 0.15;
 /** Tuned metrics within this share of each other are equally good. */
 const REGRET_TIE = 0.03;
 /** Each variable with a range doubles the corners to confirm, so the others keep their starting value. */
@@ -47,12 +50,20 @@ export function findSafest(
   return points[clearances.indexOf(Math.max(...clearances))];
 }
 
-/** The best safe point. Among equally good ones, it is the run's own values, or else the safest. */
+/** The best safe point. Among equally good ones, it is the run's own values, the nearest to them that is safely inside, or else the safest. */
 export function chooseStart(plan: SearchPlan, ranked: readonly RankedPoint[]): RankedPoint | undefined {
   const safe = listSafe(plan, ranked);
   const isTied = ({ regret }: RankedPoint): boolean => regret <= (safe[0]?.regret ?? 0) + REGRET_TIE;
   const own = ranked.find(({ isGood, values }) => isGood && isSamePoint(values, initialPoint(plan)));
-  return own !== undefined && isTied(own) ? own : findSafest(plan, ranked, safe.filter(isTied));
+  if (own !== undefined && isTied(own)) return own;
+  const tied = safe.filter(isTied);
+  const inside = tied.filter(({ values }) => clearanceOf(plan, ranked, values) >= START_CLEARANCE);
+  const changes = inside.map(({ values }) =>
+    sumBy([...plan.variables.entries()], ([at, variable]) =>
+      distanceBetween([variable], [variable.current], [values[at] as SweepValue]),
+    ),
+  );
+  return inside[changes.indexOf(Math.min(...changes))] ?? findSafest(plan, ranked, tied);
 }
 
 export function isInside(ranges: readonly VariableRange[], values: Point): boolean {

@@ -4,11 +4,11 @@ import { listed, pluralize, SECOND_US } from "../../engine/base/index.ts";
 import { mergeResultSpecs } from "../../engine/world/run-result.ts";
 import { hasOneValue, type VariableRange } from "../../platform/tuning/model/index.ts";
 import { NBSP } from "../figures/numbers.ts";
-import { settingText, variableTitle } from "../tuning/variable-wording.ts";
+import { labelVariable, settingText, variableTitle } from "../tuning/variable-wording.ts";
 import { isInterest, listMisses, noiseOf, type RankedPoint } from "./search-ranking.ts";
-import type { ComparisonRow, SearchAnswer, SearchPlan, SearchState } from "./search-types.ts";
+import type { ComparisonRow, RangeEnd, SearchAnswer, SearchPlan, SearchState } from "./search-types.ts";
 import { isComparable, marksOf, markText } from "./sweep-runs.ts";
-import { limitText, lowerFirst } from "./sweep-text.ts";
+import { limitText, lowerFirst, upperFirst } from "./sweep-text.ts";
 
 type Facts = Omit<SearchAnswer, "text">;
 
@@ -31,15 +31,13 @@ export function describeSearch(
     interests.length > 0 && `The advised start is past the limit of ${listed(interests.map(limitText))}.`,
     describeLoad(plan, state),
     state.didAgentsHarm && "Other values did as well, but the agents did harm when they moved between them.",
-    state.ranges !== null &&
-      facts.advice?.isConfirmed === false &&
-      "No runs were left to confirm these values on further seeds.",
     plan.leftOut.length > 0 &&
       `These runs leave out ${pluralize(plan.leftOut.length, "change")} that you made to “${names}”.`,
     describeMarks(state),
   ];
   return {
     headline: describeAdvice(plan, state, facts),
+    ends: describeEnds(facts),
     detail: detail.filter(Boolean).join(" "),
     verdict: facts.isComplete ? describeComparison(facts) : "",
   };
@@ -63,8 +61,10 @@ function describeAdvice(
   const didAnyMeet = trials.some(
     ({ verdict, missed }) => verdict !== "stopped" && verdict !== "unusable" && missed.length === 0,
   );
+  const caveat = advice.isConfirmed ? "" : ", but no runs were left to confirm that on further seeds";
   if (!advice.meetsLimits)
-    return `No tested value met all objectives and constraints${didAnyMeet ? " on every seed" : ""}; the best is ${values}.`;
+    return `No tested value met all objectives and constraints${didAnyMeet ? " on every seed" : ""}; the best is ${values}${caveat}.`;
+  if (!advice.isConfirmed) return `The best is ${values}${caveat}.`;
   return isFixed
     ? `Use ${values}, and do not tune ${variables.length > 1 ? "them" : "it"}.`
     : `Start with ${values}.`;
@@ -74,6 +74,38 @@ function describeRange(range: VariableRange): string {
   if (hasOneValue(range)) return "fixed";
   const { min, max, choices } = range;
   return choices ? `tune among ${listed(choices.map(String))}` : `tune from ${min} to ${max}`;
+}
+
+/** One sentence for each variable. Of several variables, it leaves out those that keep one value. */
+function describeEnds({ variables, advice, badTitle }: Facts): string {
+  const isSingle = variables.length === 1;
+  const sentences = variables.flatMap((variable) => {
+    const [low, high] = advice?.ends.filter(({ name }) => name === variable.name) ?? [];
+    if (low === undefined || high === undefined || (!isSingle && low.value === high.value)) return [];
+    const both = [low, high].map((end) => describeEnd(end, badTitle, isSingle)).join("; ");
+    return isSingle ? `${upperFirst(both)}.` : `For ${labelVariable(variable)}: ${both}.`;
+  });
+  return sentences.join(" ");
+}
+
+function describeEnd(
+  { side, value, reason, worse }: RangeEnd,
+  badTitle: string | null,
+  isSingle: boolean,
+): string {
+  if (reason === "limit") return `${value} is the variable’s ${side === "min" ? "minimum" : "maximum"}`;
+  const beyond = `${side === "min" ? "below" : "above"} ${value}`;
+  if (reason === "untried") return `nothing ${beyond} was tried${isSingle ? "" : " within the other ranges"}`;
+  if (worse === undefined) return `values ${beyond} did well, but were not confirmed`;
+  const failure =
+    worse.missed.length > 0
+      ? `missed ${listed(worse.missed.map(limitText))}`
+      : worse.hasMoreBad && badTitle !== null
+        ? `had more ${lowerFirst(badTitle)}`
+        : "did worse";
+  return reason === "margin"
+    ? `${value} keeps a margin from ${worse.value}, which ${failure}`
+    : `${beyond}, the next value tried (${worse.value}) ${failure}`;
 }
 
 function describeLoad({ run, surge }: SearchPlan, { runs }: SearchState): string {

@@ -88,7 +88,7 @@ export interface SearchTrial {
 
 export interface ComparisonRow {
   readonly policy: SearchPolicy;
-  /** "No tuning", "Agents alone", "Best fixed values" or "Agents within the ranges". */
+  /** "No tuning", "Agents alone", "Best fixed values" or "Agents within the ranges". Fixed values follow in brackets. */
   readonly title: string;
   /** The finished runs, in the order of the seeds. */
   readonly trials: readonly SearchTrial[];
@@ -97,8 +97,28 @@ export interface ComparisonRow {
   readonly tuned: number | null;
 }
 
+/** Why a numeric range ends where it does. */
+export interface RangeEnd {
+  readonly name: string;
+  readonly side: "min" | "max";
+  readonly value: number;
+  /**
+   * `limit`: the variable allows nothing beyond. `untried`: no trial lay beyond. `worse`: the next trial beyond did worse. `margin`: it
+   * did well, but is too near a worse one. `unconfirmed`: it did well, but a range up to it was not confirmed.
+   */
+  readonly reason: "limit" | "untried" | "worse" | "margin" | "unconfirmed";
+  /** For `worse` and `margin`, the worse value, with the limits that it missed and the start met, and whether it had more bad events. */
+  readonly worse?: {
+    readonly value: number;
+    readonly missed: readonly ResultSpec[];
+    readonly hasMoreBad: boolean;
+  };
+}
+
 export interface SearchAdvice {
   readonly ranges: readonly VariableRange[];
+  /** Empty before the confirmation has ended, and if the values are fixed because the agents did harm. */
+  readonly ends: readonly RangeEnd[];
   /** The text for `--set`. */
   readonly set: string;
   /** False while the search runs, and if it was stopped early. The advice is then the best values so far, without ranges. */
@@ -125,6 +145,8 @@ export interface SearchAnswer {
   readonly text: {
     /** The advice in one sentence. */
     readonly headline: string;
+    /** Why the ranges end where they do. */
+    readonly ends: string;
     /** The load that was tested, and what else qualifies the advice. */
     readonly detail: string;
     /** What the comparison shows, such as that the agents add nothing. It is empty until the comparison is complete. */

@@ -9,8 +9,9 @@
 
 import { hasOneValue, type VariableRange } from "../../platform/tuning/model/index.ts";
 import { proposePoints, ROUNDS } from "./search-candidates.ts";
+import { findWideningPoint } from "./search-ends.ts";
 import { agentsJob, fixedJob, fixedRanges, initialPoint, type Point } from "./search-plan.ts";
-import { chooseStart, findSafest, growRanges, isSamePoint, listCorners } from "./search-ranges.ts";
+import { chooseStart, findSafest, growRanges, isInside, isSamePoint, listCorners } from "./search-ranges.ts";
 import { type RankedPoint, rankPoints, scoreRun, stopRuleOn } from "./search-ranking.ts";
 import type { SearchJob, SearchPlan, SearchRun, SearchState } from "./search-types.ts";
 
@@ -42,7 +43,8 @@ export function* searchSteps(
   yield finalistJobs(plan, runs);
   let start = yield* confirmStart(plan, runs);
   if (start === undefined) return;
-  let tested = yield* confirmRanges(plan, runs, start);
+  let tested = yield* moveStart(plan, runs, yield* widenRanges(plan, runs, start));
+  start = tested.map((range) => range.start);
   if (isOutclassed(runs, start)) {
     start = (yield* confirmStart(plan, runs)) ?? start;
     tested = fixedRanges(plan, start);
@@ -136,6 +138,44 @@ function* confirmRanges(
     if (within.every(hasOneValue) || cornerJobs(within).length === 0) return within;
     yield cornerJobs(within);
   }
+}
+
+/** Confirms the ranges, and spends the runs that are left on the gaps beyond their ends, which the sampler may have skipped. */
+function* widenRanges(
+  plan: SearchPlan,
+  runs: readonly SearchRun[],
+  start: Point,
+): Steps<readonly VariableRange[]> {
+  const { search, confirmation } = plan.seeds;
+  for (;;) {
+    const ranges = yield* confirmRanges(plan, runs, start);
+    const ranked = rankPoints(runs);
+    const point = findWideningPoint(plan, ranked, ranges);
+    // The trial needs room for its own confirmation, and for that of the agents.
+    if (point === undefined || runs.length + 1 + 2 * confirmation.length > plan.budget) return ranges;
+    yield [fixedJob(plan, "search", point, { seed: search, scoring: stopRuleOn(ranked, search) })];
+  }
+}
+
+/** The confirmation may have found a cliff near the start. A better start within the ranges replaces it, if that is confirmed too. */
+function* moveStart(
+  plan: SearchPlan,
+  runs: readonly SearchRun[],
+  ranges: readonly VariableRange[],
+): Steps<readonly VariableRange[]> {
+  const ranked = rankPoints(runs);
+  const point = chooseStart(plan, ranked)?.values;
+  if (point === undefined || !isInside(ranges, point)) return ranges;
+  const jobs = missingJobs(plan, ranked, point);
+  if (runs.length + jobs.length + plan.seeds.confirmation.length > plan.budget) return ranges;
+  yield jobs;
+  if (rankPoints(runs).every(({ isGood, values }) => isGood || !isInside(ranges, values)))
+    return ranges.map((range, at) => ({ ...range, start: point[at] ?? range.start }));
+  return yield* confirmRanges(
+    plan,
+    runs,
+    ranges.map(({ start }) => start),
+  );
 }
 
 /** Whether the agents do clearly worse within the ranges than the starting values do. A change can do harm where no fixed value does. */

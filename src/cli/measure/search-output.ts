@@ -27,7 +27,7 @@ export function searchText(plan: SearchPlan, answer: SearchAnswer, editionNote =
   if (counts.length === 0) return joinParagraphs([["Stopped before the first result."]]);
   const isCompared = comparison.some((row) => row.trials.length > 0);
   const paragraphs = [
-    [text.headline, text.detail],
+    [text.headline, text.ends, text.detail],
     advice === null ? [] : [`  --set ${advice.set}`],
     isCompared ? comparisonLines(plan, answer) : trialLines(answer),
     [text.verdict],
@@ -96,8 +96,8 @@ function trialLines(answer: SearchAnswer): readonly string[] {
  * | `seeds` | `{ search, confirmation, comparison }`: one seed, and two lists of seeds |
  * | `surge` | `{ atUs, factor }` if the search added a surge, and otherwise null |
  * | `isComplete` | false after Ctrl-C |
- * | `answer` | `{ headline, detail, verdict }`: the conclusion in English. Its wording may change between releases. |
- * | `advice` | `{ set, ranges, isConfirmed, meetsLimits }`, or null if no run was usable. `set` is the text for `--set`. `ranges` has `{ name, start }` for each variable, with `min` and `max` or with `choices` if it is tuned. `meetsLimits` says whether the start met all objectives and constraints. |
+ * | `answer` | `{ headline, ends, detail, verdict }`: the conclusion in English. Its wording may change between releases. |
+ * | `advice` | `{ set, ranges, ends, isConfirmed, meetsLimits }`, or null if no run was usable. `set` is the text for `--set`. `ranges` has `{ name, start }` for each variable, with `min` and `max` or with `choices` if it is tuned. `ends` has `{ name, side, value, reason }` for both ends of each numeric range; `reason` is `worse`, `margin` (from a worse value), `unconfirmed`, `untried` or `limit` (the variable's own). `meetsLimits` says whether the start met all objectives and constraints. |
  * | `comparison` | `[{ policy, bad, tuned }]` with the means over the comparison's seeds, for the policies `untuned`, `agents`, `fixed` and `ranges` |
  * | `runs` | `[{ stage, policy, values, seed, bad, tuned, verdict, missed, reachedUs, results, marks, hash }]`, with the meanings of the CSV columns below. `values` and `results` map names to values. |
  *
@@ -115,6 +115,7 @@ export function searchJson(plan: SearchPlan, state: SearchState, answer: SearchA
     advice: advice && {
       set: advice.set,
       ranges: advice.ranges,
+      ends: advice.ends.map(({ name, side, value, reason }) => ({ name, side, value, reason })),
       isConfirmed: advice.isConfirmed,
       meetsLimits: advice.meetsLimits,
     },

@@ -186,7 +186,7 @@ function Results({ search }: { readonly search: StartedSearch }): ReactNode {
     <>
       <div className="card sweep-answer advice-answer" data-tone={toneOf(answer)}>
         <p role="status" aria-busy={status === "running"}>
-          <strong>{text.headline}</strong> <span>{text.detail}</span>
+          <strong>{text.headline}</strong> <span>{`${text.ends} ${text.detail}`.trim()}</span>
         </p>
         {advice && status !== "running" && (
           <Button variant="primary" hint={`--set ${advice.set}`} onPress={apply}>
