@@ -53,6 +53,12 @@ test("a presenter's remote turns the steps, and a released slide opens its step"
   await page.keyboard.press("PageDown");
   await expect(openStep(page)).toContainText("Failover");
   await expect(page).not.toHaveURL(/slide=/);
+  // Bookmarks that are opened in this tab: of the same run, and of another.
+  await page.evaluate((hash) => location.assign(hash), `${LINK}&slide=3`);
+  await expect(openStep(page)).toContainText("Unsupervised processes");
+  await page.evaluate((hash) => location.assign(hash), `${LINK.replace("42", "7")}&slide=4`);
+  await expect.poll(async () => (await readRun(page))?.seed).toBe(7);
+  await expect(openStep(page)).toContainText("Blocking calls");
 });
 
 test("on a phone, each step's text lies inside the screen", async ({ page }) => {

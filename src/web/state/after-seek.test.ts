@@ -88,3 +88,26 @@ test("the notice's button cancels every waiting action, also one whose notice wa
   expect(await Promise.all(held)).toEqual([false, false]);
   expect(act).not.toHaveBeenCalled();
 });
+
+test("an export during a seek is made where the seek ends", async () => {
+  const exportRun = vi.fn(async () => ({ ok: true, value: { name: "run.json" } }));
+  const runStore = createRunStore();
+  const session = createSession({
+    client: { ...recordingClient().subject, exportRun },
+    runStore,
+    uiStore: createUiStore(),
+    drawTimeUs: () => 0,
+    readHash: () => "",
+    writeHash: () => undefined,
+  });
+  const show = (seekPercent) =>
+    runStore.setState({ assigns: { run: { ...runFixture(), inputs: [], seekPercent } } });
+  runStore.setState({ connection: { kind: "live" } });
+  show(10);
+  const file = session.exportRun("journal");
+  await new Promise((resolve) => setTimeout(resolve));
+  expect(exportRun).not.toHaveBeenCalled();
+  show(null);
+  expect(await file).toEqual({ name: "run.json" });
+  session.end();
+});

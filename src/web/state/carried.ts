@@ -19,3 +19,8 @@ export function parseCarried(fields: ReadonlyMap<string, string>): { readonly ca
   const found = CARRIED_KEYS.flatMap((key) => (fields.get(key) ? [[key, fields.get(key)]] : []));
   return found.length === 0 ? {} : { carried: Object.fromEntries(found) };
 }
+
+/** Released links to the Roadmap name a slide of its former tour. With a `deck`, the slide belongs to a talk. */
+export function namesTourSlide(carried: Carried | undefined): carried is Carried {
+  return carried?.slide !== undefined && carried.deck === undefined;
+}

@@ -62,3 +62,19 @@ test.each([1, 7])(
     expect(resolveLink(link, CATALOG_IDS)).toMatchObject({ address: { inputs }, problems: [] });
   },
 );
+
+test.each([
+  [{ step: "failover" }, true],
+  [{ picture: "map" }, true],
+  [{ range: 30 }, false],
+])("a link that shows %j makes a cached 0.6.0 update: %s", (viewParams, updates) => {
+  const link = linkTo({ viewParams });
+  expect(startsUpdate(link)).toBe(updates);
+  expect(resolveLink(link, CATALOG_IDS)).toMatchObject({ address: { viewParams }, problems: [] });
+});
+
+test("a link that needs a later release says so", () => {
+  expect(resolveLink("#/run/platform?since=0.8", CATALOG_IDS).problems).toEqual([
+    expect.stringContaining("needs a newer version"),
+  ]);
+});

@@ -3,7 +3,7 @@
  * edition that it was released with.
  *
  * It exists for browsers that have cached version 0.4.0. That page drops a link whose edition it lacks, but keeps one with an
- * unknown field, and updates itself.
+ * unknown field, and updates itself. The field `since` does the same for a view that version 0.6.0 would drop without a word.
  */
 
 import { EDITION_PARAMETER, editionIn, LATEST, NEWEST_EDITION } from "../../engine/world/edition.ts";
@@ -43,7 +43,15 @@ export function writeNeeds(
   return editions.length === 0 ? [] : [`needs=${Math.max(...editions)}`];
 }
 
+/** The release that added the Roadmap's steps and the pictures of a user's agents. */
+const SINCE = "0.7";
+
+export function writeSince({ step, picture }: Readonly<Record<string, unknown>> = {}): readonly string[] {
+  return (step ?? picture) === undefined ? [] : [`since=${SINCE}`];
+}
+
 export function checkNeeds(fields: ReadonlyMap<string, string>, problems: string[]): void {
+  if ((fields.get("since") ?? SINCE) !== SINCE) problems.push("This link needs a newer version of the app.");
   const text = fields.get("needs");
   if (text === undefined || Number(text) <= NEWEST_EDITION) return;
   // The worker reports the edition of the link's own run.

@@ -15,6 +15,7 @@ import { noticeLoadFailure } from "../loading/retry.ts";
 import { firstPageOf, firstPageOfRun, PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../navigation/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
 import { untilState } from "./arrival.ts";
+import { namesTourSlide } from "./carried.ts";
 import type { RefuseLink } from "./followed-link.ts";
 import { BEHIND_SCREEN } from "./lab-place.ts";
 import { countOpenRequest, isSameRunAs, type RunStore } from "./run-store.ts";
@@ -151,10 +152,11 @@ function viewsToMount({ lens, selection }: Address, { level, params }: UiState):
 /** What a page keeps in links, such as a zoom, ends with a link to that page that lacks it, and with the scenario. */
 export function applyViewParams(
   { runStore, uiStore }: SessionOptions,
-  { scenario, lens, viewParams }: Address,
+  { scenario, lens, viewParams, carried }: Address,
 ): void {
   const isOtherScenario = scenario !== runStore.getState().assigns.run?.scenario;
-  resetLinkedParams(uiStore, isOtherScenario ? PAGE_IDS : [lens]);
+  // An open Roadmap page may already have turned the link's slide into its step.
+  if (!namesTourSlide(carried)) resetLinkedParams(uiStore, isOtherScenario ? PAGE_IDS : [lens]);
   if (viewParams !== undefined) setParams(uiStore, lens, viewParams);
 }
 

@@ -21,7 +21,7 @@ import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { firstPageOf, type PageId, pagesOf } from "../navigation/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
 import { afterSeek } from "./after-seek.ts";
-import { NOTHING_CARRIED } from "./carried.ts";
+import { NOTHING_CARRIED, namesTourSlide } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
 import { followViews } from "./follow-views.ts";
@@ -125,11 +125,13 @@ export function createSession(options: SessionOptions): Session {
       // While another run is being opened, the one on screen is stale and cannot be compared with the URL.
       if (follower.isCatchingUp() || problems.length > 0 || isCovered(address) || !isOpen(address, options))
         return session.openAddressBar();
-      const { lens, selection } = address;
+      const { lens, selection, carried } = address;
       applyViewParams(options, address);
       const uncovered =
         uiStore.getState().course === null ? { labs: null, playground: null } : standing(address);
-      await follower.catchUp(async () => uiStore.setState({ lens, selection, ...uncovered }));
+      await follower.catchUp(async () =>
+        uiStore.setState({ lens, selection, ...(namesTourSlide(carried) && { carried }), ...uncovered }),
+      );
     },
     openLink: show,
     returnTo: (hash, runId) => returnTo(options, session, hash, runId),
@@ -157,6 +159,8 @@ export function createSession(options: SessionOptions): Session {
       linkToNow(options, { ...options.uiStore.getState(), labs: null, course: null, playground: null }),
     resumePoint: follower.resumePoint,
     async exportRun(format) {
+      // A seek passes through moments that the user has not asked for, and that end in the middle of an instant.
+      if (!(await afterSeek(options, async () => true))) return null;
       const reply = await client.exportRun(format);
       return report(reply) && reply.ok ? reply.value : null;
     },

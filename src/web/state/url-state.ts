@@ -35,7 +35,7 @@ import { BEHIND_SCREEN, type LabPlace, parseLabPlace, writeLabPlace } from "./la
 import { LESSON_KEYS, LESSON_STEPS, type LessonPlace, parseLesson, writeLesson } from "./lesson-place.ts";
 import { readLinkFields } from "./link-fields.ts";
 import { writeLinkFiles } from "./link-files.ts";
-import { checkNeeds, writeNeeds } from "./link-needs.ts";
+import { checkNeeds, writeNeeds, writeSince } from "./link-needs.ts";
 import { guardEnd, splitLink } from "./link-repair.ts";
 import { packInputs, unpackInputs } from "./packed-inputs.ts";
 import { decode, readParameters, readSettings, writeSetting } from "./settings-codec.ts";
@@ -105,6 +105,7 @@ export const LINK_LENGTH_MAX = 2_000;
  * | `speed` | 0.01 to 100, or `max` |
  * | `set` | parameters, as `NAME:VALUE;NAME:VALUE` |
  * | `needs` | the newest edition that the link uses, or that one of its actions was released with, written from edition 4 on; it makes an older cached page update itself, and does not change the run |
+ * | `since` | `0.7` if `show` names a step or a picture, which a cached 0.6.0 lacks; it too makes that page update itself |
  * | `with` | features to add, as `NAME+NAME` |
  * | `plant` | seeded bugs, as `NAME;NAME` |
  * | `file` | the texts of your files in base64url, separated by dots; absent for an unchanged example, which `set` names as `code:NAME@HASH` |
@@ -128,6 +129,7 @@ export const LINK_LENGTH_MAX = 2_000;
 const KEYS: readonly string[] = [
   ...["v", "seed", "lens", "sel", "t", "until", "speed", "set", "with", "plant", "do", "x", "file", "show"],
   "needs",
+  "since",
   ...DISPLAY_KEYS,
   ...LESSON_KEYS,
   ...CARRIED_KEYS,
@@ -146,7 +148,10 @@ export function writeAddress(address: Address, engineVersion?: string): string {
   if (address.atUs !== null) parts.push(`t=${writeSeconds(address.atUs)}`);
   if (address.untilUs !== null) parts.push(`until=${writeSeconds(address.untilUs)}`);
   if (address.speed !== null) parts.push(`speed=${Number.isFinite(address.speed) ? address.speed : "max"}`);
-  parts.push(...writeNeeds(address.parameters, address.carried?.deck, address.inputs));
+  parts.push(
+    ...writeNeeds(address.parameters, address.carried?.deck, address.inputs),
+    ...writeSince(address.viewParams),
+  );
   parts.push(...writeDisplay(address.display ?? WHOLE_PAGE), ...writeLesson(address.lesson));
   const settings = Object.entries(address.parameters ?? {});
   if (settings.length > 0) parts.push(`set=${settings.map(writeSetting).join(";")}`);

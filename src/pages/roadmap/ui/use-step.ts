@@ -3,7 +3,7 @@
 import { useEffect, useLayoutEffect } from "react";
 import { shortcutFor } from "../../../web/shell/shortcuts.ts";
 import { mayRun } from "../../../web/shell/use-shortcuts.ts";
-import { NOTHING_CARRIED } from "../../../web/state/carried.ts";
+import { NOTHING_CARRIED, namesTourSlide } from "../../../web/state/carried.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { type Params, setParams } from "../../../web/state/ui-store.ts";
 import { findStepOfSlide, STEP_IDS, type StepId } from "../view/steps.ts";
@@ -44,9 +44,9 @@ export function useStepKeys(step: StepId): void {
   }, [step]);
 }
 
-/** Replaces a link's `slide` by its step. With a `deck`, the slide belongs to a talk. */
+/** Replaces a link's `slide` by its step. */
 export function useSlideAsStep(): void {
-  const slide = useUi(({ carried }) => (carried.deck === undefined ? carried.slide : undefined));
+  const slide = useUi(({ carried }) => (namesTourSlide(carried) ? carried.slide : undefined));
   useEffect(() => {
     if (slide === undefined) return;
     const { slide: _, ...others } = uiStore.getState().carried;
