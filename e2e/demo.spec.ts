@@ -103,6 +103,7 @@ test("doing what each caption asks advances the demo, with one large subject in 
   );
   const wins = (column: number) => page.locator(".baselines dl").nth(column).locator('[data-best="true"] dt');
   await expect(wins(2)).toHaveText(["Failed requests", "Late answers"]);
+  await expect(scene(page, "end")).toContainText(/the agents cut failed requests by \d+%.*fails less, but/);
   await expect(page.locator(".demo-ways .button")).toHaveText(["Try it yourself", "Explore this run"]);
   expect((await readRun(page))?.nowUs).toBe(latestUs);
   expect(await axeFindings(page)).toEqual([]);
@@ -116,6 +117,10 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
 }, async ({ page }) => {
   await startDemo(page);
   expect(await axeFindings(page)).toEqual([]);
+  await page.keyboard.press("?");
+  await expect(page.getByRole("dialog")).toContainText(/Page Down.*Speaker notes/);
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
   await pass(page, "alone", "team");
   await expect(notes.getByText("Ask someone to draw")).toBeVisible();

@@ -20,6 +20,7 @@ export function HelpDialog() {
   const dialog = useRef<HTMLDialogElement>(null);
   useCloseOnBack(close);
   const titleId = useId();
+  const isDemo = useUi((state) => state.demoOpen);
   useEffect(() => {
     const element = dialog.current;
     const opener = document.activeElement;
@@ -35,6 +36,7 @@ export function HelpDialog() {
         <h2 id={titleId}>Help and keyboard</h2>
         <IconButton label="Close help" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
+      {isDemo ? <KeyList title="In the demo" keys={DEMO_KEYS} /> : null}
       <Introduction />
       <p>
         There are three ways back: the browser’s Back undoes <em>navigation</em>, Ctrl/⌘ Z undoes{" "}
@@ -131,12 +133,30 @@ function ThemeSwitch() {
   );
 }
 
+type KeyHelp = Pick<Shortcut, "face" | "text">;
+
+const DEMO_KEYS: readonly KeyHelp[] = [
+  { face: "→", text: "Next scene, also with Page Down. The demo then waits for you" },
+  { face: "←", text: "Back one step, also with Page Up" },
+  { face: "Space", text: "Pause the demo, or go on" },
+  { face: "N", text: "Speaker notes" },
+  { face: "Esc", text: "End the demo" },
+];
+/** The demo gives these keys another meaning, or ignores them. */
+const TAKEN_BY_DEMO = [" ", "ArrowLeft", "ArrowRight", "Escape", "b", "."];
+
 function ShortcutGroup({ group }: { readonly group: Shortcut["group"] }) {
+  const taken = useUi((state) => state.demoOpen) ? TAKEN_BY_DEMO : [];
+  const keys = SHORTCUTS.filter((one) => one.group === group && !taken.includes(one.key));
+  return <KeyList title={group} keys={keys} />;
+}
+
+function KeyList({ title, keys }: { readonly title: string; readonly keys: readonly KeyHelp[] }) {
   return (
     <section>
-      <h3>{group}</h3>
+      <h3>{title}</h3>
       <dl className="help-list">
-        {SHORTCUTS.filter((shortcut) => shortcut.group === group).map((shortcut) => (
+        {keys.map((shortcut) => (
           <div key={shortcut.face}>
             <dt>
               <kbd>{shortcut.face}</kbd>

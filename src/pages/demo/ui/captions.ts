@@ -3,6 +3,7 @@
  * Where it does claim an outcome, it reads that from the run, which the visitor may have changed.
  */
 
+import type { BaselineCosts } from "../../shared/ui/baseline-costs.ts";
 import { type Facts, isRescued } from "./facts.ts";
 import { PROPOSAL } from "./scenes.ts";
 
@@ -12,6 +13,18 @@ export const REWOUND_CAPTION =
 /** The value that the agents have accepted in answer to the newest incident. */
 function findAccepted({ decision }: Facts): string | undefined {
   return decision?.outcome === "accepted" ? decision.changes[0]?.to : undefined;
+}
+
+/** Replaces the last caption once the three runs have been measured. */
+export function describeResult({ untuned, agents, fixed }: BaselineCosts): string {
+  const savedPercent = Math.floor(100 * (1 - agents.failed / untuned.failed));
+  const gain =
+    savedPercent > 0
+      ? `Without warning, the agents cut failed requests by ${savedPercent}%.`
+      : "In this run, the agents did not reduce failed requests.";
+  if (fixed.failed >= agents.failed) return `${gain} The best fixed size had no fewer failures.`;
+  const isSlower = (fixed.normalMs ?? 0) > (agents.normalMs ?? Infinity);
+  return `${gain} A size fixed with hindsight fails less${isSlower ? ", but is slower at normal traffic" : ""}.`;
 }
 
 export const CAPTIONS = {
@@ -25,7 +38,7 @@ export const CAPTIONS = {
   roadmap: () =>
     "Once, this platform had processes without a supervisor. That is one of three technical debts that its roadmap has fixed.",
   propose: () => "Nodes answer requests in batches. Would larger ones be better? Ask the agents.",
-  weigh: () => "A few nodes try the value first, and everyone sees the measurements.",
+  weigh: () => "A few nodes try the value first. Their batches turn purple.",
   contest: ({ decision }) =>
     decision?.outcome === "rejected" && decision.tally?.for
       ? `In quiet traffic, batches of ${PROPOSAL.value} slow the answers. The agents disagree: most value speed above spare capacity.`
@@ -44,7 +57,7 @@ export const CAPTIONS = {
   reason: (facts) =>
     findAccepted(facts) === undefined
       ? "Each agent judges the same measurements by its own interest."
-      : `Why ${findAccepted(facts)} now? Under load, larger batches empty the queues, so they answer faster too. Every interest gains.`,
+      : `Why ${findAccepted(facts)} now? Under load, small batches let the queues grow. This size answers faster, so every interest gains.`,
   rewind: () => "Telemetry has recorded everything. Rewind to the worst second.",
   past: () => "Every process, queue and model is exactly as it was.",
   end: () =>

@@ -243,3 +243,21 @@ test.for(["waits", "skips ahead"])(
     expect(decision.tally).toEqual({ for: 4, against: 6 });
   },
 );
+
+test("a paused demo waits, and so does one that a speaker has turned", { timeout: 600_000 }, async () => {
+  const { session, director, tick } = await openDemo(1);
+  async function sceneAfter(seconds) {
+    for (let ms = 0; ms < 1_000 * seconds; ms += TICK_MS) await tick();
+    return (await tick())[0].id;
+  }
+  while (director.progress.getState().isOpening) await tick();
+  // This scene's run stands still anyway.
+  director.togglePause();
+  expect(await sceneAfter(12)).toBe("alone");
+  director.togglePause();
+  expect(await sceneAfter(9)).toBe("team");
+  await session.transport({ kind: "pause" });
+  expect(await sceneAfter(12)).toBe("team");
+  director.takeOver(1);
+  expect(await sceneAfter(14)).toBe("draw");
+});

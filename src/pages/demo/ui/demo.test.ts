@@ -6,6 +6,7 @@ import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
 import { runStore } from "../../../web/state/hooks.ts";
 import { EMPTY_RUN } from "../../../web/state/run-store.ts";
+import { describeResult } from "./captions.ts";
 import { createDirector } from "./director.ts";
 import { SCENES } from "./scenes.ts";
 import { useKeys } from "./use-keys.ts";
@@ -13,17 +14,39 @@ import { useKeys } from "./use-keys.ts";
 afterEach(cleanup);
 
 test("the keys turn the scenes, also in the notes' window, but the pad keeps its arrows", () => {
-  const director = { turn: vi.fn(), postpone: vi.fn() };
+  const director = { takeOver: vi.fn(), postpone: vi.fn() };
   const popup = Object.assign(new EventTarget(), { closed: false });
   renderHook(() => useKeys(director, vi.fn(), vi.fn(), popup));
   const pad = document.body.appendChild(document.createElement("div"));
   pad.setAttribute("role", "application");
   fireEvent.keyDown(pad, { key: "ArrowRight" });
   fireEvent.pointerDown(pad);
-  expect([director.turn.mock.calls, director.postpone.mock.calls.length]).toEqual([[], 2]);
+  expect([director.takeOver.mock.calls, director.postpone.mock.calls.length]).toEqual([[], 2]);
   fireEvent.keyDown(document.body, { key: "ArrowLeft" });
   popup.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown" }));
-  expect(director.turn.mock.calls).toEqual([[-1], [1]]);
+  expect(director.takeOver.mock.calls).toEqual([[-1], [1]]);
+});
+
+test("Space pauses the demo, and a remote's keys for a blank screen do not reach the dashboard", () => {
+  const director = { togglePause: vi.fn(), postpone: vi.fn() };
+  renderHook(() => useKeys(director, vi.fn(), vi.fn(), null));
+  const passedBy = (target) => [" ", "b", "B", "."].filter((key) => fireEvent.keyDown(target, { key }));
+  expect(passedBy(document.body)).toEqual([]);
+  expect(passedBy(document.body.appendChild(document.createElement("button")))).toEqual([" "]);
+  expect(passedBy(document.body.appendChild(document.createElement("input")))).toHaveLength(4);
+  expect(director.togglePause).toHaveBeenCalledOnce();
+});
+
+test("the conclusion claims only what the three runs show", () => {
+  const cost = (failed, normalMs) => ({ failed, late: 0, normalMs });
+  const costs = { untuned: cost(5_473, 54), agents: cost(1_063, 63), fixed: cost(34, 100) };
+  expect(describeResult(costs)).toBe(
+    "Without warning, the agents cut failed requests by 80%. A size fixed with hindsight fails less, but is slower at normal traffic.",
+  );
+  expect(describeResult({ ...costs, fixed: cost(34, 60) })).toMatch(/fails less\.$/);
+  expect(describeResult({ untuned: cost(0, 54), agents: cost(0, 63), fixed: cost(0, 100) })).toBe(
+    "In this run, the agents did not reduce failed requests. The best fixed size had no fewer failures.",
+  );
 });
 
 test("closed while its run is still opening, the run plays at normal speed", async () => {

@@ -8,7 +8,8 @@ import { runStore, uiStore, useRunState } from "../../../web/state/hooks.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
-import { CAPTIONS, REWOUND_CAPTION } from "./captions.ts";
+import { baselineCostsStore } from "../../shared/ui/baseline-costs.ts";
+import { CAPTIONS, describeResult, REWOUND_CAPTION } from "./captions.ts";
 import { type Bookmark, createDirector, type Director } from "./director.ts";
 import { factsOf } from "./facts.ts";
 import { NotesWindow, useNotesPlace } from "./notes-window.tsx";
@@ -64,7 +65,7 @@ interface PlayingProps {
 }
 
 function Playing({ director, onResume }: PlayingProps): ReactNode {
-  const { index, isAutomatic, waits, isRewound } = useStore(director.progress);
+  const { index, isAutomatic, waits, isRewound, isOpening } = useStore(director.progress);
   const [notesPlace, toggleNotes] = useNotesPlace();
   const popup = notesPlace === "page" ? null : notesPlace;
   useKeys(director, () => endOnThisRun(director), toggleNotes, popup);
@@ -78,7 +79,7 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
     if (document.activeElement?.checkVisibility?.() !== true || document.activeElement === document.body)
       bar.current?.focus();
   }, [id, hasBegun]);
-  const caption = <Caption {...{ scene, isRewound }} />;
+  const caption = <Caption {...{ scene, isRewound, isOpening }} />;
   const [left] = useState(lastBookmark);
   return (
     <>
@@ -88,6 +89,7 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
         data-scene={id}
         data-subject={subject}
         data-cards={hasCards}
+        data-opening={isOpening}
         ref={bar}
         tabIndex={-1}
       >
@@ -109,7 +111,7 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
         ) : null}
       </section>
       {popup === null ? null : (
-        <NotesWindow {...{ popup, step, isAutomatic, caption }} turn={director.turn} />
+        <NotesWindow {...{ popup, step, isAutomatic, caption }} turn={director.takeOver} />
       )}
     </>
   );
@@ -179,14 +181,17 @@ function NextButton({
 }
 
 function useCaption({ scene, isRewound }: CaptionProps): string | undefined {
+  const costs = useStore(baselineCostsStore);
   return useRunState((state) => {
+    if (scene.id === "end" && costs !== null) return describeResult(costs);
     const facts = factsOf(state);
     return isRewound ? REWOUND_CAPTION : facts && CAPTIONS[scene.id](facts);
   });
 }
 
-function Caption(props: CaptionProps): ReactNode {
-  return <p className="demo-caption">{useCaption(props) ?? "Starting the machines…"}</p>;
+function Caption(props: CaptionProps & { readonly isOpening: boolean }): ReactNode {
+  const caption = useCaption(props);
+  return <p className="demo-caption">{(!props.isOpening && caption) || "Starting the machines…"}</p>;
 }
 
 const SPOKEN_AFTER_MS = 2_000;

@@ -4,7 +4,7 @@
  * Invariants
  * - Doing what a scene asks ends it at once. A scene that is skipped is carried out first, so the next finds what it needs.
  * - A visitor who has rewound to before the scene is taken back to its start, with the inputs that it began with.
- * - No scene waits for ever: the visitor may have changed the run so that its event never comes.
+ * - No scene waits for ever, unless it is paused: the visitor may have changed the run so that its event never comes.
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
@@ -47,6 +47,8 @@ export interface Progress {
   readonly waits: number;
   /** Whether the visitor has rewound the run to before the scene. */
   readonly isRewound: boolean;
+  /** Whether the scene's run is still being opened, on a page that is not the scene's. */
+  readonly isOpening: boolean;
 }
 
 /** Where a demo was left: its step, its run as a link, and the times at which its scenes began. */
@@ -61,6 +63,10 @@ export interface Director {
   readonly progress: StoreApi<Progress>;
   /** To the next scene, or back to the beginning of a step. */
   turn(by: 1 | -1): void;
+  /** Turns for a speaker, who sets the pace from then on. */
+  takeOver(by: 1 | -1): void;
+  /** Stops both the run and the captions, or lets them go on as before. */
+  togglePause(): void;
   /** The visitor is busy, so the scene's wait begins again. */
   postpone(): void;
   /** In the last steps, which have paused or rewound the run, plays on from the latest moment. */
@@ -80,6 +86,10 @@ interface Stage {
   sceneHash?: string;
   /** Whether the scene has used its `retry`. */
   hasRetried?: boolean;
+  /** Whether the demo is on its way to the next scene by itself. */
+  isMovingOn?: boolean;
+  /** What a pause in this scene has stopped. */
+  beforePause?: { readonly isAutomatic: boolean; readonly isPlaying: boolean } | undefined;
   isClosed: boolean;
 }
 
@@ -96,6 +106,7 @@ export function createDirector(session: Session, from?: Bookmark): Director {
     isAutomatic: from === undefined,
     waits: 0,
     isRewound: false,
+    isOpening: true,
   }));
   const stage: Stage = {
     session,
@@ -112,6 +123,12 @@ export function createDirector(session: Session, from?: Bookmark): Director {
       // Otherwise it would leave the step again by itself.
       if (by < 0) progress.setState({ isAutomatic: false });
     },
+    takeOver(by) {
+      progress.setState({ isAutomatic: false });
+      // A press that meets the demo's own turn would skip a scene.
+      if (by < 0 || !stage.isMovingOn) stage.turns.push(by);
+    },
+    togglePause: () => togglePause(stage),
     postpone: () => restartWait(stage),
     resumeRun() {
       const { timeline } = runStore.getState().assigns;
@@ -144,6 +161,15 @@ function restartWait({ progress }: Stage): void {
   progress.setState(({ waits }) => ({ waits: waits + 1 }));
 }
 
+function togglePause(stage: Stage): void {
+  const now = { isAutomatic: stage.progress.getState().isAutomatic, isPlaying: run()?.playing === true };
+  const isMoving = now.isAutomatic || now.isPlaying;
+  const next = (isMoving ? undefined : stage.beforePause) ?? { isAutomatic: false, isPlaying: !isMoving };
+  stage.beforePause = isMoving ? now : undefined;
+  stage.progress.setState({ isAutomatic: next.isAutomatic });
+  void stage.session.transport({ kind: next.isPlaying ? "play" : "pause" });
+}
+
 /** The last frame of the run before may show the same moment as the one that is awaited. */
 function showsOpenedRun(): boolean {
   const { assigns, opened } = runStore.getState();
@@ -153,6 +179,7 @@ function showsOpenedRun(): boolean {
 /** Opens the scene's run, paused at this moment. */
 async function openAt(stage: Stage, scene: Scene, atUs: number, inputs: Facts["inputs"]): Promise<void> {
   const start = { lens: "overview", selection: null, atUs, untilUs: null, speed: 1, inputs } as const;
+  stage.progress.setState({ isOpening: true });
   await stage.session.openLink({ ...runOf(scene), ...start }, false);
   // The replay up to a late step may outlast one wait.
   while (!(await until(stage, () => showsOpenedRun() && facts()?.nowUs === atUs)))
@@ -228,7 +255,9 @@ async function begin(
   const page = SUBJECT_PAGES[subject];
   setParams(uiStore, page, (known && params?.(known)) ?? {});
   uiStore.setState({ lens: page, selection: null });
-  stage.progress.setState({ index, isRewound: false });
+  stage.progress.setState({ index, isRewound: false, isOpening: false });
+  stage.isMovingOn = false;
+  stage.beforePause = undefined;
   // A change of speed ends slow motion, so a paused scene sets the speed of the one that its action begins.
   const coming = SCENES.slice(index).find((one) => one.speed > 0)?.speed;
   if (coming !== undefined && coming !== run()?.speed)
@@ -280,10 +309,12 @@ async function watch(stage: Stage, scene: Scene, sinceUs: number, isRewound: () 
     const isDue = rewound
       ? waitedMs >= REWOUND_MS
       : waitedMs >= 1_000 * scene.seconds && (wasOver || isOverdue || scene.ask);
-    if (!isLast && isDue) return 1;
+    stage.isMovingOn = !isLast && Boolean(isDue);
+    if (stage.isMovingOn) return 1;
     await wait(POLL_MS);
-    // A hidden page's run waits, so its demo does too.
-    if (!document.hidden) waitedMs += POLL_MS;
+    const shouldPlay = scene.speed > 0 && !rewound && !(scene.holds && wasOver);
+    // The demo waits with its run, which the visitor has paused or whose page is hidden.
+    if (!document.hidden && (run()?.playing || !shouldPlay)) waitedMs += POLL_MS;
   }
   return 0;
 }

@@ -66,7 +66,7 @@ export function NotesWindow({ popup, step, isAutomatic, turn, caption }: Props):
         <p>
           {next === undefined ? "This is the last step." : `Next: ${next.title}.`}
           {isAutomatic && next !== undefined
-            ? " The demo goes on by itself until you press “Take over”."
+            ? " The demo goes on by itself until you turn a scene yourself."
             : ""}
         </p>
         <button type="button" onClick={() => turn(-1)}>

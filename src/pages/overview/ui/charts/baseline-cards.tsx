@@ -7,6 +7,7 @@ import { SECOND_US } from "../../../../engine/base/index.ts";
 import { differenceStore } from "../../../../web/compare/untuned-store.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { useAssigns } from "../../../../web/state/hooks.ts";
+import { baselineCostsStore } from "../../../shared/ui/baseline-costs.ts";
 import { FIXED_SIZES, findBestRun, listBaselines, measureCost } from "../../../shared/view/baselines.ts";
 import type { OverviewChart } from "../../view/overview-chart.ts";
 import { openSpecOf } from "../challenge/commands.ts";
@@ -46,9 +47,18 @@ export function BaselineCards({ chart: { traffic, spanS } }: { readonly chart: O
       `${title}: ${FIGURES.map(([id, name, format]) => `${name} ${format(cost[id])}`).join(", ")}.`,
   );
   const sentence = isThere ? spoken.join(" ") : null;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the sentence has every figure of the costs.
   useEffect(() => {
+    if (sentence === null) return undefined;
     differenceStore.setState(sentence, true);
-    return () => differenceStore.setState(null, true);
+    baselineCostsStore.setState(
+      { untuned: costOf(untuned), agents: costOf(own), fixed: costOf(fixed[best] ?? []) },
+      true,
+    );
+    return () => {
+      differenceStore.setState(null, true);
+      baselineCostsStore.setState(null, true);
+    };
   }, [sentence]);
   if (problem !== undefined) return <p role="alert">{`The other runs have failed: ${problem}`}</p>;
   return (
