@@ -164,6 +164,13 @@ describe("a surge from 4 s to 9 s", () => {
     expect(Object.values(marksOf(cured.picture, cured.loop).ballots)).toContain("accept");
   });
 
+  test("a value on trial has its unit", () => {
+    const { picture, loop } = moments.find((one) => one.loop.leases.length > 1);
+    const words = { name: "inference_timeout_ms", title: "timeout", unit: "ms" };
+    const leases = [{ ...loop.leases[0], words, candidate: "970" }];
+    expect(marksOf(picture, { ...loop, leases }).trials[0].note.text).toBe("trying timeout 970 ms");
+  });
+
   test("while the cards tell a vote or its trials, the picture has no ballots of another", () => {
     const { picture, loop } = moments.findLast((one) => one.loop.told?.vote?.decidedUs);
     const other = {

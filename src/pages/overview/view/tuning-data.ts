@@ -117,9 +117,11 @@ function joinChanges({ world }: Run, { changes }: Pick<Trial, "changes">): Chang
     changes.map((one) => one[field]).join(", ");
   const variable = joined("variable");
   const title = listed(changes.map((one) => variableTitle(variableWords(world.scenario, one.variable))));
+  // Several variables together have no one unit.
+  const { unit } = variableWords(world.scenario, variable);
   return {
     variable,
-    words: { name: variable, title },
+    words: { name: variable, title, ...(unit && { unit }) },
     current: joined("baseValue"),
     candidate: joined("value"),
   };

@@ -38,7 +38,7 @@ export function marksOf(
     value: string,
     isTitled = variable !== named,
   ): Note => {
-    const short = shortened(value, VALUE_LENGTH_MAX);
+    const short = shortened(value, VALUE_LENGTH_MAX) + (words.unit ? ` ${words.unit}` : "");
     const title = isTitled ? `${variableTitle(words)} ` : "";
     return { tone: "vote", text: `${verb} ${title}${short}`, short: `${title || `${verb} `}${short}` };
   };
