@@ -10,6 +10,7 @@ import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { useSession } from "./session-context.tsx";
 import { TYPING } from "./use-shortcuts.ts";
+import "./frame-bar.css";
 
 const TalkBar = lazyComponent(
   async () => (await import("../../teaching/class/ui/teach/talk-bar.tsx")).TalkBar,

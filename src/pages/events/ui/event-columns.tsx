@@ -4,16 +4,19 @@ import type { GridColumn } from "../../../web/widgets/data-grid.tsx";
 import { formatTime } from "../../../web/widgets/format.ts";
 import { isEvent, partiesText } from "../../../web/widgets/why-messages.ts";
 
+/** A column grows with its text, which is larger on a projector. */
+const widthOf = (rem: number): string => `max(${rem}rem, ${rem} * 1.15 * var(--text-s))`;
+
 export const WIDE_COLUMNS: readonly GridColumn<EventRow>[] = [
-  column("time", "Time", "7.6rem", (row) => <span className="event-time">{formatTime(row.atUs)}</span>),
-  column("node", "Node", "4.2rem", (row) => row.node),
-  column("kind", "Kind", "7rem", (row) => <span className="event-kind">{row.kind}</span>),
-  column("parties", "Actor → peer", "13rem", (row) => <span className="data">{partiesText(row)}</span>),
+  column("time", "Time", widthOf(7.6), (row) => <span className="event-time">{formatTime(row.atUs)}</span>),
+  column("node", "Node", widthOf(4.2), (row) => row.node),
+  column("kind", "Kind", widthOf(7), (row) => <span className="event-kind">{row.kind}</span>),
+  column("parties", "Actor → peer", widthOf(13), (row) => <span className="data">{partiesText(row)}</span>),
   column("text", "Description", "", (row) => <span title={row.text}>{row.text}</span>),
 ];
 
 /** Columns for when the causes panel is open. It names the parties, so the log leaves their space to the description. */
-const TIGHT_WIDTHS: Readonly<Partial<Record<string, string>>> = { time: "6.2rem", kind: "5.8rem" };
+const TIGHT_WIDTHS: Readonly<Partial<Record<string, string>>> = { time: widthOf(6.2), kind: widthOf(5.8) };
 
 export const TIGHT_COLUMNS: readonly GridColumn<EventRow>[] = WIDE_COLUMNS.filter(
   ({ id }) => id !== "parties",
@@ -38,7 +41,7 @@ const sentence = (row: EventRow) => (
   </span>
 );
 
-const PLAIN_TIME = column("time", "Time", "6.6rem", (row) => (
+const PLAIN_TIME = column("time", "Time", widthOf(6.6), (row) => (
   <span className="event-time">{formatTime(row.atUs)}</span>
 ));
 const PLAIN_TEXT = column("text", "What happened", "", sentence);
@@ -47,7 +50,7 @@ const PLAIN_TEXT = column("text", "What happened", "", sentence);
 export const PLAIN_COLUMNS = {
   wide: [
     PLAIN_TIME,
-    column("kind", "Subject", "7.5rem", (row) => <span className="event-time">{row.kind}</span>),
+    column("kind", "Subject", widthOf(7.5), (row) => <span className="event-time">{row.kind}</span>),
     PLAIN_TEXT,
   ],
   tight: [PLAIN_TIME, PLAIN_TEXT],
