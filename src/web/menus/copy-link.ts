@@ -17,11 +17,18 @@ import { formatTime } from "../widgets/format.ts";
 const TOO_LONG =
   "This run has too many interventions for a link: mail and chat apps may truncate it. Download the journal instead.";
 
-export async function copyLink(session: Session, uiStore: UiStore): Promise<void> {
+/** Gives the user a whole link, and a note on what it opens. */
+export type DeliverLink = (link: string, note: string, uiStore: UiStore) => Promise<void>;
+
+export async function copyLink(
+  session: Session,
+  uiStore: UiStore,
+  deliver: DeliverLink = copy,
+): Promise<void> {
   const hash = await withProject(session, await withCellEdits(session.linkHash()));
   const atUs = runStore.getState().scrub?.us ?? session.drawTimeUs();
   if (withoutCode(hash).length > LINK_LENGTH_MAX) return addNotice(uiStore, "problem", TOO_LONG);
-  await copy(hash, `It opens this run at ${formatTime(atUs)}, paused.${fileNote(hash)}`, uiStore);
+  await deliver(linkOf(hash), `It opens this run at ${formatTime(atUs)}, paused.${fileNote(hash)}`, uiStore);
 }
 
 /** The address bar has a notebook's cells only as they were last run. */
@@ -43,26 +50,33 @@ async function withProject(session: Session, hash: string): Promise<string> {
 /** For a result that only its link can show, so a long link is copied too. */
 export async function copyResultLink(session: Session, uiStore: UiStore): Promise<void> {
   const hash = await withProject(session, session.linkHash());
-  await copy(hash, `It opens this result.${fileNote(hash)}`, uiStore);
+  await copy(linkOf(hash), `It opens this result.${fileNote(hash)}`, uiStore);
 }
 
-export async function copyCourseLink(shown: CoursePlace, uiStore: UiStore): Promise<void> {
+export async function copyCourseLink(
+  shown: CoursePlace,
+  uiStore: UiStore,
+  deliver: DeliverLink = copy,
+): Promise<void> {
   const links = await tryLoadCode(() => import("../../teaching/course/ui/chapter-link.ts"));
   if (!links.ok) return addNotice(uiStore, "problem", links.error);
   const place = links.value.placeToShare(shown);
   const note = place.file ? " It contains the chapter, so some mail and chat apps may truncate it." : "";
-  await copy(
-    links.value.addressToShare(place),
+  await deliver(
+    linkOf(links.value.addressToShare(place)),
     `It opens this page of the course.${note}${loopbackNote()}`,
     uiStore,
   );
 }
 
 /** `address` is a fragment, or a page beside this one. */
-async function copy(address: string, note: string, uiStore: UiStore): Promise<void> {
-  const link = address.startsWith("#")
+function linkOf(address: string): string {
+  return address.startsWith("#")
     ? location.href.replace(/#.*/, "") + address
     : new URL(address, location.href).href;
+}
+
+async function copy(link: string, note: string, uiStore: UiStore): Promise<void> {
   try {
     await navigator.clipboard.writeText(link);
     addNotice(uiStore, "info", `Link copied. ${note}`);

@@ -15,7 +15,7 @@ import type { CoursePlace } from "../state/course-place.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { addNotice } from "../state/ui-store.ts";
-import { copyCourseLink, copyLink } from "./copy-link.ts";
+import { copyCourseLink, copyLink, type DeliverLink } from "./copy-link.ts";
 
 /** Resolves to the name of the saved file, or to null when there is none to report. */
 type Save = () => Promise<string | null>;
@@ -36,6 +36,19 @@ const SAVED_WORK: MenuEntry = {
   run: openSavedWork,
 };
 
+const QR_CODE = {
+  title: "QR code",
+  description: "Shows the link, for a room to scan",
+  keywords: ["projector"],
+};
+
+const showQrCode: DeliverLink = (link) =>
+  withCode(
+    "The QR code",
+    () => import("./qr-dialog.tsx"),
+    ({ showQrDialog }) => showQrDialog(link),
+  );
+
 /** The run behind the course is not what the reader means to share. Each figure has a menu of its own. */
 function courseGroup(place: CoursePlace): MenuGroup {
   const copy = (): Promise<void> => copyCourseLink(place, uiStore);
@@ -43,6 +56,7 @@ function courseGroup(place: CoursePlace): MenuGroup {
     title: "Share",
     entries: [
       { title: "Copy link", description: "Opens this page of the course", run: copy },
+      { ...QR_CODE, run: () => copyCourseLink(place, uiStore, showQrCode) },
       {
         title: "Print",
         description: "With still figures; also as PDF",
@@ -87,6 +101,7 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
           isDisabled,
           run: () => copyLink(session, uiStore),
         },
+        { ...QR_CODE, isDisabled, run: () => copyLink(session, uiStore, showQrCode) },
         saving("Printable summary", "One page with image, interventions, outcome, link and QR code", () =>
           print(session),
         ),

@@ -64,6 +64,14 @@ describe("the Share menu", () => {
       expect(screen.getByRole("menuitem", { name: `${title} ${opensIn}` })).toBeDefined();
   });
 
+  test("shows the link as a QR code", async () => {
+    await openShare(recordingSession().subject);
+    fireEvent.click(screen.getByRole("menuitem", { name: /^QR code/ }));
+    await screen.findByRole("img", { name: "Link to this page, as a QR code" });
+    fireEvent.click(screen.getByRole("button", { name: "Close" }));
+    expect(screen.queryByRole("dialog")).toBeNull();
+  });
+
   test("saves the file, says its name, closes, and gives the focus back to its button", async () => {
     const { subject, calls } = recordingSession();
     await open(subject);

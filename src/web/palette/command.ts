@@ -299,7 +299,7 @@ function frameCommands({ uiStore }: CommandContext): readonly Command[] {
       id: "present",
       group: COURSE.title,
       text: "Presentation mode",
-      description: "Large text and no tools, for a projector",
+      description: "This run or figure in large text, for a projector",
       bias: 3,
       run: startPresenting,
     },
