@@ -20,7 +20,6 @@ export function HelpDialog() {
   const dialog = useRef<HTMLDialogElement>(null);
   useCloseOnBack(close);
   const titleId = useId();
-  const isDemo = useUi((state) => state.demoOpen);
   useEffect(() => {
     const element = dialog.current;
     const opener = document.activeElement;
@@ -36,7 +35,6 @@ export function HelpDialog() {
         <h2 id={titleId}>Help and keyboard</h2>
         <IconButton label="Close help" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
-      {isDemo ? <KeyList title="In the demo" keys={DEMO_KEYS} /> : null}
       <Introduction />
       <p>
         There are three ways back: the browser’s Back undoes <em>navigation</em>, Ctrl/⌘ Z undoes{" "}
@@ -169,8 +167,10 @@ function KeyList({ title, keys }: { readonly title: string; readonly keys: reado
   );
 }
 
+/** A speaker who asks for help needs the keys first. */
 function Introduction() {
   const isOwnTeam = hasOwnTeam(runStore.getState().assigns.run);
+  if (uiStore.getState().demoOpen) return <KeyList title="In the demo" keys={DEMO_KEYS} />;
   return (
     <p>
       This is a deterministic simulation of an Elixir/OTP cluster: processes with mailboxes, a replicated Raft
