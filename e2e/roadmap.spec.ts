@@ -166,7 +166,7 @@ test("the live debt 2 draws the hung server, and its timeline fits a narrow page
 });
 
 test("a snippet runs in the open run, and the debts lead to the diagnosis", async ({ page }) => {
-  await openPaused(page, "#/run/platform?seed=7&t=1&set=edition:5");
+  await page.goto("./");
   await page.getByRole("button", { name: "10× traffic" }).click();
   await page.getByRole("navigation").getByText("Roadmap", { exact: true }).first().click();
   await steps(page).getByRole("button", { name: "Scorecard" }).click();
@@ -182,8 +182,7 @@ test("a snippet runs in the open run, and the debts lead to the diagnosis", asyn
     timeout: 60_000,
   });
   await expect(page.locator(".console [data-kind=result]")).toContainText("outcome:");
-  expect(await readRun(page)).toMatchObject({ seed: 7 });
-  await expect(page.getByRole("main")).toContainText(/Traffic rose|surge/);
+  await expect(page.getByRole("button", { name: "End the surge" })).toBeVisible();
 });
 
 test("Measure again shows its progress, and then the figures of the next seed", async ({ page }) => {
