@@ -1,5 +1,6 @@
 // Find good values: the comparison offers it, its trials open their runs, and its answer opens a run with the range shaded.
 
+import { readFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { openPage, waitForRun } from "./page.ts";
@@ -29,6 +30,17 @@ test("a search answers while another page is open, and its answer is applied", a
     "Agents within the ranges",
   ]);
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
+
+  const save = async (menu: string, entry: RegExp) => {
+    await press(page, menu);
+    const download = page.waitForEvent("download");
+    await page.getByRole("menuitem", { name: entry }).click();
+    return readFileSync(await (await download).path(), "utf8");
+  };
+  expect(await save("Export", /^CSV/)).toMatch(/^stage,policy,inference_batch_size,/);
+  const image = await save("Share", /^SVG/);
+  expect(image).toMatch(/a batch size of \d+.*Late or failed requests.*Agents alone/s);
+  expect(image).not.toContain("Run with these values");
 
   const plot = page.getByRole("slider", { name: /^Trials by serving batch size/ });
   await plot.press("Home");

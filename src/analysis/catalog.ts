@@ -69,6 +69,8 @@ export interface PageEntry {
   readonly linkedParams?: readonly string[];
   /** It is listed only while it is open. With a `page`, it opens over the first tab of that, or in its place. */
   readonly isDialog?: boolean;
+  /** A dialog that stays listed once it has results for the open scenario. */
+  readonly keepsResults?: boolean;
   /** It has no tab in a run that lists this other page. */
   readonly replacedBy?: string;
   /** It has a tab only in a run with at least so many processes. */

@@ -44,7 +44,7 @@ test("the router breaks its constraint at 0.4, and at 0.52 the seeds disagree", 
   // 0.52 is cheaper, but a value that misses the constraint on some seed is no candidate.
   expect(sweep.points.map(({ isBest }) => isBest)).toEqual([false, false, true]);
   expect(sweep.answer).toMatch(/^Of these values, only .* = 0\.65 met/);
-  expect(sweep.detail).toMatch(/runs with 0\.52 (did|missed [^;]*) on some seeds/);
+  expect(sweep.detail).toMatch(/runs with 0\.52 missed [^;]* on some seeds/);
 }, 900_000);
 
 test("an Elixir service's variable is held at each value", async () => {

@@ -198,7 +198,7 @@ function missesText(answer: SweepAnswer): readonly string[] {
     const always = runsOf(points.filter(({ verdict }) => verdict === "no_seed"));
     const sometimes = runsOf(points.filter(({ verdict }) => verdict === "some_seeds"));
     if (always === "") return `${upperFirst(sometimes)} missed ${limit} on some seeds.`;
-    return `${upperFirst(always)} missed ${limit}${sometimes === "" ? "" : `; ${sometimes} did on some seeds`}.`;
+    return `${upperFirst(always)} missed ${limit}${sometimes === "" ? "" : `; ${sometimes} missed it on some seeds`}.`;
   });
 }
 

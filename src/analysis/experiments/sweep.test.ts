@@ -158,7 +158,7 @@ describe("the answer", () => {
       headline:
         "Batch sizes of 8 and 12 met the constraint on both seeds; 12 had the fewest late requests on each: 7 and 9.",
       detail:
-        "The agents, who started from 2, had 500 and 400 late requests. The agents and the runs with 2 missed “Late requests” (at most 100); the runs with 16 did on some seeds.",
+        "The agents, who started from 2, had 500 and 400 late requests. The agents and the runs with 2 missed “Late requests” (at most 100); the runs with 16 missed it on some seeds.",
       best: [12],
     });
   });

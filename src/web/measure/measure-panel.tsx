@@ -13,9 +13,11 @@ import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
 import { compareStore } from "../state/compare-store.ts";
 import { type ExperimentTab, experimentStore } from "../state/experiment-store.ts";
 import { uiStore } from "../state/hooks.ts";
-import { IconButton } from "../widgets/button.tsx";
+import { setPage } from "../state/ui-store.ts";
+import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { usePanelFocus } from "../widgets/panel-focus.ts";
+import { useCanSearch } from "./open-sweep.ts";
 import { SeedSearchTab } from "./seed-search-tab.tsx";
 import { SeedsTab } from "./seeds-tab.tsx";
 import { WorkersTab } from "./workers-tab.tsx";
@@ -43,6 +45,7 @@ export function MeasurePanel() {
   const panel = usePanelFocus(close);
   useEffect(takeTurns, []);
   const id = useId();
+  const hasLiveVariables = useCanSearch();
   const Body = BODIES[tab];
   return (
     <aside className="side-panel measure" ref={panel} tabIndex={-1} aria-labelledby={`${id}-title`}>
@@ -55,6 +58,11 @@ export function MeasurePanel() {
         </p>
         <IconButton label="Close Measure" shortcut="Esc" icon={<Icon name="close" />} onPress={close} />
       </header>
+      <p className="measure-pages">
+        Which value should you set?
+        {hasLiveVariables && <Button onPress={() => openPage("advice")}>Find good values</Button>}
+        <Button onPress={() => openPage("sweep")}>Sweep a parameter</Button>
+      </p>
       <Tabs tab={tab} onChoose={chooseTab}>
         <TabList label="Experiments" tabs={TABS} />
         <TabPanel key={tab} id={tab} className="measure-body">
@@ -71,6 +79,11 @@ export function MeasurePanel() {
       </Tabs>
     </aside>
   );
+}
+
+function openPage(page: "sweep" | "advice"): void {
+  close();
+  setPage(uiStore, page);
 }
 
 /** Closes Break and Teach, and closes this panel when another opens. An open lesson stays: it may have requested the search. */

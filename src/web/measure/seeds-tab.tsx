@@ -4,16 +4,14 @@ import { type FormEvent, useId, useState } from "react";
 import { useStore } from "zustand";
 import { pluralize } from "../../engine/base/index.ts";
 import { experimentStore, type MeasureRun } from "../state/experiment-store.ts";
-import { runStore, uiStore, useRun, useRunState } from "../state/hooks.ts";
+import { runStore, useRun, useRunState } from "../state/hooks.ts";
 import { exactNowUs } from "../state/scrubbing.ts";
-import { setPage } from "../state/ui-store.ts";
 import { parseTime } from "../state/url-state.ts";
 import { writeSeconds } from "../state/virtual-time.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatCount, formatNumber } from "../widgets/format.ts";
 import { closeOnPhone, writeInputs } from "./messages.ts";
 import { MetricsTable } from "./metrics-table.tsx";
-import { useCanSearch } from "./open-sweep.ts";
 import { ProgressRow } from "./progress-row.tsx";
 import { RunsTable } from "./runs-table.tsx";
 
@@ -23,22 +21,12 @@ const HORIZON_MIN_US = 10_000_000;
 
 export function SeedsTab() {
   const run = useStore(experimentStore, (state) => state.measure);
-  const hasLiveVariables = useCanSearch();
   return (
     <>
       <SeedsForm />
-      <p className="hint measure-hint">
-        Which value should you set? <Button onPress={() => openPage("sweep")}>Sweep a parameter</Button>{" "}
-        {hasLiveVariables && <Button onPress={() => openPage("advice")}>Find good values</Button>}
-      </p>
       {run === null ? null : <MeasureResult run={run} />}
     </>
   );
-}
-
-function openPage(page: "sweep" | "advice"): void {
-  experimentStore.getState().verbs?.closePanel();
-  setPage(uiStore, page);
 }
 
 function SeedsForm() {

@@ -31,6 +31,7 @@ const TOOL_PAGES: readonly PageEntry[] = [
     hint: "A starting value and a tested range for each live variable",
     position: 9,
     isDialog: true,
+    keepsResults: true,
     linkedParams: ["until"],
   },
   {

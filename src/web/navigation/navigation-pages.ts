@@ -56,14 +56,14 @@ export function navigationOf(
   run: RunOutline,
   open?: PageId,
   processes: number = 0,
-  hasSearch: boolean = false,
+  hasResults: boolean = false,
 ): readonly NavigationPage[] {
   if (isSessionRun({ code: String(run.parameters?.[CODE_PARAMETER]) }))
     return playgroundNavigation(run, open);
   const applicable: readonly string[] = pagesOf(run);
-  const isUseful = ({ id, isDialog, replacedBy = "", processesMin = 0 }: PageEntry): boolean =>
+  const isUseful = ({ id, isDialog, keepsResults, replacedBy = "", processesMin = 0 }: PageEntry): boolean =>
     applicable.includes(id) &&
-    (!isDialog || (hasSearch && id === "advice")) &&
+    (!isDialog || (hasResults && keepsResults === true)) &&
     !applicable.includes(replacedBy) &&
     processes >= processesMin;
   const listed = PAGE_IDS.filter(

@@ -4,11 +4,13 @@ import { type FormEvent, type ReactNode, useEffect, useMemo, useState } from "re
 import { useStore } from "zustand";
 import { answerSearch } from "../../../analysis/experiments/search-answer.ts";
 import { advisedRun, planSearch } from "../../../analysis/experiments/search-plan.ts";
+import { searchCsv } from "../../../analysis/experiments/search-table.ts";
 import type { SearchAnswer, SearchPlan, SearchSpace } from "../../../analysis/experiments/search-types.ts";
 import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
 import { err, listed, pluralize, type Result, SECOND_US } from "../../../engine/base/index.ts";
 import { codeIn } from "../../../host/user-code.ts";
 import { RANGES_PARAMETER } from "../../../platform/tuning/model/index.ts";
+import { MenuButton } from "../../aria/menu-button.tsx";
 import type { PageProps } from "../../page.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { runStore, uiStore } from "../../state/hooks.ts";
@@ -16,6 +18,7 @@ import { addNotice, setPage } from "../../state/ui-store.ts";
 import { parseTime } from "../../state/url-state.ts";
 import { Button } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
+import { exportEntries } from "../sweep/export.ts";
 import type { BaseRun } from "../sweep/form.ts";
 import { dismissWayBack, focusPage, openMeasuredRun, pageOfRun, useBaseRun } from "../sweep/open-run.ts";
 import { adviceStore, type StartedSearch, startSearch, stopSearch } from "./advice-store.ts";
@@ -96,6 +99,7 @@ function AdvicePage({ space, params, setParams }: AdvicePageProps): ReactNode {
           </button>
           {hint && <span className="hint">{hint}</span>}
         </form>
+        {search && search.state.runs.length > 0 && <ExportMenu search={search} />}
         <Button onPress={() => setPage(uiStore, pageOfRun())}>Back to the run</Button>
       </div>
       {problem !== undefined && (
@@ -109,6 +113,22 @@ function AdvicePage({ space, params, setParams }: AdvicePageProps): ReactNode {
         <NoResults space={space} isStopped={search !== null} />
       )}
     </section>
+  );
+}
+
+function ExportMenu({ search: { plan, state } }: { readonly search: StartedSearch }): ReactNode {
+  const run = { scenario: plan.run.scenario, seed: plan.seeds.search, nowUs: plan.run.untilUs };
+  const writeCsv = (): string => searchCsv(answerSearch(plan, state), state);
+  return (
+    <MenuButton
+      label="Export"
+      groups={() => [
+        {
+          title: "Files",
+          entries: exportEntries("search", run, document.querySelector(".advice-results"), writeCsv),
+        },
+      ]}
+    />
   );
 }
 
@@ -127,7 +147,7 @@ function NoResults({
           ? "Stopped before the first result"
           : "Where should the agents start, and how far may they go?"
       }
-      reason={`The search repeats the open run with many values of ${names}. The answer is a starting value and a tested range.`}
+      reason={`The search repeats the open run with many values of ${names}. The answer is a starting value and a tested range. A link holds these settings, and the same search gives the same answer.`}
     />
   );
 }
@@ -183,7 +203,7 @@ function Results({ search }: { readonly search: StartedSearch }): ReactNode {
   };
   const runs = pluralize(state.runs.length, "run");
   return (
-    <>
+    <section className="advice-results html-figure" aria-label="Good values">
       <div className="card sweep-answer advice-answer" data-tone={toneOf(answer)}>
         <p role="status" aria-busy={status === "running"}>
           <strong>{text.headline}</strong> <span>{`${text.ends} ${text.detail}`.trim()}</span>
@@ -204,7 +224,7 @@ function Results({ search }: { readonly search: StartedSearch }): ReactNode {
       {answer.comparison.length > 0 && (
         <PolicyTable answer={answer} seeds={plan.seeds.comparison.length} onOpen={open} />
       )}
-    </>
+    </section>
   );
 }
 

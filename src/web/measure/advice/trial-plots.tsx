@@ -43,11 +43,20 @@ export function TrialPlots({ answer, onOpen }: TrialPlotsProps): ReactNode {
             ))}
           </select>
         )}
+        {!isSingle && figures.length > 1 && (
+          <h3 className="advice-chosen">{figureAxisTitle(answer, figure)}</h3>
+        )}
         <span className="part-hint">Click a dot to open its run.</span>
         <ul className="legend advice-legend" aria-label="Legend">
-          {answer.advice?.ranges.every(hasOneValue) === false && <li data-mark="range">range</li>}
+          {answer.advice?.ranges.every(hasOneValue) === false && (
+            <li data-mark="range">
+              <i />
+              range
+            </li>
+          )}
           {listLegend(answer).map(([mark, text]) => (
             <li key={mark} data-mark={mark}>
+              <i />
               {text}
             </li>
           ))}

@@ -1,24 +1,21 @@
-/** The Export menu of a sweep: its plot as an image, and its runs as CSV. */
+/** The Export menu of a sweep or a search: its figure as an image, and its runs as CSV. */
 
-import type { SweepAnswer } from "../../../analysis/experiments/sweep-answer.ts";
-import { sweepCsv } from "../../../analysis/experiments/sweep-table.ts";
 import type { MenuEntry } from "../../aria/menu.tsx";
 import { withCode } from "../../loading/retry.ts";
 import { saveFile } from "../../shell/save-file.ts";
-import type { StartedSweep } from "./sweep-store.ts";
 
 const IMAGES = [
   ["svg", "The plot, to scale or edit"],
   ["png", "The plot, for any document"],
 ] as const;
 
+/** `run` and `name` go into the files' names. */
 export function exportEntries(
-  page: Element | null,
-  { plan, runs }: StartedSweep,
-  answer: SweepAnswer,
+  name: "sweep" | "search",
+  run: { readonly scenario: string; readonly seed: number; readonly nowUs: number },
+  figure: Element | null | undefined,
+  writeCsv: () => string,
 ): readonly MenuEntry[] {
-  const { scenario, seeds, untilUs } = plan.sweep;
-  const figure = page?.querySelector("figure:has(.sweep-plot)");
   const images = IMAGES.map(([kind, description]) => ({
     title: kind.toUpperCase(),
     description,
@@ -27,12 +24,11 @@ export function exportEntries(
       withCode(
         "The export",
         () => import("../../figure-export/save-figure.ts"),
-        ({ saveImage }) =>
-          saveImage(kind, figure ? [figure] : [], { scenario, seed: seeds[0] ?? 0, nowUs: untilUs }),
+        ({ saveImage }) => saveImage(kind, figure ? [figure] : [], run),
       ),
   }));
   const saveCsv = (): void =>
-    saveFile(`mabeam-${scenario}-sweep.csv`, new Blob([sweepCsv(answer, runs)], { type: "text/csv" }));
+    saveFile(`mabeam-${run.scenario}-${name}.csv`, new Blob([writeCsv()], { type: "text/csv" }));
   return [
     ...images,
     { title: "CSV", description: "One row for each run, with all its results", run: saveCsv },

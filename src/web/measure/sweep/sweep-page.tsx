@@ -3,8 +3,10 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { answerSweep, type SweepAnswer } from "../../../analysis/experiments/sweep-answer.ts";
+import { sweepCsv } from "../../../analysis/experiments/sweep-table.ts";
 import { absentActionText, answerText } from "../../../analysis/experiments/sweep-text.ts";
 import { pluralize } from "../../../engine/base/index.ts";
+import type { MenuEntry } from "../../aria/menu.tsx";
 import { MenuButton } from "../../aria/menu-button.tsx";
 import type { PageProps } from "../../page.ts";
 import { useSession } from "../../shell/session-context.tsx";
@@ -64,7 +66,7 @@ export function PageComponent({ assigns: { factors }, params, setParams }: PageP
         {sweep && answer && sweep.runs.length > 0 && (
           <MenuButton
             label="Export"
-            groups={() => [{ title: "Files", entries: exportEntries(page.current, sweep, answer) }]}
+            groups={() => [{ title: "Files", entries: listExports(page.current, sweep, answer) }]}
           />
         )}
         <Button onPress={() => setPage(uiStore, pageOfRun())}>Back to the run</Button>
@@ -126,4 +128,16 @@ function toneOf(answer: SweepAnswer): "good" | "problem" | undefined {
   if (!isComplete || absentActionText(answer) !== undefined) return undefined;
   if (points.every(({ verdict }) => verdict !== "every_seed")) return "problem";
   return limits.length > 0 || points.some(({ isBest }) => isBest) ? "good" : undefined;
+}
+
+function listExports(
+  page: Element | null,
+  { plan, runs }: StartedSweep,
+  answer: SweepAnswer,
+): readonly MenuEntry[] {
+  const { scenario, seeds, untilUs } = plan.sweep;
+  const run = { scenario, seed: seeds[0] ?? 0, nowUs: untilUs };
+  return exportEntries("sweep", run, page?.querySelector("figure:has(.sweep-plot)"), () =>
+    sweepCsv(answer, runs),
+  );
 }
