@@ -232,7 +232,9 @@ describe("a bully election", () => {
       seed: 42,
     });
     const data = showRole(run);
-    expect(describePoint(data)).toBe("Role is :follower for 3 agents and :leader for 1. 1 agent is down.");
+    expect(describePoint(data)).toBe(
+      "Role is :follower for 3 agents and :leader for 1, while 1 agent is down.",
+    );
     expect(sequenceOf(data).lanes[1]?.gaps).toEqual([{ fromUs: 3_500_000, toUs: null }]);
     expect(data.offers.faults.at(-1)?.title).toBe("Crash the Raft leader");
     run.advance(8e6, Infinity);

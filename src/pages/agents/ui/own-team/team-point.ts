@@ -86,7 +86,7 @@ function describeCategories(field: CategoryField, rows: readonly OwnRow[]): stri
   const counted = copies > 0 ? `${counts}, counting ${pluralize(copies, "old copy", "old copies")}` : counts;
   if (down === 0) return counted;
   const absent = pluralize(down, "agent is down", "agents are down");
-  return living.length === 0 ? absent : `${counted}. ${absent}`;
+  return living.length === 0 ? absent : `${counted}, while ${absent}`;
 }
 
 function describeCounts({ name, lines }: CategoryField, rows: readonly OwnRow[]): string {
