@@ -158,12 +158,7 @@ export function createSession(options: SessionOptions): Session {
     runHash: () =>
       linkToNow(options, { ...options.uiStore.getState(), labs: null, course: null, playground: null }),
     resumePoint: follower.resumePoint,
-    async exportRun(format) {
-      // A seek passes through moments that the user has not asked for, and that end in the middle of an instant.
-      if (!(await afterSeek(options, async () => true))) return null;
-      const reply = await client.exportRun(format);
-      return report(reply) && reply.ok ? reply.value : null;
-    },
+    exportRun: (format) => exportAfterSeek(options, format, report),
     importJournal: (text) => importJournal(options, text, show),
     reopen: (untilUs) => reopen(options, session, untilUs),
     setHidden: waitWhileHidden(options),
@@ -243,6 +238,17 @@ function isOpen(address: Address, options: SessionOptions): boolean {
   if (runId !== undefined && runId !== opened?.id && isRunSaved(runId)) return false;
   const open = { ...currentAddress(options), ...opened };
   return isSameRun(withoutDefaults(address, options), withoutDefaults(open, options));
+}
+
+/** A seek passes through moments that the user has not asked for, and that end in the middle of an instant. */
+async function exportAfterSeek(
+  options: SessionOptions,
+  format: string,
+  report: (reply: Reply<unknown>) => boolean,
+): Promise<ExportFile | null> {
+  if (!(await afterSeek(options, async () => true))) return null;
+  const reply = await options.client.exportRun(format);
+  return report(reply) && reply.ok ? reply.value : null;
 }
 
 /** What the address bar says. */
