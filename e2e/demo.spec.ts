@@ -137,17 +137,19 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await page.keyboard.press("Escape");
   await button(page, "Resume the demo").press("Enter");
   await pass(page, "kill", "supervisor", "registry", "roadmap", "propose", "weigh");
-  await expect(scene(page, "contest")).toContainText("The agents disagree");
+  // The tally depends on the moment of the proposal, and so here on the machine. demo.long.test.ts checks it on a virtual clock.
+  await expect(scene(page, "contest")).toContainText(/The agents disagree|Each agent judges/);
+  const caption = await scene(page, "contest").locator(".demo-caption").innerText();
   // The presenter rewinds to answer a question. The second time, they also crash a node there.
   await page.getByRole("slider", { name: "Timeline position" }).click({ position: { x: 30, y: 10 } });
   await expect(scene(page, "contest")).toContainText("You have rewound");
   await page.keyboard.press("ArrowRight");
-  await expect(scene(page, "contest")).toContainText("The agents disagree");
+  await expect(scene(page, "contest")).toContainText(caption);
   await seek(page, 1.5);
   await page.evaluate(() => window.mabeam?.session.act({ kind: "crash_node", target: "n1" }));
   await expect(page).toHaveURL(/:kill:n\d/);
   await page.keyboard.press("ArrowRight");
-  await expect(scene(page, "contest")).toContainText("The agents disagree");
+  await expect(scene(page, "contest")).toContainText(caption);
   await expect(page).not.toHaveURL(/:kill:n\d/);
   await pass(page, "contest", "surge");
   await expect(scene(page, "overload")).toContainText("Watch the queues");
