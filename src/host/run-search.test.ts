@@ -133,6 +133,15 @@ describe("the advice", () => {
     expect(two.text.ends).toMatch(/^For size: .*above 5, .* bad events\. For other: /);
   });
 
+  test("says where the load stops telling the values apart", async () => {
+    const workers = variable("workers", 1, { min: 1, max: 8 });
+    const { text } = await search([workers], (value) => ({
+      bad: value < 3 ? 900 : 0,
+      tuned: 50 + Math.max(0, 5 - value) / 10,
+    }));
+    expect(text.ends).toContain("; all values from 5 to 8 gave the same result");
+  });
+
   test("does not depend on the order in which a round's runs finish", async () => {
     const [forwards, backwards] = await Promise.all([
       search([size], valley),

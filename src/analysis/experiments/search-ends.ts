@@ -26,8 +26,11 @@ export function explainEnds(
         .filter(({ values }) => gapTo(values[at]) > 0 && isInside(ranges, values.with(at, end.value)))
         .toSorted((a, b) => gapTo(a.values[at]) - gapTo(b.values[at]));
       const [next] = beyond;
-      if (next === undefined)
-        return { ...end, reason: grid.some((one) => gapTo(one) > 0) ? "untried" : "limit" };
+      if (next === undefined) {
+        const sameFrom = variables.length === 1 ? findPlateauStart(ranked, gapTo) : undefined;
+        const reason = grid.some((one) => gapTo(one) > 0) ? "untried" : "limit";
+        return { ...end, reason, ...(sameFrom !== undefined && { sameFrom }) };
+      }
       const worse = beyond.find(({ isGood }) => !isGood);
       if (worse === undefined || distanceBetween(variables, next.values, worse.values) > CLIFF_DISTANCE)
         return { ...end, reason: "unconfirmed" };
@@ -39,6 +42,21 @@ export function explainEnds(
       };
     });
   });
+}
+
+/** So many neighbouring values with exactly the same tuned metrics are no coincidence. */
+const PLATEAU_VALUES_MIN = 3;
+
+/** The value from which all trials up to an end gave the same result, as when the load never needs the last workers. */
+function findPlateauStart(
+  ranked: readonly RankedPoint[],
+  gapTo: (value: unknown) => number,
+): number | undefined {
+  const inwards = ranked.toSorted((a, b) => gapTo(b.values[0]) - gapTo(a.values[0]));
+  const count = inwards.findIndex(({ isGood, regret }) => !isGood || regret !== inwards[0]?.regret);
+  // Where all good values give one result, the metric does not depend on the variable.
+  if (count < PLATEAU_VALUES_MIN || !inwards[count]?.isGood) return undefined;
+  return Number(inwards[count - 1]?.values[0]);
 }
 
 function compareWithStart(

@@ -89,10 +89,12 @@ function describeEnds({ variables, advice, badTitle }: Facts): string {
 }
 
 function describeEnd(
-  { side, value, reason, worse }: RangeEnd,
+  { side, value, reason, worse, sameFrom }: RangeEnd,
   badTitle: string | null,
   isSingle: boolean,
 ): string {
+  if (sameFrom !== undefined)
+    return `all values from ${Math.min(sameFrom, value)} to ${Math.max(sameFrom, value)} gave the same result, so only another load can show which are safe`;
   if (reason === "limit") return `${value} is the variable’s ${side === "min" ? "minimum" : "maximum"}`;
   const beyond = `${side === "min" ? "below" : "above"} ${value}`;
   if (reason === "untried") return `nothing ${beyond} was tried${isSingle ? "" : " within the other ranges"}`;

@@ -44,6 +44,16 @@ function paint(name: "fill" | "stroke", colour: string): string {
 
 function boxShapes({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration): readonly string[] {
   const fill = paint("fill", style.backgroundColor);
+  const radius = Math.min(width, height) / 2;
+  // In a chart, a dot and a square can mean different things.
+  if (radius > 0 && !style.borderRadius.includes(" ") && Number.parseFloat(style.borderRadius) >= radius) {
+    const thickness = Number.parseFloat(style.borderTopWidth);
+    const stroke = thickness > 0 ? paint("stroke", style.borderTopColor) : "";
+    const dashes = DASHES[style.borderTopStyle] ?? "none";
+    const box = `x="${x}" y="${y}" width="${width}" height="${height}" rx="${radius}"`;
+    const outline = stroke && `${stroke} stroke-width="${thickness}" stroke-dasharray="${dashes}"`;
+    return fill || outline ? [`<rect ${box} ${fill || 'fill="none"'} ${outline}/>`] : [];
+  }
   const borders = (["Top", "Right", "Bottom", "Left"] as const).map((side) => {
     const thickness = Number.parseFloat(style[`border${side}Width`]);
     const stroke = thickness > 0 ? paint("stroke", style[`border${side}Color`]) : "";

@@ -30,7 +30,7 @@ export function groupInvariants(
   if (!entries.some(([id]) => id === "agents_run")) return [["", entries]];
   const own = entries.filter(([, { source = "" }]) => OWN_SOURCES.includes(source));
   return [
-    ["Your code", own],
+    ["Your code, on the newest copy of each agent", own],
     ["The platform that runs it", entries.filter((one) => !own.includes(one))],
   ];
 }
