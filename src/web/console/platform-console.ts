@@ -5,21 +5,23 @@ import { callsPlatform, PLATFORM_CODE_AT_US } from "../../analysis/console/platf
 import { pagesOf } from "../navigation/index.ts";
 import { untilState } from "../state/arrival.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
+import { isSameRunAs, type RunState } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
 import { isLocked, setPage, setParams } from "../state/ui-store.ts";
 import { evaluateAtEnd } from "./give-input.ts";
 import { findProposedVariable, runOnLandingRun } from "./landing-console.ts";
 
+type Assigns = RunState["assigns"];
+
 export async function runOnPlatform(session: Session, texts: readonly string[]): Promise<void> {
-  const { run } = runStore.getState().assigns;
+  const before = runStore.getState();
+  const { run } = before.assigns;
   const { labs, course, playground } = uiStore.getState();
   if (run?.cluster === undefined || labs !== null || course !== null || playground !== null)
     return void (await runOnLandingRun(session, texts));
   if (isLocked(uiStore, "tools")) return;
   uiStore.setState({ consoleOpen: true, editorOpen: false });
-  // The page reports a worker that fails meanwhile.
-  const state = await untilState(runStore, ({ assigns }) => assigns.console !== undefined).catch(() => null);
-  const shown = state?.assigns.console;
+  const shown = (await untilInRun(before, ({ console }) => console !== undefined))?.console;
   if (shown === undefined) return;
   if (!shown.hasPlatform) return void (await runOnLandingRun(session, texts));
   const variable = findProposedVariable(texts);
@@ -27,12 +29,20 @@ export async function runOnPlatform(session: Session, texts: readonly string[]):
   if (pagesOf(run).includes("overview")) setPage(uiStore, "overview");
   if (run.nowUs < PLATFORM_CODE_AT_US) {
     await session.goOn(PLATFORM_CODE_AT_US, true);
-    await untilState(runStore, ({ assigns }) => (assigns.run?.nowUs ?? 0) >= PLATFORM_CODE_AT_US).catch(
-      () => null,
-    );
+    if (!(await untilInRun(before, (now) => (now.run?.nowUs ?? 0) >= PLATFORM_CODE_AT_US))) return;
     if (run.playing) await session.transport({ kind: "play" });
   }
   await evaluateAtEnd(session, shown.nodes.find(({ status }) => status === "up")?.name ?? shown.node, texts);
+}
+
+/** Undefined if the user opens another run or closes the console first, or if the worker fails, which the page reports. */
+async function untilInRun(
+  before: RunState,
+  holds: (assigns: Assigns) => boolean,
+): Promise<Assigns | undefined> {
+  const isLeft = (now: RunState): boolean => !isSameRunAs(before, now) || !uiStore.getState().consoleOpen;
+  const state = await untilState(runStore, (now) => isLeft(now) || holds(now.assigns)).catch(() => null);
+  return state === null || isLeft(state) ? undefined : state.assigns;
 }
 
 /** Does nothing with any other text. */
