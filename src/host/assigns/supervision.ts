@@ -56,6 +56,8 @@ export interface ExitedRow
   readonly isBack: boolean;
   /** A new worker has taken its place in a pool, and has its row. */
   readonly isRefilled: boolean;
+  /** It was no supervisor's child. `parent` does not tell, because it is also the node once the supervisor is gone. */
+  readonly wasUnsupervised: boolean;
 }
 
 /** A link or monitor of the focused process. */

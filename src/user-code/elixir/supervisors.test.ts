@@ -232,6 +232,19 @@ test("unsupervised processes are drawn, and each exit has its cause", async () =
   ]);
 });
 
+test("only a process that had no supervisor is drawn as stopped without one", async () => {
+  const loose = await open(LOOSE);
+  expect(drawn(loose.kill("Store"))).toContain("Store stopped, no supervisor");
+  const { run, render, kill } = await open(`{:ok, top} = DynamicSupervisor.start_link(name: :top)
+job = %{id: :job, restart: :temporary, start: {Agent, :start_link, [fn -> 0 end, [name: :job]]}}
+{:ok, pid} = DynamicSupervisor.start_child(top, job)
+spawn(fn -> Process.monitor(pid); receive do: (_ -> Process.sleep(3000); DynamicSupervisor.stop(top)) end)`);
+  expect(drawn(kill("job"))).toContain("job stopped");
+  // The supervisor has now stopped too, so the job is drawn directly below its node.
+  run.advance(run.world.nowUs + 3e6, Number.POSITIVE_INFINITY);
+  expect(drawn(render())).toContain("job stopped");
+});
+
 test("the process without a supervisor is named, because a linked one is told before", async () => {
   const { kill } = await open(`{:ok, bank} = Agent.start(fn -> 0 end, name: Bank)
 Process.register(spawn(fn -> Process.link(bank); Process.sleep(:infinity) end), :teller)`);

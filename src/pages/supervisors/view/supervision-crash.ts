@@ -241,6 +241,7 @@ function placeExits(exits: readonly Exit[], rows: Rows, living: ReturnType<typeo
       isIncidental: isRuntimeProcess({ name: exit.address, label: exit.label }),
       isBack: exit.successor !== undefined,
       isRefilled: exit.successor?.isRefill === true,
+      wasUnsupervised: exit.spec === undefined,
     };
   });
 }

@@ -132,18 +132,13 @@ function noteOf(
   const { crash, preview, failover } = assigns;
   const { id, state = "stopped", backlog, kind, depth, isIncidental } = entry;
   const waiting = backlog ? `${formatCount(backlog)} in mailbox` : "";
-  // A process that is gone has no state, and is placed directly below its node if it had no supervisor.
-  if (
-    entry.state === undefined &&
-    entry.parent === options.node &&
-    !options.isCompact &&
-    kind !== "supervisor"
-  )
+  const exit = crash?.exited.find((one) => one.id === id);
+  // A process that is gone has no state.
+  if (entry.state === undefined && exit?.wasUnsupervised && !options.isCompact && kind !== "supervisor")
     return { note: "stopped, no supervisor", tone: "bad" };
   if (state !== "running")
     return { note: waiting ? `${state}, ${waiting}` : state, tone: state === "stopped" ? "bad" : "warning" };
   if (waiting) return { note: waiting, tone: "warning" };
-  const exit = crash?.exited.find((one) => one.id === id);
   const isForecast = options.isSelected && preview?.row === options.subject;
   const mark = isForecast ? preview?.marks[id] : undefined;
   const summary = options.isCompact ? (entry.summary ?? "") : undefined;
