@@ -15,12 +15,19 @@ function findAccepted({ decision }: Facts): string | undefined {
   return decision?.outcome === "accepted" ? decision.changes[0]?.to : undefined;
 }
 
+/** Whether the agents accepted a larger size that improved every figure that they measured. */
+function isGainForAll(facts: Facts): boolean {
+  const { changes = [], effects = [] } = facts.decision ?? {};
+  const isLarger = Number(findAccepted(facts)) > Number(changes[0]?.from);
+  return isLarger && effects.length > 0 && effects.every(({ isGain }) => isGain);
+}
+
 /** Replaces the last caption once the three runs have been measured. */
 export function describeResult({ untuned, agents, fixed }: BaselineCosts): string {
   const savedPercent = Math.floor(100 * (1 - agents.failed / untuned.failed));
   const gain =
     savedPercent > 0
-      ? `Without warning, the agents cut failed requests by ${savedPercent}%.`
+      ? `The agents had no warning, and cut failed requests by ${savedPercent}%.`
       : "In this run, the agents did not reduce failed requests.";
   if (fixed.failed >= agents.failed) return `${gain} The best fixed size had no fewer failures.`;
   const isSlower = (fixed.normalMs ?? 0) > (agents.normalMs ?? Infinity);
@@ -55,9 +62,9 @@ export const CAPTIONS = {
       ? `Fixed: the agents chose a batch size of ${findAccepted(facts)}. Capacity is now above the traffic.`
       : "Capacity is what the cluster can answer.",
   reason: (facts) =>
-    findAccepted(facts) === undefined
-      ? "Each agent judges the same measurements by its own interest."
-      : `Why ${findAccepted(facts)} now? Under load, small batches let the queues grow. This size answers faster, so every interest gains.`,
+    isGainForAll(facts)
+      ? `Why ${findAccepted(facts)} now? Under load, small batches let the queues grow. This size answers faster, so every interest gains.`
+      : "Each agent judges the same measurements by its own interest.",
   rewind: () => "Telemetry has recorded everything. Rewind to the worst second.",
   past: () => "Every process, queue and model is exactly as it was.",
   end: () =>

@@ -133,6 +133,7 @@ function expectIncidentSteps({ overload, trial, vote, election, log, recovery, r
   // The accepted size was faster than the old one in its trial, and nobody voted against it.
   const { shown, findings } = reason.page.data;
   expect.soft([shown.number, shown.against]).toEqual([decision.proposal, 0]);
+  expect.soft(reason.captions.at(-1)).toContain("every interest gains");
   expect.soft(findings.pooled.after).toBeLessThan(findings.pooled.before);
   expect.soft(past.all[0].nowUs).toBe(incident.impact.worstUs);
   expect.soft(past.all[0].clients.failed).toBeGreaterThan(0);
@@ -261,3 +262,16 @@ test("a paused demo waits, and so does one that a speaker has turned", { timeout
   director.takeOver(1);
   expect(await sceneAfter(14)).toBe("draw");
 });
+
+test("a press that meets the demo's own turn skips no scene, and the next one counts", async () => {
+  const { director, tick } = await openDemo(1);
+  // The demo opens another run for this scene, so its own turn takes a while.
+  while ((await tick())[0].id !== "draw");
+  expect(director.progress.getState().isOpening).toBe(true);
+  director.takeOver(1);
+  while (director.progress.getState().isOpening) await tick();
+  for (let ticks = 0; ticks < 6; ticks++) expect((await tick())[0].id).toBe("draw");
+  director.takeOver(1);
+  for (let ticks = 0; ticks < 6; ticks++) await tick();
+  expect((await tick())[0].id).toBe("answer");
+}, 600_000);

@@ -6,7 +6,7 @@ import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
 import { runStore } from "../../../web/state/hooks.ts";
 import { EMPTY_RUN } from "../../../web/state/run-store.ts";
-import { describeResult } from "./captions.ts";
+import { CAPTIONS, describeResult } from "./captions.ts";
 import { createDirector } from "./director.ts";
 import { SCENES } from "./scenes.ts";
 import { useKeys } from "./use-keys.ts";
@@ -41,12 +41,22 @@ test("the conclusion claims only what the three runs show", () => {
   const cost = (failed, normalMs) => ({ failed, late: 0, normalMs });
   const costs = { untuned: cost(5_473, 54), agents: cost(1_063, 63), fixed: cost(34, 100) };
   expect(describeResult(costs)).toBe(
-    "Without warning, the agents cut failed requests by 80%. A size fixed with hindsight fails less, but is slower at normal traffic.",
+    "The agents had no warning, and cut failed requests by 80%. A size fixed with hindsight fails less, but is slower at normal traffic.",
   );
   expect(describeResult({ ...costs, fixed: cost(34, 60) })).toMatch(/fails less\.$/);
   expect(describeResult({ untuned: cost(0, 54), agents: cost(0, 63), fixed: cost(0, 100) })).toBe(
     "In this run, the agents did not reduce failed requests. The best fixed size had no fewer failures.",
   );
+});
+
+test("the reason claims a gain for all only of a larger size that was better in every figure", () => {
+  const claims = (to, ...gains) => {
+    const effects = gains.map((isGain) => ({ isGain }));
+    const decision = { outcome: "accepted", changes: [{ from: "4", to }], effects };
+    return CAPTIONS.reason({ decision }).includes("every interest gains");
+  };
+  expect(claims("12", true, true)).toBe(true);
+  expect([claims("12", true, false), claims("2", true, true), claims("12")]).toEqual([false, false, false]);
 });
 
 test("closed while its run is still opening, the run plays at normal speed", async () => {
