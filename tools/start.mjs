@@ -5,16 +5,20 @@ import { dist, ensureBuilt } from "./build/build.mjs";
 import { ensureInstalled } from "./install.mjs";
 import { serveUntilStopped } from "./static-server.mjs";
 
-const { port, host, ...unknown } = parseArgs({
+const { values, positionals } = parseArgs({
   options: { port: { type: "string" }, host: { type: "string" } },
   strict: false,
-}).values;
+});
+const { port, host, ...unknown } = values;
 
 await ensureInstalled();
 
 try {
   for (const name of Object.keys(unknown))
     process.stderr.write(`The option "${name}" is ignored: npm start knows only --port and --host.\n`);
+  // Without "--", npm keeps the option's name for itself and passes on only its value.
+  for (const word of positionals)
+    process.stderr.write(`"${word}" is ignored. Options follow "--", as in: npm start -- --port 3000\n`);
   const address = { port: readPort(), host: readSetting(host, "host") };
   await ensureBuilt();
   await serveUntilStopped(dist, address);

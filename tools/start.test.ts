@@ -7,6 +7,7 @@ it.each([
   [["--port", "70000"], "80", '--port must be a number from 0 to 65535, not "70000"'],
   [[], "none", 'PORT must be a number from 0 to 65535, not "none"'],
   [["--host"], "80", "--host needs a value"],
+  [["3000"], "none", '"3000" is ignored. Options follow "--"'],
   [["--open"], "none", 'The option "open" is ignored'],
 ])("npm start with %j and PORT=%s says what is wrong", (args, PORT, message) => {
   const options = { encoding: "utf8", env: { ...process.env, PORT }, timeout: 60_000 } as const;
