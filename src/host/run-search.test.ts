@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { answerSearch } from "../analysis/experiments/search-answer.ts";
+import { explainEnds } from "../analysis/experiments/search-ends.ts";
 import { listGrid } from "../analysis/experiments/search-grid.ts";
 import { planSearch } from "../analysis/experiments/search-plan.ts";
 import { listCorners } from "../analysis/experiments/search-ranges.ts";
@@ -140,6 +141,18 @@ describe("the advice", () => {
       tuned: 50 + Math.max(0, 5 - value) / 10,
     }));
     expect(text.ends).toContain("; all values from 5 to 8 gave the same result");
+  });
+
+  test("does not blame an end for a trial whose other variable lay outside its range", () => {
+    const ranges = ["size", "other"].map((name) => ({ name, start: 3, min: 2, max: 5 }));
+    const reasonWith = (values) => {
+      const ranked = [
+        { values: [3, 3], isGood: true, runs: [] },
+        { values, isGood: false, runs: [] },
+      ];
+      return explainEnds(planOf([size, other]), ranked, ranges)[1].reason;
+    };
+    expect([reasonWith([6, 4]), reasonWith([6, 90])]).toEqual(["worse", "untried"]);
   });
 
   test("does not depend on the order in which a round's runs finish", async () => {
