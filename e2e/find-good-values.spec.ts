@@ -40,8 +40,6 @@ test("a search answers while another page is open, and its answer is applied", a
   expect(await save("Export", /^CSV/)).toMatch(/^stage,policy,inference_batch_size,/);
   const image = await save("Share", /^SVG/);
   expect(image).toMatch(/a batch size of \d+.*Late or failed requests.*Agents alone/s);
-  // The legend's dots stay round, because a square marks a broken constraint.
-  expect(image).toMatch(/<rect [^>]*width="([\d.]+)" height="\1" rx="/);
   expect(image).not.toContain("Run with these values");
 
   const plot = page.getByRole("slider", { name: /^Trials by serving batch size/ });

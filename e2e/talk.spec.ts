@@ -114,6 +114,16 @@ for (const viewport of [
     expect(await cut(".event-log :has(> .event-time), .event-sentence[data-input=true]")).toEqual([]);
   });
 
+test("in presentation mode, a card's Why? shows the causes, and leaving clears the address", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/platform?t=6&do=2:kill:n2&present=1");
+  await page.getByRole("button", { name: "Why?" }).first().press("Enter");
+  await expect(page.getByRole("complementary", { name: "Inspector" })).toContainText("You crashed n2.");
+  await page.locator(".present-leave").click();
+  await expect(page).not.toHaveURL(/present=1/);
+});
+
 test("Escape closes what is open and clears the selection, and then leaves presentation mode", async ({
   page,
 }) => {

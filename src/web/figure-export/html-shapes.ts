@@ -1,6 +1,6 @@
 /**
  * Copies a figure that is laid out in HTML as plain SVG: its backgrounds, borders, text and inner SVG elements.
- * Shadows, gradients and rounded corners are left out.
+ * Shadows, gradients and rounded corners are left out, but a dot stays round.
  */
 
 import { escapeXml, plainContents, resolveColour } from "./plain-svg.ts";

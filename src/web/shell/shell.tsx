@@ -1,6 +1,7 @@
 /** The shell's layout. It renders once; state that changes per frame is read by the small components that show it. */
 
 import { useEffect } from "react";
+import { ACTION_TARGET } from "../../analysis/incident/incident.ts";
 import { LiveSlot } from "../../teaching/class/ui/live/live-slot.tsx";
 import { TeachSlot } from "../../teaching/class/ui/teach/teach-slot.tsx";
 import { LessonSlot } from "../../teaching/lessons/ui/lesson-slot.tsx";
@@ -13,6 +14,7 @@ import { SavedSlot } from "../saved/saved-slot.tsx";
 import { partsOff } from "../state/display.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
+import type { UiState } from "../state/ui-store.ts";
 import { Announcer } from "./announcer.tsx";
 import { ConsoleSlot } from "./console-slot.tsx";
 import { DemoSlot } from "./demo-slot.tsx";
@@ -56,17 +58,26 @@ export function Shell({ session }: { readonly session: Session }) {
   );
 }
 
+/** Presentation mode has no inspector, except to answer "Why?" about an action or an event. Events answers that itself. */
+function showsWhyWhilePresenting({ display, selection, lens, demoOpen, carried }: UiState): boolean {
+  if (display.frame !== "present" || display.hide.includes("inspector")) return false;
+  if (demoOpen || carried.deck !== undefined || selection === null) return false;
+  return selection.startsWith(ACTION_TARGET) || (selection.includes("#") && lens !== "events");
+}
+
 function Frame() {
   useShortcuts();
   useEffect(rescueFocus, []);
   const display = useUi((state) => state.display);
   const isInCourse = useUi((state) => state.course !== null);
+  const isWhyAsked = useUi(showsWhyWhilePresenting);
+  const off = partsOff(display).filter((part) => part !== "inspector" || !isWhyAsked);
   // Set on the root element, so that the text size also applies to pictures.
   useEffect(() => {
     document.documentElement.dataset["frame"] = display.frame;
   }, [display.frame]);
   return (
-    <div className="shell" data-off={partsOff(display).join(" ")}>
+    <div className="shell" data-off={off.join(" ")}>
       <button type="button" className="shell-skip" onClick={focusPage}>
         Skip to main content
       </button>

@@ -82,7 +82,7 @@ export interface AddressFollower {
 }
 
 const PLACES = ["lens", "labs", "course", "playground"] as const;
-const IN_ADDRESS = [...PLACES, "selection", "lesson", "carried"] as const;
+const IN_ADDRESS = [...PLACES, "selection", "lesson", "carried", "display"] as const;
 
 /** A reload does not start the demo again, so the address of its run opens the whole dashboard, at normal speed. */
 function withoutDemoFrame(address: Address, { demoOpen, display }: UiState): Address {

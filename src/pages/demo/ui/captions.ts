@@ -24,7 +24,10 @@ function isGainForAll(facts: Facts): boolean {
 
 /** Replaces the last caption once the three runs have been measured. */
 export function describeResult({ untuned, agents, fixed }: BaselineCosts): string {
-  const savedPercent = Math.floor(100 * (1 - agents.failed / untuned.failed));
+  const savedPercent = Math.min(
+    agents.failed > 0 ? 99 : 100,
+    Math.round(100 * (1 - agents.failed / untuned.failed)),
+  );
   const gain =
     savedPercent > 0
       ? `The agents had no warning, and cut failed requests by ${savedPercent}%.`

@@ -41,7 +41,7 @@ test("the conclusion claims only what the three runs show", () => {
   const cost = (failed, normalMs) => ({ failed, late: 0, normalMs });
   const costs = { untuned: cost(5_473, 54), agents: cost(1_063, 63), fixed: cost(34, 100) };
   expect(describeResult(costs)).toBe(
-    "The agents had no warning, and cut failed requests by 80%. A size fixed with hindsight fails less, but is slower at normal traffic.",
+    "The agents had no warning, and cut failed requests by 81%. A size fixed with hindsight fails less, but is slower at normal traffic.",
   );
   expect(describeResult({ ...costs, fixed: cost(34, 60) })).toMatch(/fails less\.$/);
   expect(describeResult({ untuned: cost(0, 54), agents: cost(0, 63), fixed: cost(0, 100) })).toBe(
