@@ -103,7 +103,7 @@ test("doing what each caption asks advances the demo, with one large subject in 
   );
   const wins = (column: number) => page.locator(".baselines dl").nth(column).locator('[data-best="true"] dt');
   await expect(wins(2)).toHaveText(["Failed requests", "Late answers"]);
-  await expect(scene(page, "end")).toContainText(/the agents cut failed requests by \d+%.*fails less, but/);
+  await expect(scene(page, "end")).toContainText(/cut failed requests by \d+%.*fails less, but/);
   await expect(page.locator(".demo-ways .button")).toHaveText(["Try it yourself", "Explore this run"]);
   expect((await readRun(page))?.nowUs).toBe(latestUs);
   expect(await axeFindings(page)).toEqual([]);
@@ -139,7 +139,7 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await pass(page, "kill", "supervisor", "registry", "roadmap", "propose", "weigh");
   // The tally depends on the moment of the proposal, and so here on the machine. demo.long.test.ts checks it on a virtual clock.
   await expect(scene(page, "contest")).toContainText(/The agents disagree|Each agent judges/);
-  const caption = await scene(page, "contest").locator(".demo-caption").innerText();
+  const caption = await scene(page, "contest").innerText();
   // The presenter rewinds to answer a question. The second time, they also crash a node there.
   await page.getByRole("slider", { name: "Timeline position" }).click({ position: { x: 30, y: 10 } });
   await expect(scene(page, "contest")).toContainText("You have rewound");

@@ -114,14 +114,14 @@ test("the capacity after a change is not read from the time of a later value", (
   expect([2.5e6, 1.9e6].map(capacityUntil)).toEqual([2_000, null]);
 });
 
-test("a capacity is not told if the clients got over twice as many answers", () => {
-  const toldWith = (capacity) => {
-    const { seconds, objectiveMs } = clientsWith(0, 0, 0, 0, 0, 0);
+test("a capacity is not told if the clients got over twice as many answers for three seconds", () => {
+  const toldWith = (capacity, last) => {
+    const { seconds, objectiveMs } = clientsWith(0, 0, 0, 0, 0, 0, last);
     const clients = {
       objectiveMs,
       seconds: seconds.map((one) => ({ ...one, capacity, agreedCapacity: capacity })),
     };
     return readImpact({ clients, proposals: [] }, { atUs: 4e6, settledUs: 6e6 }).capacityBefore;
   };
-  expect([500, 499].map(toldWith)).toEqual([500, null]);
+  expect([toldWith(500, 0), toldWith(499, 0), toldWith(499, 100)]).toEqual([500, null, 499]);
 });

@@ -74,6 +74,8 @@ export function countCost(seconds: Seconds): Pick<Impact, "failed" | "late"> {
 
 /** A user's gauge of the capacity can be wrong. It is not told if the clients got over this many times as many answers. */
 const ANSWERS_PER_CAPACITY_MAX = 2;
+/** One second proves nothing: a trial may have raised the capacity, and ended before the gauge was read. */
+const DISPROVING_SECONDS = 3;
 
 function readCapacities(
   { seconds }: Clients,
@@ -92,13 +94,16 @@ function readCapacities(
       endUsOf(one) >= fromUs + MEASURED_AFTER_US && endUsOf(one) <= toUs ? (one.agreedCapacity ?? []) : [],
     );
   const stated = measuredBetween(changesUs.findLast((us) => us < atUs) ?? -Infinity, atUs).at(-1);
-  const next = seconds.find((one) => endUsOf(one) >= atUs + SECOND_US);
-  const answersMax = ANSWERS_PER_CAPACITY_MAX * Math.max(stated ?? 0, next?.capacity ?? Infinity);
-  const before = (next?.succeeded ?? 0) > answersMax ? undefined : stated;
+  const next = seconds.filter((one) => endUsOf(one) >= atUs + SECOND_US).slice(0, DISPROVING_SECONDS);
+  const beyond = next.filter(
+    ({ succeeded, capacity }) =>
+      succeeded > ANSWERS_PER_CAPACITY_MAX * Math.max(stated ?? 0, capacity ?? Infinity),
+  );
+  const before = beyond.length === DISPROVING_SECONDS ? undefined : stated;
   const [after] = measuredBetween(changedUs, changesUs.find((us) => us > changedUs) ?? Infinity);
   const first = seconds.find((one) => endUsOf(one) >= atUs + SECOND_US / 2);
   // A surge may begin too late in `first` to show there. Released chapters check the words of runs without a team.
-  const whole = run?.world.scenario.hasTeamBesideService ? next : undefined;
+  const whole = run?.world.scenario.hasTeamBesideService ? next[0] : undefined;
   return {
     capacityBefore: before ?? null,
     capacityAfter: changesUs.includes(changedUs) ? (after ?? null) : null,
