@@ -119,7 +119,12 @@ test("in presentation mode, a card's Why? shows the causes, and leaving clears t
 }) => {
   await openPage(page, "#/run/platform?t=6&do=2:kill:n2&present=1");
   await page.getByRole("button", { name: "Why?" }).first().press("Enter");
-  await expect(page.getByRole("complementary", { name: "Inspector" })).toContainText("You crashed n2.");
+  const inspector = page.getByRole("complementary", { name: "Inspector" });
+  await expect(inspector).toContainText("You crashed n2.");
+  const [beside, answer] = [await page.locator(".page-area").boundingBox(), await inspector.boundingBox()];
+  expect((beside?.x ?? 0) + (beside?.width ?? Infinity)).toBeLessThanOrEqual(answer?.x ?? 0);
+  await expect(page.locator(".present-leave")).toBeHidden();
+  await inspector.getByRole("button", { name: /^Close/ }).click();
   await page.locator(".present-leave").click();
   await expect(page).not.toHaveURL(/present=1/);
 });
