@@ -4,7 +4,7 @@ import { expect, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openPage, readRun } from "./page.ts";
 import { test } from "./test.ts";
-import { openPaused, seek } from "./virtual-time.ts";
+import { advanceUntil, holdRuns, openPaused, seek } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -115,6 +115,8 @@ test("doing what each caption asks advances the demo, with one large subject in 
 test("with keys only, a digit is drawn, the notes follow, and Escape leaves the run as it is until the demo resumes", {
   tag: "@gate",
 }, async ({ page }) => {
+  // The vote depends on the moment of the proposal, so only seeks and skipped scenes may move the run.
+  await holdRuns(page);
   await startDemo(page);
   expect(await axeFindings(page)).toEqual([]);
   await page.keyboard.press("?");
@@ -128,7 +130,7 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   const pad = page.getByRole("application", { name: "Drawing pad" });
   for (const key of ["Space", "ArrowDown", "ArrowDown", "ArrowDown", "Enter"]) await pad.press(key);
   await expect(scene(page, "answer")).toBeVisible();
-  await expect(page.getByRole("status", { name: "Prediction" })).toHaveText(/\d/);
+  await advanceUntil(page.getByRole("status", { name: "Prediction" }), { text: /\d/ });
   await notes.keyboard.press("PageDown");
   await expect(notes.getByRole("heading")).toHaveText("3/9 Kill an agent");
   await notes.close();
@@ -137,8 +139,7 @@ test("with keys only, a digit is drawn, the notes follow, and Escape leaves the 
   await page.keyboard.press("Escape");
   await button(page, "Resume the demo").press("Enter");
   await pass(page, "kill", "supervisor", "registry", "roadmap", "propose", "weigh");
-  // The tally depends on the moment of the proposal, and so here on the machine. demo.long.test.ts checks it on a virtual clock.
-  await expect(scene(page, "contest")).toContainText(/The agents disagree|Each agent judges/);
+  await expect(scene(page, "contest")).toContainText("The agents disagree");
   const caption = await scene(page, "contest").innerText();
   // The presenter rewinds to answer a question. The second time, they also crash a node there.
   await page.getByRole("slider", { name: "Timeline position" }).click({ position: { x: 30, y: 10 } });

@@ -10,6 +10,12 @@ import { eventually, KEYS } from "./webdriver.mjs";
 const RUN = "mabeam.runStore.getState().assigns.run";
 const DISK = "mabeam.runStore.getState().assigns.timeline.recording.disk";
 const PAUSED = "#/run/supervision-basics?t=0.1";
+const IGNORE_PLAY = `(() => {
+  const { client } = window.mabeam;
+  const { transport } = client;
+  client.transport = (command) => transport(command.kind === "play" ? { kind: "pause" } : command);
+  window.allowPlay = () => void (client.transport = transport);
+})()`;
 const SOLUTIONS = "src/scenarios/otp/supervision/labs/supervised-counter/solutions";
 
 /** @type {Readonly<Record<string, (tab: Tab) => Promise<string | void>>>} */
@@ -75,6 +81,8 @@ export const TASKS = {
   async demo(tab) {
     await tab.open(PAUSED);
     await tab.clickButton("3-minute demo");
+    // The vote depends on the moment of the proposal, so until then only the skipping of scenes may move the run.
+    await tab.evaluate(IGNORE_PLAY);
     // From here on, only an action or a key ends a scene.
     await tab.clickButton("Take over");
     await passScenes(tab, "alone", "team");
@@ -84,6 +92,7 @@ export const TASKS = {
     await tab.waitForText(".story-cards", /Others find it again/);
     await passScenes(tab, "registry", "roadmap", "propose", "weigh");
     await waitForScene(tab, "contest", /The agents disagree/);
+    await tab.evaluate("window.allowPlay()");
     await passScenes(tab, "contest", "surge", "overload", "trial");
     await waitForScene(tab, "vote", /Time is stopped/);
     await tab.click(`//section[@aria-label="Demo"]//button[contains(., "Crash the leader")]`);

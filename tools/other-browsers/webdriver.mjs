@@ -87,13 +87,19 @@ export class Tab {
   }
 
   /**
-   * Clicks the middle of a part of a picture. WebKit's driver takes an SVG group for "not interactable".
+   * Clicks the middle of a part of a picture, once it has stopped moving. WebKit's driver takes an SVG group for "not interactable".
    *
    * @type {(xpath: string) => Promise<void>}
    */
   async clickInPicture(xpath) {
-    const element = await eventually(() => this.send("element", { using: "xpath", value: xpath }));
-    const box = await this.evaluate("arguments[0].getBoundingClientRect().toJSON()", element);
+    let before = "";
+    const box = await eventually(async () => {
+      const element = await this.send("element", { using: "xpath", value: xpath });
+      const now = await this.evaluate("arguments[0].getBoundingClientRect().toJSON()", element);
+      if (JSON.stringify(now) === before) return now;
+      before = JSON.stringify(now);
+      throw new Error(`${xpath} keeps moving`);
+    });
     const actions = [
       { type: "pointerMove", x: Math.round(box.x + box.width / 2), y: Math.round(box.y + box.height / 2) },
       ...["pointerDown", "pointerUp"].map((type) => ({ type, button: 0 })),
