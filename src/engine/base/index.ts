@@ -19,7 +19,7 @@ export { createLanes, lanesToHex, mix, mixNumber, mixString } from "./lanes.ts";
 export { listed, listedUpTo } from "./listed.ts";
 export { memoizeByName, memoizeByObject, prefixed } from "./memoize.ts";
 export { editDistance, nearestName } from "./nearest-name.ts";
-export { labelAgent, labelNode, nodeName } from "./node-name.ts";
+export { isEventId, labelAgent, labelNode, nodeName } from "./node-name.ts";
 export { parseJson } from "./parse-json.ts";
 export { percentText } from "./percent.ts";
 export { pluralize } from "./pluralize.ts";

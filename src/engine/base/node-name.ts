@@ -14,3 +14,8 @@ export function labelNode(index: number, outsideNode: number | undefined): strin
 export function labelAgent(name: string, form: "number" | "words" = "number"): string {
   return name.replace(/^agent_0*(\d+)$/, form === "words" ? "agent $1" : "$1");
 }
+
+/** Whether an id is that of a node's event, such as "n1#2041". */
+export function isEventId(id: string | null | undefined): id is `${string}#${string}` {
+  return id?.includes("#") === true;
+}

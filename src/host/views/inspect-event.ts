@@ -2,7 +2,7 @@
 
 import { formatTime } from "../../analysis/figures/numbers.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
-import { nodeName } from "../../engine/base/index.ts";
+import { isEventId, nodeName } from "../../engine/base/index.ts";
 import type { EventId } from "../../engine/kernel/index.ts";
 import { valueText } from "../../engine/world/messages.ts";
 import type { InspectorAssigns } from "../assigns/views.ts";
@@ -47,7 +47,7 @@ export function inspectEvent(context: WhyContext, event: EventId): InspectorAssi
       {
         name: "Cause",
         value: row.cause ?? "none",
-        target: row.cause?.includes("#") === true ? row.cause : null,
+        target: isEventId(row.cause) ? row.cause : null,
       },
       { name: "Kind", value: row.kind, target: null },
       { name: "Id", value: id, target: null },

@@ -2,6 +2,7 @@
 
 import { useEffect } from "react";
 import { ACTION_TARGET } from "../../analysis/incident/incident.ts";
+import { isEventId } from "../../engine/base/index.ts";
 import { LiveSlot } from "../../teaching/class/ui/live/live-slot.tsx";
 import { TeachSlot } from "../../teaching/class/ui/teach/teach-slot.tsx";
 import { LessonSlot } from "../../teaching/lessons/ui/lesson-slot.tsx";
@@ -62,7 +63,7 @@ export function Shell({ session }: { readonly session: Session }) {
 function showsWhyWhilePresenting({ display, selection, lens, demoOpen, carried }: UiState): boolean {
   if (display.frame !== "present" || display.hide.includes("inspector")) return false;
   if (demoOpen || carried.deck !== undefined || selection === null) return false;
-  return selection.startsWith(ACTION_TARGET) || (selection.includes("#") && lens !== "events");
+  return selection.startsWith(ACTION_TARGET) || (isEventId(selection) && lens !== "events");
 }
 
 function Frame() {

@@ -7,6 +7,7 @@
  * - K, P, X and C carry no knowledge of the domain: they press the inspector's action with that key.
  */
 
+import { isEventId } from "../../engine/base/index.ts";
 import type { Transport } from "../../host/protocol.ts";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { PAGE_ENTRIES, PAGE_IDS, type PageId, pathOf } from "../navigation/index.ts";
@@ -275,7 +276,7 @@ function openWhy(context: ShortcutContext): void {
     setPage(uiStore, "events");
   };
   const { selection } = uiStore.getState();
-  if (selection === null || selection.includes("#")) whenExact(runStore, () => explain(selection));
+  if (selection === null || isEventId(selection)) whenExact(runStore, () => explain(selection));
   else withInspector(context, ({ why }) => explain(why?.event));
 }
 

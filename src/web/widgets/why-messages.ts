@@ -4,6 +4,7 @@
  */
 
 import { type Language, languageOf } from "../../analysis/narration/language.ts";
+import { isEventId } from "../../engine/base/index.ts";
 import type { EventRow, WhyAssigns, WhyFold, WhyStep } from "../../host/assigns/views.ts";
 import { formatCount, formatDuration, formatTime } from "./format.ts";
 
@@ -99,7 +100,7 @@ export function gapText(sinceCauseUs: number, language: Language): string {
 
 /** Whether a step can be selected: an input or the start is no event of a node. */
 export function isEvent(row: EventRow): boolean {
-  return row.id.includes("#");
+  return isEventId(row.id);
 }
 
 /** How many causes, over what time. */

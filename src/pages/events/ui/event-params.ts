@@ -31,11 +31,6 @@ export function readEventParams(params: Readonly<Record<string, unknown>>): Even
   };
 }
 
-/** Whether an id is that of an event: "n1#2041". */
-export function isEventId(id: string | null): id is string {
-  return id?.includes("#") === true;
-}
-
 /** The kinds shown after one chip was pressed. */
 export function toggleKind(kinds: readonly string[], kind: string): readonly string[] {
   return kinds.includes(kind) ? kinds.filter((other) => other !== kind) : [...kinds, kind];

@@ -2,7 +2,9 @@
  * The key events over time, above a list that the user chooses. The log has domain events or the raw trace, newest first, beside the causes
  * of the selected one. It follows the run until the user scrolls or moves in it, then pauses and counts newer events.
  */
+
 import { type ReactNode, useCallback, useEffect } from "react";
+import { isEventId } from "../../../engine/base/index.ts";
 import type { MarkKind, WhyAssigns } from "../../../host/assigns/views.ts";
 import { useWidth } from "../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../web/page.ts";
@@ -16,7 +18,7 @@ import type { IncidentSpan } from "../view/event-digest.ts";
 import { EventFilters } from "./event-filters.tsx";
 import { EventLanes } from "./event-lanes.tsx";
 import { EventLog } from "./event-log.tsx";
-import { type EventParams, isEventId, LIMIT_STEP, nextLimit, readEventParams } from "./event-params.ts";
+import { type EventParams, LIMIT_STEP, nextLimit, readEventParams } from "./event-params.ts";
 import { useLog } from "./use-log.ts";
 import { WhyPanel } from "./why-panel.tsx";
 import "./events.css";

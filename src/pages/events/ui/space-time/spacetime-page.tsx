@@ -4,7 +4,9 @@
  *
  * The worker reads the traces and computes the vector clocks. The page draws that data under the current camera.
  */
+
 import { useCallback, useEffect, useRef, useState } from "react";
+import { isEventId } from "../../../../engine/base/index.ts";
 import { useWidth } from "../../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
@@ -83,7 +85,7 @@ export function PageComponent(props: PageProps<"spacetime">) {
         onGo={(event) => void session.transport({ kind: "seek_event", event })}
         onClear={() => {
           push({ other: "" });
-          if (selection?.includes("#") === true) select(null);
+          if (isEventId(selection)) select(null);
         }}
       />
     </section>
@@ -113,7 +115,7 @@ function useSelection(
   push: (params: Params) => void,
 ) {
   const shown = useRef<string | null>(null);
-  const isEvent = selection?.includes("#") === true;
+  const isEvent = isEventId(selection);
   useEffect(() => {
     canvasController.select(selection);
     push({ select: isEvent ? selection : "", with: selection?.startsWith("<") === true ? selection : "" });

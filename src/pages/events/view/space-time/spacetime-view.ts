@@ -9,6 +9,7 @@
 import { NO_EVENT } from "../../../../analysis/causality/causal-log.ts";
 import { foldLocal, layersOf } from "../../../../analysis/causality/folding.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
+import { isEventId } from "../../../../engine/base/index.ts";
 import { parsePid } from "../../../../engine/world/input.ts";
 import type { SpacetimeAssigns, SpacetimeMode } from "../../../../host/assigns/spacetime.ts";
 import { type LiveView, numberParam, textParam, type ViewParams } from "../../../../host/live-view.ts";
@@ -153,7 +154,7 @@ function answersOf(known: Remembered<Answers>, kept: Kept, params: ViewParams): 
       focus: at === NO_EVENT ? null : focusAt(kept, at),
       other: at === NO_EVENT || otherAt === NO_EVENT ? null : pairOf(kept, at, otherAt),
       point: pointAt === NO_EVENT ? null : eventAt(kept, pointAt),
-      missing: select.includes("#") && at === NO_EVENT ? select : null,
+      missing: isEventId(select) && at === NO_EVENT ? select : null,
       table: count === null ? null : { from: first, rows: rowsOf(kept, { first, count }, at) },
     };
   });
