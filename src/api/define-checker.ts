@@ -8,7 +8,7 @@ import type {
   WorldView,
 } from "../engine/world/checkers/checker.ts";
 import { Cell } from "../engine/world/checkers/memory/memory.ts";
-import { watch } from "../engine/world/checkers/watch.ts";
+import { type WatchOptions, watch } from "../engine/world/checkers/watch.ts";
 import type { DomainEvent } from "../engine/world/domain-log.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import { AgentStatesCache, agentStatesOf } from "./features/agent-states.ts";
@@ -121,6 +121,14 @@ interface CheckerDefinition<Memory> {
  * (await runScenario(scenario)).invariants[0]?.violation; // => "fell from 0 to -1"
  */
 export function defineChecker<Memory = undefined>(definition: CheckerDefinition<Memory>): Checker {
+  return buildChecker(definition);
+}
+
+/** `defineChecker` for a language that knows more about a violation than its message. */
+export function buildChecker<Memory>(
+  definition: CheckerDefinition<Memory>,
+  readFacts?: WatchOptions["factsOf"],
+): Checker {
   refuseUnknown("defineChecker", definition, ["id", "title", "memory", "check", "fromMs", "healthyForMs"]);
   const { id, title = id, check } = definition;
   if (typeof id !== "string" || typeof check !== "function")
@@ -131,7 +139,14 @@ export function defineChecker<Memory = undefined>(definition: CheckerDefinition<
   const waits = (fromMs ?? healthyForMs) !== undefined && {
     waitsFor: { fromUs: 1_000 * (fromMs ?? 0), healthyUs: 1_000 * (healthyForMs ?? 0) },
   };
-  return { id, title, source: "defineChecker", ...waits, create: (world) => watchCluster(world, definition) };
+  return {
+    id,
+    title,
+    source: "defineChecker",
+    isOwn: true,
+    ...waits,
+    create: (world) => watchCluster(world, definition, readFacts),
+  };
 }
 
 const WAIT_MS_MAX = 3_600_000;
@@ -139,7 +154,11 @@ const WAIT_MS_MAX = 3_600_000;
 /** Enough to show a misspelling, however many names a check makes up. */
 const ABSENT_NAMES_MAX = 5;
 
-function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Memory>): RunningChecker {
+function watchCluster<Memory>(
+  world: WorldView,
+  definition: CheckerDefinition<Memory>,
+  readFacts: WatchOptions["factsOf"],
+): RunningChecker {
   const { id, check, fromMs, healthyForMs } = definition;
   const gate = (fromMs ?? healthyForMs) === undefined ? undefined : new CheckerGate(world, definition);
   const memory = new Cell(definition.memory as Memory);
@@ -172,6 +191,7 @@ function watchCluster<Memory>(world: WorldView, definition: CheckerDefinition<Me
       agentStates.memory,
       ...(gate?.memory ?? []),
     ],
+    ...(readFacts && { factsOf: readFacts }),
     isUndecided: () => gate?.whyWaiting() !== undefined,
     whyIdle() {
       const waiting = gate?.whyWaiting();

@@ -21,11 +21,12 @@
  * @format Agents in Elixir
  */
 
-import { type Context, type Module, Raise, type Term } from "../../engine/kernel/index.ts";
+import { type Context, type Module, Raise, type RaiseClass, type Term } from "../../engine/kernel/index.ts";
+import type { Violation } from "../../engine/world/checkers/checker.ts";
 import { APPLICATION, observe } from "../project/observe.ts";
 import { printValue } from "../project/print-values.ts";
 import { externalFun } from "../runtime/closures.ts";
-import { NO_PROCESS, type TracedRaise, traced } from "../runtime/errors.ts";
+import { NO_PROCESS, TracedRaise, traced } from "../runtime/errors.ts";
 import { Execution, enter, CALLS_MAX as PROCESS_CALLS_MAX, takeWait } from "../runtime/execution.ts";
 import { MACHINE, type Scheduler, waitFor } from "../runtime/machine.ts";
 import { type Definition, findExported, type Program } from "../runtime/modules.ts";
@@ -60,6 +61,7 @@ const REASON_LENGTH_MAX = 300;
 const ENDLESS = `endless loop: it was stopped after ${CALLS_MAX / 1e6} million calls`;
 const NO_NETWORK =
   "agent.neighbours exists only with the option network, as in use MABEAM.Agent, network: :ring";
+const READ_ONLY = "an invariant cannot use processes or tables";
 const WAITS =
   "a callback cannot wait, as Process.sleep, receive, GenServer.call and MABEAM.Coordination do; use Process.send_after(self(), message, ms), send_to/2, variable/1 or propose/2";
 
@@ -76,19 +78,20 @@ export class CallbackError extends Error {
 export const printed = (term: Term, program: Program, limit = TEXT_LENGTH_MAX): string =>
   printValue(term, limit, program) ?? "an unprintable term";
 
-/**
- * Creates an error at the topmost line of the user's code in the stack, or else at the callback's first line. Lines of `mabeam.ex`
- * are skipped: that file is the platform's API, which a console compiles together with the user's code.
- */
+/** The topmost line of the user's code. `mabeam.ex` is skipped: it is the platform's API, which a console compiles with the user's code. */
+function findOwnPlace(stack: Tuple = []): ReturnType<typeof placeOf> | undefined {
+  return stack.map(placeOf).find(({ line, file }) => line > 0 && file !== "mabeam.ex");
+}
+
+/** Creates an error at the topmost line of the user's code in the stack, or else at the callback's first line. */
 export function callbackError(
   kind: AgentKind,
   name: Callback,
   reason: string,
   stack: Tuple = [],
 ): CallbackError {
-  const places = stack.map(placeOf).filter(({ line, file }) => line > 0 && file !== "mabeam.ex");
   const first = kind.callback(name) ?? kind.callback("init");
-  const { file = kind.file, line = first?.line ?? 1 } = places[0] ?? {};
+  const { file = kind.file, line = first?.line ?? 1 } = findOwnPlace(stack) ?? {};
   return new CallbackError(reason, {
     file,
     line,
@@ -263,7 +266,7 @@ export function runResult(
     if (!(thrown instanceof Raise)) throw thrown;
     const raised = traced(thrown);
     const reason = isEndless(raised) ? ENDLESS : describeRaise(raised, program);
-    const place = (itemsOf(raised.stack) ?? []).map(placeOf).find(({ line }) => line > 0);
+    const place = findOwnPlace(itemsOf(raised.stack));
     const at = place === undefined ? "" : `${place.file}:${place.line}: `;
     throw new Error(
       at + reason.replace(NO_PROCESS, "a result cannot use processes, tables or random values"),
@@ -278,26 +281,30 @@ export function runResult(
 
 /**
  * Checks an invariant outside any process. `memory` is the term that an invariant with two arguments keeps between checks.
- * Returns the next such term if the invariant holds, and otherwise the message of the violation.
+ * Returns the next such term if the invariant holds, and otherwise the violation.
  */
 export function runInvariant(
   team: Team,
   { definition: { module, name, arity } }: AgentInvariant,
   memory: Term,
   host: InvariantHost,
-): { readonly memory: Term } | string {
+): { readonly memory: Term } | Pick<Violation, "text" | "exception"> {
   const how = { program: team.program, callsMax: CALLS_MAX };
   try {
     return withHost(team, host, () => {
       const states = observe("Elixir.MABEAM.Agent", "states", [module], how);
       const args = arity === 1 ? [states] : [states, memory];
-      const [, value] = observe(APPLICATION, "check", [module, name, args], how) as Tuple;
-      if (isBinary(value))
-        return textOf(value).replace(NO_PROCESS, "an invariant cannot use processes or tables");
-      return { memory: arity === 1 ? null : (value as Tuple).at(-1) };
+      const [, value, failure] = observe(APPLICATION, "check", [module, name, args], how) as Tuple;
+      if (!isBinary(value)) return { memory: arity === 1 ? null : (value as Tuple).at(-1) };
+      const text = textOf(value).replace(NO_PROCESS, READ_ONLY);
+      if (failure === undefined) return { text };
+      const raised = new TracedRaise(...(failure as [RaiseClass, Term, Term]));
+      const { file = null, line = null } = findOwnPlace(itemsOf(raised.stack)) ?? {};
+      const reason = describeRaise(raised, team.program).replace(NO_PROCESS, READ_ONLY);
+      return { text, exception: { reason, file, line } };
     });
   } catch (thrown) {
-    if (thrown instanceof Raise && isEndless(thrown)) return `${name}: ${ENDLESS}`;
+    if (thrown instanceof Raise && isEndless(thrown)) return { text: `${name}: ${ENDLESS}` };
     throw thrown;
   }
 }

@@ -74,6 +74,7 @@ export const applicationRuns: Checker = {
   title:
     "The application starts and does not stop by itself, and the workload does not fail unless a fault excuses it.",
   source: SOURCE,
+  isOwn: true,
   create(world) {
     const hasStarted = new Cell(false);
     const exits = world.distribution && new ApplicationExits(world);
@@ -218,5 +219,11 @@ export function checkerOf(definition: Definition, program: Program): Checker {
   const id = definition.name.slice("invariant_".length);
   const words = id.replaceAll("_", " ");
   const title = `${words.charAt(0).toUpperCase()}${words.slice(1)}.`;
-  return { id, title, source: SOURCE, create: (world) => watchInvariant(world, definition, program) };
+  return {
+    id,
+    title,
+    source: SOURCE,
+    isOwn: true,
+    create: (world) => watchInvariant(world, definition, program),
+  };
 }

@@ -12,6 +12,7 @@ export interface CheckState {
   readonly id: string;
   readonly title: string;
   readonly source: string;
+  readonly isOwn?: true;
   readonly checked: number;
   /** False while the run has given it nothing to compare, so that it neither holds nor fails. */
   readonly isApplicable: boolean;
@@ -126,10 +127,18 @@ class SideBySide implements Checks {
 
   states(): readonly CheckState[] {
     return this.running.map(({ checked, isApplicable, violation, whyIdle, warning: readWarning }, i) => {
-      const { id, title, source } = this.checkers[i] as Checker;
+      const { id, title, source, isOwn } = this.checkers[i] as Checker;
       const because = Object.hasOwn(this.expected, id) ? this.expected[id] : undefined;
       const warning = readWarning?.();
-      const state = { id, title, source, checked, isApplicable, ...(warning && { warning }) };
+      const state = {
+        id,
+        title,
+        source,
+        checked,
+        isApplicable,
+        ...(isOwn && { isOwn }),
+        ...(warning && { warning }),
+      };
       if (violation === undefined && Object.hasOwn(this.incomplete, id))
         return { ...state, isApplicable: false, isIncomplete: true, violation, whyIdle: this.incomplete[id] };
       if (!isApplicable && whyIdle !== undefined) return { ...state, violation, whyIdle: whyIdle() };

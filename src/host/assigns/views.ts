@@ -184,8 +184,8 @@ export interface NarrationLine {
 
 export interface InvariantLight {
   readonly title: string;
-  /** Where it is stated: a paper, a manual, or the API with which a user has written it. */
-  readonly source?: string;
+  /** Present if it checks a user's code. */
+  readonly isOwn?: true;
   readonly checked: number;
   /** Present while the run has given it nothing to compare. */
   readonly applicable?: false;

@@ -69,7 +69,7 @@ function lightsOf(run: Run): Record<string, InvariantLight> {
   for (const {
     id,
     title,
-    source,
+    isOwn,
     checked,
     isApplicable,
     violation,
@@ -81,9 +81,9 @@ function lightsOf(run: Run): Record<string, InvariantLight> {
     const found = violation === undefined ? null : shown(violation, violation.text);
     lights[id] = {
       title,
-      source,
       checked,
       violation: found,
+      ...(isOwn && { isOwn }),
       ...(expected && { expectedFailure: expected }),
       ...(!isApplicable && { applicable: false }),
       ...(whyIdle !== undefined && { whyIdle }),

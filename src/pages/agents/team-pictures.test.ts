@@ -245,9 +245,7 @@ describe("a bully election", () => {
 
   test("the list of invariants keeps the platform's apart", async () => {
     const { run } = await playModel("bully.ex", BULLY, { seconds: 0 });
-    const lights = run.checks
-      .states()
-      .map(({ id, title, source }) => [id, { title, source, checked: 0, violation: null }] as const);
+    const lights = run.checks.states().map((state) => [state.id, { ...state, violation: null }] as const);
     const [own, platform] = groupInvariants(lights).map(([, group]) => group.map(([id]) => id));
     expect(own).toEqual(["one_leader", "agents_run"]);
     expect(platform).toContain("raft_election_safety");
@@ -260,6 +258,8 @@ describe("a bully election", () => {
     ],
     ["Enum.sum([s, 1])", /^The invariant one_leader has an error in its code, line 43: \(ArithmeticError\)/],
     ["s.role", undefined],
+    ["throw(s.role)", /^The invariant one_leader has an error in its code, line 43: \(throw\) :candidate$/],
+    ["send(self(), s)", /line 43: .*an invariant cannot use processes or tables/],
   ])("only an exception in an invariant is an error with a line: %s", async (filter, sentence) => {
     const { run } = await playModel("bully.ex", BULLY.replace("s.role == :leader", filter));
     const { mistake } = show(run);

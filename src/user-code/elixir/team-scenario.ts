@@ -5,7 +5,7 @@
 
 import { listAgents, propose, readMetric, sendToAgent } from "../../api/agents.ts";
 import { readParameter } from "../../api/configuration.ts";
-import { type Checker, type Cluster, defineChecker } from "../../api/define-checker.ts";
+import { buildChecker, type Checker, type Cluster } from "../../api/define-checker.ts";
 import { defineFeature } from "../../api/define-feature.ts";
 import { definePlatform } from "../../api/define-platform.ts";
 import type { AgentFacts, AgentOptions, ResultFacts, Scalar } from "../../api/feature-options.ts";
@@ -42,6 +42,7 @@ import {
   voteOf,
 } from "../../elixir/platform/index.ts";
 import type { Context, Node, Term } from "../../engine/kernel/index.ts";
+import type { Violation } from "../../engine/world/checkers/checker.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import {
   adaptScenario,
@@ -174,39 +175,48 @@ function hasTeamBegun(cluster: Cluster, nodes: readonly Node[], feature: string)
 function checkerOf(team: Team, invariant: AgentInvariant, feature: string): Checker {
   const { id, options } = invariant;
   const words = id.replaceAll("_", " ");
-  const on = (nodes: readonly Node[] = []): Checker =>
-    defineChecker<Evaluation | null>({
-      id,
-      title: `${words.charAt(0).toUpperCase()}${words.slice(1)}.`,
-      ...options,
-      memory: null,
-      check(cluster, last) {
-        if (
-          last.value === null
-            ? !hasTeamBegun(cluster, nodes, feature)
-            : isCurrent(last.value, cluster, feature)
-        )
+  const on = (nodes: readonly Node[] = []): Checker => {
+    // Set by the check that finds a violation, and read before any other check runs.
+    let facts: Pick<Violation, "exception"> = {};
+    return buildChecker<Evaluation | null>(
+      {
+        id,
+        title: `${words.charAt(0).toUpperCase()}${words.slice(1)}.`,
+        ...options,
+        memory: null,
+        check(cluster, last) {
+          if (
+            last.value === null
+              ? !hasTeamBegun(cluster, nodes, feature)
+              : isCurrent(last.value, cluster, feature)
+          )
+            return undefined;
+          const [node] = nodes;
+          const states: Record<string, States> = {};
+          let nowMs: number | null = null;
+          const result = runInvariant(team, invariant, last.value?.memory ?? null, {
+            agents: (kind) => namesOn(node, kind),
+            parameter: (name) => node && RUN_PARAMETERS.valuesIn(node)[0]?.[name],
+            nowUs() {
+              nowMs = nowMsOf(cluster);
+              return cluster.nowUs;
+            },
+            states(kind) {
+              states[kind] = cluster.agentStates(feature, kind);
+              return states[kind];
+            },
+          });
+          if ("text" in result) {
+            facts = result.exception ? { exception: result.exception } : {};
+            return result.text;
+          }
+          last.value = { states, nowMs, memory: result.memory };
           return undefined;
-        const [node] = nodes;
-        const states: Record<string, States> = {};
-        let nowMs: number | null = null;
-        const result = runInvariant(team, invariant, last.value?.memory ?? null, {
-          agents: (kind) => namesOn(node, kind),
-          parameter: (name) => node && RUN_PARAMETERS.valuesIn(node)[0]?.[name],
-          nowUs() {
-            nowMs = nowMsOf(cluster);
-            return cluster.nowUs;
-          },
-          states(kind) {
-            states[kind] = cluster.agentStates(feature, kind);
-            return states[kind];
-          },
-        });
-        if (typeof result === "string") return result;
-        last.value = { states, nowMs, memory: result.memory };
-        return undefined;
+        },
       },
-    });
+      () => facts,
+    );
+  };
   // The checker gets the world's nodes, because it reads the team and the run's parameters from a node's code.
   return { ...on(), source: "MABEAM.Agent", create: (world) => on(world.nodes).create(world) };
 }

@@ -19,8 +19,6 @@ const URGENCY: Readonly<Record<Light, number>> = {
   inapplicable: 4,
 };
 
-const OWN_SOURCES = ["Your own agents", "MABEAM.Agent", "MABEAM.Simulation", "defineChecker"];
-
 type Entry = readonly [id: string, light: InvariantLight];
 
 /** A user's team may have a leader and elections of its own, so its run keeps the platform's invariants apart. */
@@ -28,7 +26,7 @@ export function groupInvariants(
   entries: readonly Entry[],
 ): readonly (readonly [heading: string, readonly Entry[]])[] {
   if (!entries.some(([id]) => id === "agents_run")) return [["", entries]];
-  const own = entries.filter(([, { source = "" }]) => OWN_SOURCES.includes(source));
+  const own = entries.filter(([, { isOwn }]) => isOwn);
   return [
     ["Your code, on the newest copy of each agent", own],
     ["The platform that runs it", entries.filter((one) => !own.includes(one))],

@@ -203,7 +203,7 @@ defmodule :elixir_application do
     text
   end
 
-  # `{:ok, memory}`, or `{:error, text}`. `memory` is `{}` for an invariant that takes none.
+  # `{:ok, memory}`, `{:error, text}`, or `{:error, text, {kind, reason, stacktrace}}` if it raises. `memory` is `{}` for an invariant that takes none.
   def check(simulation, name, memory) do
     case apply(simulation, name, Tuple.to_list(memory)) do
       {:ok, next} when memory != {} -> {:ok, {next}}
@@ -214,7 +214,7 @@ defmodule :elixir_application do
       other -> {:error, "#{name} must return :ok or {:error, message}, got: #{inspect(other)}"}
     end
   catch
-    kind, reason -> {:error, "#{name} failed: " <> :elixir_process.format_failure(kind, reason, __STACKTRACE__)}
+    kind, reason -> {:error, "#{name} failed: " <> :elixir_process.format_failure(kind, reason, __STACKTRACE__), {kind, reason, __STACKTRACE__}}
   end
 
   def boot_with_variables(variables, main, plan) do

@@ -27,6 +27,12 @@ export interface Violation {
   readonly event: EventId | undefined;
   /** The modules that a user's supervisors were given as children, and that do not exist. */
   readonly missingChildren?: readonly string[];
+  /** Present if a user's invariant has raised, which says nothing on whether it holds. The place is null outside the user's code. */
+  readonly exception?: {
+    readonly reason: string;
+    readonly file: string | null;
+    readonly line: number | null;
+  };
 }
 
 /**
@@ -120,6 +126,8 @@ export interface Checker {
   readonly title: string;
   /** Where it comes from, e.g. "Raft paper §5.2". */
   readonly source: string;
+  /** Present if it checks a user's code, and not the simulator or the platform. */
+  readonly isOwn?: true;
   /** Present if it compares only from some time on, and in a cluster that has been healthy for so long. Every seed of a campaign must let it compare. */
   readonly waitsFor?: { readonly fromUs: number; readonly healthyUs: number };
   create(world: WorldView): RunningChecker;

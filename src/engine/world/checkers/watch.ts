@@ -25,7 +25,7 @@ export interface WatchOptions {
   /** The sequence number of the event to blame. Default: the newest in the trace. */
   readonly blame?: (node: Node) => number;
   /** Further data for a violation, read when it is found, because its node may stop afterwards. */
-  readonly factsOf?: (node: Node) => Pick<Violation, "missingChildren">;
+  readonly factsOf?: (node: Node) => Pick<Violation, "missingChildren" | "exception">;
   /** The check runs only when one of these matches. */
   readonly subscriptions?: readonly Subscription[];
 }

@@ -65,6 +65,7 @@ export const agentsRun: Checker = {
   id: "agents_run",
   title: "No callback of an agent fails.",
   source: "Your own agents",
+  isOwn: true,
   create(world) {
     const hasFailed = new Cell(false);
     return watch({

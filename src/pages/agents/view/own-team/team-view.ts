@@ -109,22 +109,13 @@ function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamDa
   };
 }
 
-/** Reads the run's first violation, if its text is an exception in Elixir's format: a banner, and a line for each frame of the stack. */
+/** Reads the run's first violation, if it is an exception in the invariant's own code. */
 function readInvariantError({ checks }: Run): InvariantError | null {
   const [first] = checks
     .states()
     .flatMap(({ id, violation }) => (violation ? { ...violation, id } : []))
     .sort((a, b) => a.atUs - b.atUs);
-  const [, reason, stack = ""] =
-    /^\w+[?!]? failed: \*\* (.*?)((?:\n +\S+:\d+: .*)?)$/s.exec(first?.text ?? "") ?? [];
-  if (first === undefined || reason === undefined) return null;
-  const [, file = null, line] = /^ +(?!mabeam\.ex)(\S+):(\d+): /m.exec(stack) ?? [];
-  return {
-    invariant: first.id,
-    reason: reason.replace(/\s+/g, " ").trim(),
-    file,
-    line: line === undefined ? null : Number(line),
-  };
+  return first?.exception ? { invariant: first.id, ...first.exception } : null;
 }
 
 function readNewestCrash({ world }: Run, rows: readonly OwnRow[]): OwnTeamData["crash"] {
