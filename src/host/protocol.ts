@@ -93,6 +93,8 @@ export type Transport =
   | { readonly kind: "seek"; readonly us: number; readonly id?: number }
   /** To just after an event ("n1#2041") of the open branch, paused. */
   | { readonly kind: "seek_event"; readonly event: string }
+  /** To just after this many events of the open branch, paused. That can be in the middle of an instant. */
+  | { readonly kind: "seek_count"; readonly events: number }
   /** To the previous or next mark of the timeline that is at least this important. */
   | { readonly kind: "seek_mark"; readonly direction: -1 | 1; readonly importance: 1 | 2 | 3 }
   /** Opens another branch where it was left, or at `us`. */

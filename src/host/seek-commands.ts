@@ -40,6 +40,8 @@ export function seekOf(timeline: Timeline, transport: Transport): Answer {
         return refuse(`"${transport.event}" is not an event of this run; events are named like n1#2041`);
       return goTo(timeline, { kind: "event", ...event });
     }
+    case "seek_count":
+      return goTo(timeline, { kind: "count", events: transport.events });
     case "seek_mark":
       return goToMark(timeline, transport.direction, transport.importance);
     case "branch": {

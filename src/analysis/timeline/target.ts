@@ -1,4 +1,4 @@
-/** Where to go in a run: a time, an exact place, or just after an event of a node's trace. */
+/** Where to go in a run: a time, an exact place, a number of handled events, or just after an event of a node's trace. */
 
 import type { Run } from "../run/run.ts";
 import { isBefore, type Moment, momentOf, type Place } from "./checkpoint.ts";
@@ -7,6 +7,7 @@ export type Target =
   /** Everything up to this time has happened. */
   | { readonly kind: "time"; readonly us: number }
   | { readonly kind: "moment"; readonly moment: Moment }
+  | { readonly kind: "count"; readonly events: number }
   | { readonly kind: "event"; readonly node: number; readonly seq: number };
 
 export function isReached(target: Target, run: Run): boolean {
@@ -15,6 +16,8 @@ export function isReached(target: Target, run: Run): boolean {
       return run.world.nowUs >= target.us && run.world.nextTimeUs() > target.us;
     case "moment":
       return !isBefore(momentOf(run), target.moment);
+    case "count":
+      return run.world.events >= target.events;
     case "event":
       return (run.world.nodes[target.node]?.trace.seq ?? 0) >= target.seq;
   }
@@ -27,6 +30,8 @@ export function isAhead(target: Target, checkpoint: Place): boolean {
       return checkpoint.nowUs <= target.us;
     case "moment":
       return !isBefore(target.moment, checkpoint);
+    case "count":
+      return checkpoint.events <= target.events;
     case "event":
       return (checkpoint.traceSeqs[target.node] ?? 0) < target.seq;
   }
@@ -40,6 +45,8 @@ export function isBehind(target: Target, run: Run): boolean {
       return world.nowUs > target.us;
     case "moment":
       return isBefore(target.moment, momentOf(run));
+    case "count":
+      return world.events > target.events;
     case "event":
       return (world.nodes[target.node]?.trace.seq ?? 0) >= target.seq;
   }

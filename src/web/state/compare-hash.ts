@@ -1,16 +1,22 @@
 /** Compares the state hash after a journal's replay with the recorded one, if there is one, and reports the result either way. */
 
+import type { Client } from "../../host/client.ts";
+import type { JournalRun } from "./journal-file.ts";
 import type { RunStore } from "./run-store.ts";
 import { addNotice, addRunProblem, type UiStore } from "./ui-store.ts";
 import { writeSeconds } from "./virtual-time.ts";
 
 /** Waits for the replay to finish, reports any violation, and compares once. Gives up silently if the user moves on first. */
 export function compareHash(
-  runStore: RunStore,
-  uiStore: UiStore,
-  wanted: { readonly untilUs: number; readonly hash: string },
+  {
+    client,
+    runStore,
+    uiStore,
+  }: { readonly client: Client; readonly runStore: RunStore; readonly uiStore: UiStore },
+  wanted: Pick<JournalRun, "untilUs" | "events" | "hash">,
 ): void {
   let hasToldViolation = false;
+  let hasSteppedBack = false;
   const stop = runStore.subscribe(({ assigns: { run } }) => {
     if (run === undefined || run.seekPercent !== null) return;
     const broken = Object.values(run.invariants).find(({ violation }) => violation !== null);
@@ -20,9 +26,14 @@ export function compareHash(
       const { atUs, text } = broken.violation;
       addRunProblem(uiStore, `This journal violates an invariant at t ${writeSeconds(atUs)} s: ${text}`);
     }
-    if (run.nowUs < wanted.untilUs) return;
+    if (hasSteppedBack ? run.events !== wanted.events : run.nowUs < wanted.untilUs) return;
     if (run.nowUs > wanted.untilUs || run.playing) return stop();
-    if (run.hashAtUs !== wanted.untilUs) return;
+    if (run.hashAtUs !== run.nowUs) return;
+    // The replay has finished its last instant, but the journal of a single step can end in the middle of it.
+    if (wanted.hash !== "" && wanted.events !== undefined && run.events > wanted.events) {
+      hasSteppedBack = true;
+      return void client.transport({ kind: "seek_count", events: wanted.events });
+    }
     stop();
     const where = `replayed to t ${writeSeconds(wanted.untilUs)} s${broken && !hasToldViolation ? ", where it violates an invariant" : ""}`;
     if (wanted.hash === "") addNotice(uiStore, "info", `Journal ${where}.`);

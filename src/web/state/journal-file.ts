@@ -18,13 +18,14 @@ export interface JournalRun extends RunSettings {
   /** Where the run was when it was written down, and its hash there; empty if it has none of this engine. */
   readonly untilUs: number;
   readonly hash: string;
+  readonly events: number | undefined;
 }
 
 /** The run inside a journal file, or a sentence about what is wrong with the file. */
 export function parseJournal(text: string): Parsed<JournalRun> {
   const journal = format.parseJournal(text);
   if (!journal.ok) return { ok: false, error: refusal(journal.error) };
-  const { scenario, seed, inputs, untilUs, parameters, defects } = journal.value;
+  const { scenario, seed, inputs, untilUs, events, parameters, defects } = journal.value;
   const hash = format.otherEngineNote(journal.value) === undefined ? journal.value.hash : "";
   for (const [reference, embedded] of Object.entries(journal.value.attachments ?? {}))
     attach(fileNameOf(reference), embedded);
@@ -32,7 +33,7 @@ export function parseJournal(text: string): Parsed<JournalRun> {
     ...(Object.keys(parameters).length === 0 ? {} : { parameters }),
     ...(defects === undefined ? {} : { defects }),
   };
-  return { ok: true, value: { scenario, seed, inputs, untilUs, hash, ...settings } };
+  return { ok: true, value: { scenario, seed, inputs, untilUs, events, hash, ...settings } };
 }
 
 /** A failing test is about the order of its operations, which take microseconds. False for any other run. */

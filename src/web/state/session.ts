@@ -284,20 +284,20 @@ async function importJournal(
   text: string,
   open: (address: Address) => Promise<boolean>,
 ): Promise<void> {
-  const { runStore, uiStore } = options;
+  const { uiStore } = options;
   const { pageOfProject, parseJournal, prepareForInterleaving } = await loadCode(
     () => import("./journal-file.ts"),
   );
   const parsed = parseJournal(text);
   if (!parsed.ok) return addNotice(uiStore, "problem", parsed.error);
   uiStore.setState({ labs: null });
-  const { untilUs, hash, ...run } = parsed.value;
+  const { untilUs, events, hash, ...run } = parsed.value;
   const { parameters: _replaced, defects: _planted, ...now } = currentAddress(options);
   const address = { ...now, ...run, selection: null, atUs: untilUs, untilUs: null };
   const lens = prepareForInterleaving(run, uiStore)
     ? "events"
     : (pageOfProject(run) ?? pageThatApplies(address));
-  if (await open({ ...address, lens })) compareHash(runStore, uiStore, { untilUs, hash });
+  if (await open({ ...address, lens })) compareHash(options, { untilUs, events, hash });
 }
 
 /** The address of another scenario or seed, from the start. A scenario that is named gets its preset, even if it is open already. */

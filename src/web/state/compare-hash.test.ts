@@ -1,0 +1,36 @@
+// @vitest-environment happy-dom
+
+import { expect, test } from "vitest";
+import { openLivePage } from "../../dev/testkit/live-page.tsx";
+import { journalOf } from "../../engine/world/journal.ts";
+import { uiStore } from "./hooks.ts";
+
+/** Steps until the run stands in the middle of an instant, and returns its journal and a way to open one. */
+async function exportAfterSteps(atUs: number) {
+  const { session, pass, run } = await openLivePage("platform", atUs, { isDrawn: false });
+  do await session.transport({ kind: "step_event" });
+  while (run().world.nextTimeUs() > run().world.nowUs);
+  const open = async (journal) => {
+    await session.importJournal(JSON.stringify(journal));
+    for (let frame = 0; frame < 30; frame++) await pass(100);
+    return uiStore.getState().notices.map(({ text }) => text);
+  };
+  return { journal: journalOf(run().world), open, run };
+}
+
+test.each([1_000, 700_000])(
+  "a journal that ends in the middle of an instant after %i µs opens there",
+  async (atUs) => {
+    const { journal, open, run } = await exportAfterSteps(atUs);
+    expect(await open(journal)).toEqual([expect.stringContaining(`the same state, hash ${journal.hash}`)]);
+    expect(run().world).toMatchObject({ nowUs: journal.untilUs, events: journal.events });
+  },
+);
+
+test.each([{ hash: "0123456789abcdef" }, { events: 20 }, { events: 0 }, { events: 1e9 }])(
+  "such a journal with %j is told to differ",
+  async (change) => {
+    const { journal, open } = await exportAfterSteps(700_000);
+    expect(await open({ ...journal, ...change })).toEqual([expect.stringContaining("the state differs")]);
+  },
+);
