@@ -140,7 +140,34 @@ describe("the advice", () => {
       bad: value < 3 ? 900 : 0,
       tuned: 50 + Math.max(0, 5 - value) / 10,
     }));
-    expect(text.ends).toContain("; all values from 5 to 8 gave the same result");
+    expect(text.ends).toContain("; all values tried from 5 to 8 served this load equally well");
+  });
+
+  test.each([
+    ["the bad events differ", (value) => ({ bad: 100 + value })],
+    ["the tuned metric has no value", () => ({ tuned: null })],
+    ["only the first seed agrees", (value, seed) => ({ tuned: seed === 1 ? 50 : 50 + value / 1_000 })],
+  ])("finds no plateau where %s", async (_name, figures) => {
+    const { advice } = await search([variable("workers", 1, { min: 1, max: 8 })], (value, seed) => ({
+      bad: 100,
+      tuned: 50 + Math.max(0, 5 - value) / 10,
+      ...(value >= 5 && figures(value, seed)),
+    }));
+    expect(advice.ends.at(-1)).toMatchObject({ value: 8, reason: "limit" });
+    expect(advice.ends.at(-1).sameFrom).toBeUndefined();
+  });
+
+  test.each([
+    ["three equal results", (value) => Math.max(0, 6 - value), [undefined, 6]],
+    ["only two equal results", (value) => Math.max(0, 7 - value), [undefined, undefined]],
+    ["equal results at the lower end", (value) => Math.max(0, value - 4), [4, undefined]],
+    ["no effect above a cliff", () => 0, [undefined, undefined], 3],
+  ])("finds where a plateau starts, given %s", async (_name, extraMs, expected, workersMin = 1) => {
+    const { advice } = await search([variable("workers", 1, { min: 1, max: 8 })], (value) => ({
+      bad: value < workersMin ? 900 : 0,
+      tuned: 50 + extraMs(value) / 10,
+    }));
+    expect(advice.ends.map(({ sameFrom }) => sameFrom)).toEqual(expected);
   });
 
   test("does not blame an end for a trial whose other variable lay outside its range", () => {

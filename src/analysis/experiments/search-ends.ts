@@ -5,7 +5,7 @@ import type { VariableRange } from "../../platform/tuning/model/index.ts";
 import { distanceBetween, placeOf, valueNear } from "./search-grid.ts";
 import type { Point } from "./search-plan.ts";
 import { CLIFF_DISTANCE, isInside, isSamePoint } from "./search-ranges.ts";
-import { listMisses, noiseOf, type RankedPoint } from "./search-ranking.ts";
+import { listMisses, noiseOf, type RankedPoint, type Scored } from "./search-ranking.ts";
 import type { RangeEnd, SearchPlan } from "./search-types.ts";
 
 /** Both ends of each numeric range. Only trials whose other variables lie within their ranges tell anything about an end. */
@@ -44,16 +44,28 @@ export function explainEnds(
   });
 }
 
-/** So many neighbouring values with exactly the same tuned metrics are no coincidence. */
+/** So many neighbouring values with exactly the same results are no coincidence. */
 const PLATEAU_VALUES_MIN = 3;
 
-/** The value from which all trials up to an end gave the same result, as when the load never needs the last workers. */
+/** Whether two points had the same bad events and measured tuned metrics on every seed that both ran. */
+function isServedAlike(one: RankedPoint, other: RankedPoint): boolean {
+  const listFigures = ({ score: { bad, levels } }: Scored): readonly (number | null)[] => [
+    bad,
+    ...levels.flatMap(({ isTuned, value }) => (isTuned ? (value ?? Number.NaN) : [])),
+  ];
+  return one.scored.every((own) => {
+    const twin = other.scored.find(({ run }) => run.seed === own.run.seed) ?? own;
+    return listFigures(own).every((figure, at) => figure === listFigures(twin)[at]);
+  });
+}
+
+/** The value from which all trials up to an end served the load alike, as when the load never needs the last workers. */
 function findPlateauStart(
   ranked: readonly RankedPoint[],
   gapTo: (value: unknown) => number,
 ): number | undefined {
   const inwards = ranked.toSorted((a, b) => gapTo(b.values[0]) - gapTo(a.values[0]));
-  const count = inwards.findIndex(({ isGood, regret }) => !isGood || regret !== inwards[0]?.regret);
+  const count = inwards.findIndex((point) => !point.isGood || !isServedAlike(point, inwards[0] ?? point));
   // Where all good values give one result, the metric does not depend on the variable.
   if (count < PLATEAU_VALUES_MIN || !inwards[count]?.isGood) return undefined;
   return Number(inwards[count - 1]?.values[0]);

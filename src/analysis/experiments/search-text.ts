@@ -94,7 +94,7 @@ function describeEnd(
   isSingle: boolean,
 ): string {
   if (sameFrom !== undefined)
-    return `all values from ${Math.min(sameFrom, value)} to ${Math.max(sameFrom, value)} gave the same result, so only another load can show which are safe`;
+    return `all values tried from ${Math.min(sameFrom, value)} to ${Math.max(sameFrom, value)} served this load equally well, so only another load can show which are safe`;
   if (reason === "limit") return `${value} is the variable’s ${side === "min" ? "minimum" : "maximum"}`;
   const beyond = `${side === "min" ? "below" : "above"} ${value}`;
   if (reason === "untried") return `nothing ${beyond} was tried${isSingle ? "" : " within the other ranges"}`;
