@@ -45,12 +45,15 @@ function paint(name: "fill" | "stroke", colour: string): string {
 function boxShapes({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration): readonly string[] {
   const fill = paint("fill", style.backgroundColor);
   const radius = Math.min(width, height) / 2;
+  const corner = Number.parseFloat(style.borderRadius) * (style.borderRadius.endsWith("%") ? radius / 50 : 1);
   // In a chart, a dot and a square can mean different things.
-  if (radius > 0 && !style.borderRadius.includes(" ") && Number.parseFloat(style.borderRadius) >= radius) {
+  if (radius > 0 && !style.borderRadius.includes(" ") && corner >= radius) {
     const thickness = Number.parseFloat(style.borderTopWidth);
     const stroke = thickness > 0 ? paint("stroke", style.borderTopColor) : "";
     const dashes = DASHES[style.borderTopStyle] ?? "none";
-    const box = `x="${x}" y="${y}" width="${width}" height="${height}" rx="${radius}"`;
+    // SVG centres a stroke on the edge, and CSS draws a border inside it.
+    const inset = stroke ? thickness / 2 : 0;
+    const box = `x="${x + inset}" y="${y + inset}" width="${width - 2 * inset}" height="${height - 2 * inset}" rx="${radius - inset}"`;
     const outline = stroke && `${stroke} stroke-width="${thickness}" stroke-dasharray="${dashes}"`;
     return fill || outline ? [`<rect ${box} ${fill || 'fill="none"'} ${outline}/>`] : [];
   }
