@@ -125,3 +125,22 @@ test("a capacity is not told if the clients got over twice as many answers for t
   };
   expect([toldWith(500, 0), toldWith(499, 0), toldWith(499, 100)]).toEqual([500, null, 499]);
 });
+
+test.each([
+  ["only two seconds have passed", [0, 0], 499],
+  ["a second in between agrees with it", [0, 100, 0, 0], 499],
+  ["only a fourth second agrees with it", [0, 0, 0, 100], null],
+  ["the gauge has risen since", [0, 0, 0], 499, 2_000],
+])(
+  "a low capacity is doubted only by the first three seconds: %s",
+  (_name, counts, expected, later = 499) => {
+    const { seconds, objectiveMs } = clientsWith(0, 0, 0, 0, ...counts);
+    const clients = {
+      objectiveMs,
+      seconds: seconds.map((one) => ({ ...one, capacity: one.atS > 4 ? later : 499, agreedCapacity: 499 })),
+    };
+    expect(readImpact({ clients, proposals: [] }, { atUs: 4e6, settledUs: 6e6 }).capacityBefore).toBe(
+      expected,
+    );
+  },
+);

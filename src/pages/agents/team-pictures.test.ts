@@ -7,6 +7,7 @@ import { briefLines } from "../../cli/summary-brief.ts";
 import { teamLines } from "../../cli/summary-team.ts";
 import { ensure } from "../../engine/base/index.ts";
 import type { ViewParams } from "../../host/live-view.ts";
+import { createRunView } from "../../host/views/run-view.ts";
 import { readMessageHistory } from "../../platform/cluster/index.ts";
 import { loadModel, playModel } from "../../user-code/testkit/play-model.ts";
 import { listPhaseSteps } from "../../web/figure-export/story.ts";
@@ -245,7 +246,7 @@ describe("a bully election", () => {
 
   test("the list of invariants keeps the platform's apart", async () => {
     const { run } = await playModel("bully.ex", BULLY, { seconds: 0 });
-    const lights = run.checks.states().map((state) => [state.id, { ...state, violation: null }] as const);
+    const lights = Object.entries(createRunView().render(run, DRIVING, {}).invariants);
     const [own, platform] = groupInvariants(lights).map(([, group]) => group.map(([id]) => id));
     expect(own).toEqual(["one_leader", "agents_run"]);
     expect(platform).toContain("raft_election_safety");
@@ -266,6 +267,38 @@ describe("a bully election", () => {
     if (sentence === undefined) return expect(mistake).toBeNull();
     expect(failureText(mistake, {})).toMatch(sentence);
     expect(mistake?.file).toBe("bully.ex");
+  });
+
+  test("an invariant's exception and a message that imitates it have one text, but only one is an error", async () => {
+    const text =
+      "invariant_one_leader failed: ** (RuntimeError) no\n    bully.ex:44: Bully.invariant_one_leader/1";
+    const readWith = async (result: string) => {
+      const { run } = await playModel("bully.ex", BULLY.replace(/if length\(leaders\).*/, result));
+      return [
+        run.checks.states().find(({ violation }) => violation)?.violation?.text,
+        show(run).mistake?.line,
+      ];
+    };
+    expect(await readWith('raise "no"')).toEqual([text, 44]);
+    expect(await readWith(`{:error, ${JSON.stringify(text)}}`)).toEqual([text, undefined]);
+  });
+
+  test("an exception is told although another invariant fails at the same instant", async () => {
+    const { run } = await playModel(
+      "two.ex",
+      `defmodule A do
+         use MABEAM.Agent
+         def init(_), do: 0
+         def invariant_a(_), do: false
+         def invariant_b(_), do: raise("boom")
+       end`,
+    );
+    expect(show(run).mistake).toEqual({
+      invariant: "b",
+      reason: "(RuntimeError) boom",
+      file: "two.ex",
+      line: 5,
+    });
   });
 
   test("a clause with too few arguments gets a note, and a helper of a callback's name gets none", async () => {

@@ -109,12 +109,12 @@ function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamDa
   };
 }
 
-/** Reads the run's first violation, if it is an exception in the invariant's own code. */
+/** Reads the run's first violation, if it is an exception in the invariant's own code. Within one instant, an exception comes first. */
 function readInvariantError({ checks }: Run): InvariantError | null {
   const [first] = checks
     .states()
     .flatMap(({ id, violation }) => (violation ? { ...violation, id } : []))
-    .sort((a, b) => a.atUs - b.atUs);
+    .sort((a, b) => a.atUs - b.atUs || Number(!a.exception) - Number(!b.exception));
   return first?.exception ? { invariant: first.id, ...first.exception } : null;
 }
 
