@@ -29,15 +29,15 @@ import { sizeGoals } from "./sizes.mjs";
 
 const file = join(root, "docs/benchmarks.md");
 
+const [option, word, ...rest] = process.argv.slice(2);
+if (option !== undefined && (option !== "--only" || !word || rest.length > 0)) {
+  process.stdout.write("usage: npm run goals -- [--only weight,live,playground,seek,axe,page]\n");
+  process.exit(option === "--help" ? 0 : 2);
+}
+
 await ensureInstalled();
 process.exitCode = isBuilt() ? 0 : await build();
-if (process.exitCode === 0) process.exitCode = await measureAll(wordAfter("--only"));
-
-/** @param {string} option */
-function wordAfter(option) {
-  const at = process.argv.indexOf(option);
-  return at < 0 ? "" : (process.argv[at + 1] ?? "").toLowerCase();
-}
+if (process.exitCode === 0) process.exitCode = await measureAll(word?.toLowerCase() ?? "");
 
 /**
  * @param {string} word
