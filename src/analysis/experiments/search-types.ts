@@ -107,7 +107,7 @@ export interface RangeEnd {
    * did well, but is too near a worse one. `unconfirmed`: it did well, but a range up to it was not confirmed.
    */
   readonly reason: "limit" | "untried" | "worse" | "margin" | "unconfirmed";
-  /** For `limit` and `untried`, the value from which all trials up to this end gave exactly the same result. */
+  /** For `limit` and `untried`, the value from which all trials up to this end had the same bad events and tuned metrics. */
   readonly sameFrom?: number;
   /** For `worse` and `margin`, the worse value, with the limits that it missed and the start met, and whether it had more bad events. */
   readonly worse?: {
