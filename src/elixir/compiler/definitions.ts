@@ -182,7 +182,8 @@ const OF_NEXT_DEFINITION = ["doc", "impl", "deprecated"];
 /** Adds the clause of a `def`, and one for each number of default arguments that may be left out. */
 export function define(kind: DefinitionKind, node: Call, outer: Scope, origin: Origin): Term {
   const scope = outer.child({ line: node.line || outer.line });
-  const open = openModule(scope.module?.name, kind);
+  // A library's functions are defined on first use, when another module may have taken the name.
+  const open = (scope.module && OPEN_MODULES.get(scope.module)) ?? openModule(scope.module?.name, kind);
   const first = argument(node, 0);
   const [head, guard] = isCall(first, "when", 2) ? first.args : [first];
   const name = head?.kind === "call" ? head.target : head?.kind === "variable" ? head.name : undefined;
