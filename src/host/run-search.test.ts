@@ -170,6 +170,19 @@ describe("the advice", () => {
     expect(advice.ends.map(({ sameFrom }) => sameFrom)).toEqual(expected);
   });
 
+  test("finds no plateau where two values differ on a seed that the end has not run", () => {
+    const pointOf = (value, ...bads) => {
+      const scored = bads.map((bad, seed) => ({ run: { seed }, score: { bad, levels: [] } }));
+      return { values: [value], isGood: true, runs: [], scored };
+    };
+    const plan = planOf([variable("workers", 1, { min: 1, max: 8 })]);
+    const startWith = (bad) => {
+      const ranked = [pointOf(5, 9, 9), pointOf(6, 0, 0), pointOf(7, 0, bad), pointOf(8, 0)];
+      return explainEnds(plan, ranked, [{ name: "workers", start: 6, min: 5, max: 8 }])[1].sameFrom;
+    };
+    expect([startWith(0), startWith(3)]).toEqual([6, undefined]);
+  });
+
   test("does not blame an end for a trial whose other variable lay outside its range", () => {
     const ranges = ["size", "other"].map((name) => ({ name, start: 3, min: 2, max: 5 }));
     const reasonWith = (values) => {

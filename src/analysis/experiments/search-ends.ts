@@ -65,7 +65,9 @@ function findPlateauStart(
   gapTo: (value: unknown) => number,
 ): number | undefined {
   const inwards = ranked.toSorted((a, b) => gapTo(b.values[0]) - gapTo(a.values[0]));
-  const count = inwards.findIndex((point) => !point.isGood || !isServedAlike(point, inwards[0] ?? point));
+  const count = inwards.findIndex(
+    (point, at) => !point.isGood || !inwards.slice(0, at + 1).every((outer) => isServedAlike(point, outer)),
+  );
   // Where all good values give one result, the metric does not depend on the variable.
   if (count < PLATEAU_VALUES_MIN || !inwards[count]?.isGood) return undefined;
   return Number(inwards[count - 1]?.values[0]);
