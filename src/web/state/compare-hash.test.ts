@@ -6,10 +6,13 @@ import { journalOf } from "../../engine/world/journal.ts";
 import { uiStore } from "./hooks.ts";
 
 /** Steps until the run stands in the middle of an instant, and returns its journal and a way to open one. */
-async function exportAfterSteps(atUs: number) {
+async function exportAfterSteps(atUs: number, eventsAtStart = 0) {
   const { session, pass, run } = await openLivePage("platform", atUs, { isDrawn: false });
-  do await session.transport({ kind: "step_event" });
-  while (run().world.nextTimeUs() > run().world.nowUs);
+  if (atUs === 0) await session.transport({ kind: "seek_count", events: eventsAtStart });
+  else
+    do await session.transport({ kind: "step_event" });
+    while (run().world.nextTimeUs() > run().world.nowUs);
+  await pass(100);
   const open = async (journal) => {
     await session.importJournal(JSON.stringify(journal));
     for (let frame = 0; frame < 30; frame++) await pass(100);
@@ -32,5 +35,26 @@ test.each([{ hash: "0123456789abcdef" }, { events: 20 }, { events: 0 }, { events
   async (change) => {
     const { journal, open } = await exportAfterSteps(700_000);
     expect(await open({ ...journal, ...change })).toEqual([expect.stringContaining("the state differs")]);
+  },
+);
+
+test("such a journal without a hash is replayed to the end of its last instant", async () => {
+  const { journal, open, run } = await exportAfterSteps(1_000);
+  expect(await open({ ...journal, hash: "" })).toEqual([
+    expect.stringMatching(/^Journal replayed to t \S+ s\.$/),
+  ]);
+  expect(run().world.nextTimeUs()).toBeGreaterThan(journal.untilUs);
+});
+
+test.each([0, 3, 20])(
+  "a journal of time 0 with %i events opens there, also a second time",
+  async (events) => {
+    const { journal, open, run } = await exportAfterSteps(0, events);
+    expect(journal).toMatchObject({ untilUs: 0, events });
+    for (const _time of [1, 2]) {
+      uiStore.setState({ notices: [] });
+      expect(await open(journal)).toEqual([expect.stringContaining("the same state")]);
+      expect(run().world.events).toBe(events);
+    }
   },
 );

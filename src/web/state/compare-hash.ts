@@ -6,6 +6,9 @@ import type { RunStore } from "./run-store.ts";
 import { addNotice, addRunProblem, type UiStore } from "./ui-store.ts";
 import { writeSeconds } from "./virtual-time.ts";
 
+/** The scrubber's ids are positive, and those of `arriveAt` negative. */
+const FIRST_INSTANT_SEEK_ID = 0;
+
 /** Waits for the replay to finish, reports any violation, and compares once. Gives up silently if the user moves on first. */
 export function compareHash(
   {
@@ -16,7 +19,10 @@ export function compareHash(
   wanted: Pick<JournalRun, "untilUs" | "events" | "hash">,
 ): void {
   let hasToldViolation = false;
+  let hasSought = false;
   let hasSteppedBack = false;
+  // Another engine counts other events, and its journal has no hash here.
+  const events = wanted.hash === "" ? undefined : wanted.events;
   const stop = runStore.subscribe(({ assigns: { run } }) => {
     if (run === undefined || run.seekPercent !== null) return;
     const broken = Object.values(run.invariants).find(({ violation }) => violation !== null);
@@ -26,13 +32,19 @@ export function compareHash(
       const { atUs, text } = broken.violation;
       addRunProblem(uiStore, `This journal violates an invariant at t ${writeSeconds(atUs)} s: ${text}`);
     }
-    if (hasSteppedBack ? run.events !== wanted.events : run.nowUs < wanted.untilUs) return;
+    if (hasSteppedBack ? run.events !== events : run.nowUs < wanted.untilUs) return;
     if (run.nowUs > wanted.untilUs || run.playing) return stop();
     if (run.hashAtUs !== run.nowUs) return;
+    // A run that is opened at time 0 has handled no event yet.
+    if (wanted.untilUs === 0 && events !== undefined && events > 0 && run.seekId !== FIRST_INSTANT_SEEK_ID) {
+      if (hasSought) return;
+      hasSought = true;
+      return void client.transport({ kind: "seek", us: 0, id: FIRST_INSTANT_SEEK_ID });
+    }
     // The replay has finished its last instant, but the journal of a single step can end in the middle of it.
-    if (wanted.hash !== "" && wanted.events !== undefined && run.events > wanted.events) {
+    if (events !== undefined && run.events > events) {
       hasSteppedBack = true;
-      return void client.transport({ kind: "seek_count", events: wanted.events });
+      return void client.transport({ kind: "seek_count", events });
     }
     stop();
     const where = `replayed to t ${writeSeconds(wanted.untilUs)} s${broken && !hasToldViolation ? ", where it violates an invariant" : ""}`;
