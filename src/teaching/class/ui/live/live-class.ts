@@ -16,6 +16,8 @@ import { readSavedClass, writeSavedClass } from "./saved-class.ts";
 
 export interface LiveClass {
   readonly relay: SiteRelay;
+  /** Whether it had no code when it was opened. The code can arrive before the panel is first drawn. */
+  readonly isNew: boolean;
   readonly presenter: Presenter;
   readonly store: StoreApi<ClassView>;
   /** By the id of the activity. */
@@ -107,6 +109,7 @@ function createClass(session: Session, relay: SiteRelay, saved: SavedClass | und
   addEventListener("pagehide", flush);
   return {
     relay,
+    isNew: store.getState().code === null,
     presenter,
     store,
     contexts: new Map(running.map(({ activity, context }) => [activity.id, context])),

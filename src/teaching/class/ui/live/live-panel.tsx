@@ -54,7 +54,7 @@ function Panel({ live }: { readonly live: LiveClass }) {
   const online = useStore(store, ({ students }) => students.filter(({ isOnline }) => isOnline).length);
   const [tab, setTab] = useState(TABS[0]?.[0] ?? "roster");
   const [isCompact, setIsCompact] = useState(false);
-  const [showsCode, setShowsCode] = useState(code === null);
+  const [showsCode, setShowsCode] = useState(live.isNew);
   const activity = ACTIVITIES.find(({ id }) => id === tab);
   const panel = useRef<HTMLElement>(null);
   useEffect(() => keepFocus(panel.current as HTMLElement, ".lesson-content"), []);
