@@ -181,6 +181,9 @@ describe("the advice", () => {
       return explainEnds(plan, ranked, [{ name: "workers", start: 6, min: 5, max: 8 }])[1].sameFrom;
     };
     expect([startWith(0), startWith(3)]).toEqual([6, undefined]);
+    const apart = [pointOf(5, 9, 9), pointOf(6, 0, 0), pointOf(7, 0), pointOf(8, 0, 3)];
+    const [, end] = explainEnds(plan, apart, [{ name: "workers", start: 6, min: 5, max: 8 }]);
+    expect([end.reason, end.sameFrom]).toEqual(["limit", undefined]);
   });
 
   test("does not blame an end for a trial whose other variable lay outside its range", () => {

@@ -58,3 +58,8 @@ test.each([0, 3, 20])(
     }
   },
 );
+
+test("a journal of time 0 without a number of events is replayed to the end of that instant", async () => {
+  const { journal, open } = await exportAfterSteps(0, 20);
+  expect(await open({ ...journal, events: undefined })).toEqual([expect.stringContaining("the same state")]);
+});

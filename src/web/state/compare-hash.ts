@@ -36,7 +36,7 @@ export function compareHash(
     if (run.nowUs > wanted.untilUs || run.playing) return stop();
     if (run.hashAtUs !== run.nowUs) return;
     // A run that is opened at time 0 has handled no event yet.
-    if (wanted.untilUs === 0 && events !== undefined && events > 0 && run.seekId !== FIRST_INSTANT_SEEK_ID) {
+    if (wanted.untilUs === 0 && wanted.hash !== "" && events !== 0 && run.seekId !== FIRST_INSTANT_SEEK_ID) {
       if (hasSought) return;
       hasSought = true;
       return void client.transport({ kind: "seek", us: 0, id: FIRST_INSTANT_SEEK_ID });
