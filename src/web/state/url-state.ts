@@ -13,6 +13,7 @@
  *   what is allowed.
  */
 
+import { migratePageId } from "../../analysis/retired-pages.ts";
 import { INPUT_LIMITS } from "../../engine/base/index.ts";
 import { ENGINE_VERSION, isEarlierEngine } from "../../engine/world/engine.ts";
 import type { Parameters } from "../../host/protocol.ts";
@@ -293,7 +294,7 @@ function endsInError(
 
 function readPageId(text: string | undefined, fallback: PageId, problems: string[]): PageId {
   if (text === undefined) return fallback;
-  const page = PAGE_IDS.find((id) => id === text);
+  const page = PAGE_IDS.find((id) => id === migratePageId(text));
   if (page !== undefined) return page;
   problems.push(`There is no page “${text}”; available pages: ${PAGE_IDS.join(", ")}.`);
   return fallback;

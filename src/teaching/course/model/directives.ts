@@ -1,5 +1,6 @@
 /** Reads the fenced blocks of a chapter that are more than code: figures, predictions, Elixir, labs and exercises. */
 
+import { migratePageId } from "../../../analysis/retired-pages.ts";
 import { editDistance, nearestName } from "../../../engine/base/index.ts";
 import type { Question } from "../../questions/model/question.ts";
 import type { Block, Claim, FigureBlock, FigureCode, LabBlock, Program, Report } from "./chapter.ts";
@@ -88,6 +89,7 @@ function readFigure(fence: Fence, reader: Reader): FigureBlock {
   const [fromUs = 0, untilUs] = [fields.timeUs("from"), fields.timeUs("until")];
   if (untilUs !== undefined && untilUs <= fromUs)
     report(lineOf("until"), "“until” must be later than “from”");
+  const page = fields.text("page");
   const block: FigureBlock = {
     kind: "figure",
     id: idOf(fence, report),
@@ -95,7 +97,7 @@ function readFigure(fence: Fence, reader: Reader): FigureBlock {
     title: wordsOf(fields.prose("title")),
     scenario: fields.text("scenario") ?? (code === undefined ? "" : CODE_SCENARIO),
     seed: fields.number("seed", 0, SEED_MAX, true) ?? 1,
-    page: fields.text("page"),
+    page: page && migratePageId(page),
     lines: { scenario: lineOf("scenario"), page: lineOf("page") },
     parameters: parametersOf(fields.all("set"), report),
     params: parametersOf(fields.all("show"), report),

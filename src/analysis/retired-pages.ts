@@ -1,0 +1,16 @@
+/**
+ * The ids of pages that no longer exist, each with the page that replaced it.
+ *
+ * A page id is stored in two forms: `lens` in a link, and `page:` in a chapter's figure. Embeds, talks and saved runs keep
+ * links. The readers of those two forms migrate the id, so no other code knows a retired one.
+ */
+
+export const RETIRED_PAGES: ReadonlyMap<string, string> = new Map([
+  // The process map.
+  ["density", "processes"],
+]);
+
+/** Returns the id of today's page for a stored id. An unknown id is returned as it is, so that its reader can refuse it. */
+export function migratePageId(id: string): string {
+  return RETIRED_PAGES.get(id) ?? id;
+}
