@@ -43,14 +43,7 @@ const MARGIN_Z = 1.5;
 export type SloFinding = Finding & { readonly kind: "slo" };
 
 export function findingOf(slo: Slo, old: Outcomes, next: Outcomes): SloFinding {
-  return {
-    kind: "slo",
-    slo: slo.id,
-    old: badShare(old),
-    next: badShare(next),
-    isElsewhere: false,
-    ...(slo.judgesModel && { judgesModel: true }),
-  };
+  return { kind: "slo", slo: slo.id, old: badShare(old), next: badShare(next), isElsewhere: false };
 }
 
 /** The first SLO that `tested` misses, and on which it does worse than each of the references. */

@@ -74,7 +74,7 @@ function afterMiss(before: Memory, nowUs: number): Memory {
       from: values,
       kind: isLate ? "late" : "overload",
       atUs: nowUs,
-      ...(!misses.followsLoad && !hasFallenShort && { isInferred: true, slos: misses.slos }),
+      ...(!misses.followsLoad && !hasFallenShort && { slos: misses.slos }),
     },
   );
   // A cure may cost some of the objective, which is no regression, unless tuning itself had caused the miss.

@@ -319,17 +319,23 @@ test("an outage soon after the cure of a mild miss leads back to the values from
 
 test.each([
   ["a mild miss", "missed", { misses: { ...SEVERE, isSevere: false } }, true],
-  ["a surge", "load", { load: 800, misses: SEVERE }, true],
+  ["a surge", "load", { load: 800, misses: SEVERE }, false],
   ["an outage under the same load", "missed", { misses: SEVERE }, false],
-])("a failure that was only inferred from a cure, during %s", (_what, development, fields, holds) => {
+])("values that a cure has replaced, during %s", (_what, development, fields, holds) => {
   const cured = told(changed(told(START, 10, "missed", { misses: SEVERE }), 12, 16), 16, "met");
   expect(isRuledOut(told(cured, 90, development, fields), { size: 3 })).toBe(holds);
 });
 
-test("a failure that a surge has shown holds during a second outage of that surge", () => {
-  const cured = told(changed(told(START, 10, "load", { load: 800, misses: SEVERE }), 12, 16), 16, "met");
-  expect(isRuledOut(told(cured, 24, "missed", { misses: SEVERE }), { size: 4 })).toBe(true);
-});
+test.each([true, false])(
+  "values that a surge has overloaded are no good values for a later miss (severe: %s)",
+  (isSevere) => {
+    const cured = told(changed(told(START, 10, "load", { load: 800, misses: SEVERE }), 12, 16), 16, "met");
+    const missed = told(told(cured, 30, "load", { load: 80 }), 40, "missed", {
+      misses: { ...SEVERE, isSevere },
+    });
+    expect(missed.regression).toBeNull();
+  },
+);
 
 test("under a far higher load, only a missed SLO reopens values that did late harm", () => {
   const failures = [{ kind: "late", from: { size: 4 }, values: { size: 64 }, load: 20, atUs: 5 * S }];
@@ -381,15 +387,11 @@ test("a recovery just after a new load teaches no settling time, and closes the 
 });
 
 test.each([
-  [true, SEVERE, false],
-  [true, MET, true],
-  [undefined, SEVERE, true],
-])(
-  "a failure (on a model: %s) with the later misses %j rules out larger values: %s",
-  (judgesModel, misses, isOut) => {
-    const trial = trialOf(4, 5, { verdict: "harmful", finding: { kind: "slo", slo: "other", judgesModel } });
-    expect(isRuledOut({ ...afterTrial(START, trial, 5 * S), misses, missedUs: 9 * S }, { size: 8 })).toBe(
-      isOut,
-    );
-  },
-);
+  ["while the objectives are met", MET, 9, true],
+  ["in the outage in which it has failed", SEVERE, 4, true],
+  ["in a later outage", SEVERE, 9, false],
+])("a candidate that has missed an objective, %s", (_what, misses, missedS, isOut) => {
+  const trial = trialOf(4, 5, { verdict: "harmful", finding: { kind: "slo", slo: "other" } });
+  const memory = { ...afterTrial(START, trial, 5 * S), misses, missedUs: missedS * S };
+  expect(isRuledOut(memory, { size: 8 })).toBe(isOut);
+});

@@ -53,7 +53,7 @@ export type Development =
   | "proven"
   | "aged";
 
-/** Values that did well for some time. The first are the initial ones. */
+/** Values that did well for some time. The first are the initial ones, or those that have replaced them in an outage. */
 export type GoodValues = {
   readonly values: Values;
   /** Their level and its load; null if it is unknown, or no longer comparable. */
@@ -93,14 +93,8 @@ export type Failure = {
    * find it, so it rules out every step from `from` towards the values.
    */
   readonly kind: "direct" | "slow" | "rollback" | "overload" | "elsewhere" | "late";
-  /** The values have met every SLO, and were only worse. They may still be the cure of a later miss. */
-  readonly hasMetSlos?: true;
-  /** Neither a trial nor a rise of the load has shown the harm. A miss merely began with these values and ended with others. */
-  readonly isInferred?: true;
   /** The SLOs that the values have missed. */
   readonly slos?: readonly string[];
-  /** That SLO is on a model, whose quality also changes by itself. */
-  readonly judgesModel?: true;
   /** The one of the trial's nodes that had nearly all the bad events. */
   readonly node?: number;
   readonly atUs: number;

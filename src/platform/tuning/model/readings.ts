@@ -57,7 +57,6 @@ export type Finding =
       readonly old: number;
       readonly next: number;
       readonly isElsewhere: boolean;
-      readonly judgesModel?: true;
     }
   /** The effect on the other nodes, without which the verdict would have been another. */
   | { readonly kind: "spillover" }
