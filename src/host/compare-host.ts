@@ -11,6 +11,8 @@ import { differenceOf } from "../analysis/compare/difference.ts";
 import { type Divergence, Lockstep } from "../analysis/compare/divergence.ts";
 import { firstFieldDifference } from "../analysis/compare/field-difference.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { type BandSubject, readBandSubject } from "../analysis/variants/band-subject.ts";
+import type { VariantRecord } from "../analysis/variants/recorder.ts";
 import { describeError, nodeName } from "../engine/base/index.ts";
 import { sumBy } from "../engine/numeric/index.ts";
 import type { MetricSeries } from "./assigns/views.ts";
@@ -27,14 +29,16 @@ import type {
   RunCurves,
   RunSpec,
   UntunedCurves,
+  VariantRequest,
   Variations,
 } from "./compare-protocol.ts";
 import { CompareViewport } from "./compare-viewport.ts";
 import type { Driving } from "./live-view.ts";
-import { type LoadResource, openSpec } from "./open-spec.ts";
+import { type LoadResource, loadSpec, openSpec } from "./open-spec.ts";
 import type { CarriedParameters, FeatureChange, Parameters, Reply } from "./protocol.ts";
 import { TrafficRuns } from "./traffic-runs.ts";
 import { UntunedRun } from "./untuned-run.ts";
+import { VariantHost } from "./variant-host.ts";
 import { bugProblem, variationsOf } from "./variations.ts";
 import { eventRow } from "./views/event-rows.ts";
 import { loadView } from "./views/index.ts";
@@ -56,6 +60,7 @@ const NONE_OPEN = { ok: false, error: "Nothing is being compared; choose what to
 
 export class CompareHost implements CompareApi {
   readonly #options: CompareHostOptions;
+  readonly #variants: VariantHost;
   readonly #untuned: UntunedRun;
   readonly #traffic: TrafficRuns;
   #lockstep: Lockstep | undefined;
@@ -65,6 +70,7 @@ export class CompareHost implements CompareApi {
 
   constructor(options: CompareHostOptions) {
     this.#options = options;
+    this.#variants = new VariantHost(options.loadResource);
     this.#traffic = new TrafficRuns(options.loadResource);
     this.#untuned = new UntunedRun(options.loadResource);
   }
@@ -122,6 +128,17 @@ export class CompareHost implements CompareApi {
     }
     const sight = this.#viewport;
     return this.#with(() => ({ ok: true, value: sight.look(request, PIECE_MS) }));
+  }
+
+  async readBandSubject(run: RunSpec): Promise<Reply<BandSubject>> {
+    return this.#inPiece(async () => {
+      const loaded = await loadSpec(run, this.#options.loadResource);
+      return loaded.ok ? readBandSubject(loaded.value.source, run.parameters ?? {}) : loaded;
+    });
+  }
+
+  async advanceVariant(request: VariantRequest): Promise<Reply<VariantRecord>> {
+    return this.#inPiece((hasTime) => this.#variants.advance(request, hasTime));
   }
 
   async followUntuned(spec: RunSpec, untilUs: number): Promise<Reply<UntunedCurves>> {

@@ -9,7 +9,9 @@ import type { TrafficSecond } from "../analysis/cluster/traffic.ts";
 import type { DifferenceRow } from "../analysis/compare/difference.ts";
 import type { FieldDifference } from "../analysis/compare/field-difference.ts";
 import type { TimedTotals } from "../analysis/tuning/objective-costs.ts";
-import type { InputRecord } from "../engine/world/input.ts";
+import type { BandSubject } from "../analysis/variants/band-subject.ts";
+import type { VariantRecord } from "../analysis/variants/recorder.ts";
+import type { RunSpec, Variant } from "../analysis/variants/variation.ts";
 import type { ParameterSpec } from "../engine/world/scenario.ts";
 import type { ClientSecond, CurvePoint, GoalLevel } from "../platform/cluster/index.ts";
 import type {
@@ -19,16 +21,9 @@ import type {
   VariablesAssigns,
   ViewName,
 } from "./assigns/views.ts";
-import type { CarriedParameters, FeatureChange, Parameters, Reply, RunSettings } from "./protocol.ts";
+import type { CarriedParameters, FeatureChange, Parameters, Reply } from "./protocol.ts";
 
-export type { DifferenceRow };
-
-/** Everything that determines a run. */
-export interface RunSpec extends RunSettings {
-  readonly scenario: string;
-  readonly seed: number;
-  readonly inputs: readonly InputRecord[];
-}
+export type { DifferenceRow, RunSpec };
 
 /** The parameters and seeded bugs that can differ between two runs of a scenario. */
 export interface Variations {
@@ -114,6 +109,17 @@ export interface MeasuredTraffic {
   readonly goals: readonly (readonly (readonly GoalLevel[])[])[];
 }
 
+export interface VariantRequest {
+  /** The worker keeps a world under this name, and starts it again if the variant has changed its past. */
+  readonly id: string;
+  readonly variant: Variant;
+  /** The reply leaves out this many seconds, which the caller has. */
+  readonly fromS: number;
+  readonly untilS: number;
+  /** Asks for the `details` of each second. */
+  readonly hasDetails?: boolean;
+}
+
 export interface CompareApi {
   /** The parameters say which features the scenario has, and whether it comes from a user's code. */
   variations(scenario: string, parameters?: Parameters): Promise<Reply<Variations>>;
@@ -126,6 +132,9 @@ export interface CompareApi {
   facts(): Promise<Reply<CompareFacts>>;
   /** Seeks towards the requested time for about 100 ms, in a copy of B separate from the two compared runs. */
   look(request: LookRequest): Promise<Reply<Look>>;
+  readBandSubject(run: RunSpec): Promise<Reply<BandSubject>>;
+  /** Advances a variant for about 100 ms. It is independent of the two compared runs. */
+  advanceVariant(request: VariantRequest): Promise<Reply<VariantRecord>>;
   /** Advances this run's copy with `tuning=off` for about 100 ms. It is independent of the two compared runs. */
   followUntuned(spec: RunSpec, untilUs: number): Promise<Reply<UntunedCurves>>;
   /** Advances these runs for about 100 ms, and gives each one's seconds so far. Other specs than before start afresh. */

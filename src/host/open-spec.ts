@@ -1,6 +1,8 @@
 /** Opens a run from its specification, or reports what is invalid in it. */
 
-import { Run, type RunOptions } from "../analysis/run/run.ts";
+import type { Run } from "../analysis/run/run.ts";
+import { type Observation, openVariant, type RunSource } from "../analysis/variants/open-variant.ts";
+import type { Variant } from "../analysis/variants/variation.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
 import { describeError } from "../engine/base/index.ts";
 import { resourceNamesOf } from "../engine/world/attachments.ts";
@@ -8,7 +10,6 @@ import { actionsOf } from "../engine/world/faults/core-actions.ts";
 import { parseInputs, parseSeed } from "../engine/world/journal.ts";
 import { migrateSeededBugs } from "../engine/world/migration.ts";
 import { resolveParameters } from "../engine/world/scenario.ts";
-import type { RunSpec } from "./compare-protocol.ts";
 import { loadCode } from "./load-code.ts";
 import { prepareInputs } from "./load-console.ts";
 import type { Reply } from "./protocol.ts";
@@ -17,16 +18,22 @@ import { loadViewExtensions } from "./views/index.ts";
 export type LoadResource = (name: string) => Promise<Uint8Array>;
 
 export async function openSpec(
-  spec: RunSpec,
+  spec: Variant,
   loadResource: LoadResource,
-  {
-    hasBuiltInTuner,
-    ...how
-  }: Pick<RunOptions, "checks" | "isLean"> & { readonly hasBuiltInTuner?: boolean } = {},
+  how: Observation = {},
 ): Promise<Reply<Run>> {
+  const loaded = await loadSpec(spec, loadResource);
+  return loaded.ok ? openVariant(loaded.value.source, loaded.value.variant, how) : loaded;
+}
+
+/** Loads the code and the files of a run, and validates its specification. */
+export async function loadSpec(
+  spec: Variant,
+  loadResource: LoadResource,
+): Promise<Reply<{ readonly source: RunSource; readonly variant: Variant }>> {
   const [found] = await Promise.all([loadScenario(spec.scenario, spec.parameters), loadViewExtensions(spec)]);
   if (!found.ok) return found;
-  const scenario = (hasBuiltInTuner && found.value.withBuiltInTuner?.()) || found.value;
+  const scenario = (spec.hasBuiltInTuner && found.value.withBuiltInTuner?.()) || found.value;
   await loadViewExtensions({ ...spec, scenario: scenario.id, features: scenario.features });
   const parameters = resolveParameters(scenario, spec.parameters ?? {});
   if (!parameters.ok) return parameters;
@@ -48,18 +55,13 @@ export async function openSpec(
   if (unknown !== undefined) return { ok: false, error: unknown };
   const resources = await resourcesOf(resourceNamesOf(scenario, parameters.value), loadResource);
   if (!resources.ok) return resources;
-  const { value } = parameters;
-  const fileProblem = scenario.checkFiles?.(value, resources.value);
+  const fileProblem = scenario.checkFiles?.(parameters.value, resources.value);
   if (fileProblem !== undefined) return { ok: false, error: fileProblem };
-  const options = {
-    scenario,
-    seed: seed.value,
-    parameters: value,
-    defects,
-    inputs: inputs.value,
-    knownActions,
+  const source = { scenario: found.value, resources: resources.value, knownActions };
+  return {
+    ok: true,
+    value: { source, variant: { ...spec, seed: seed.value, defects, inputs: inputs.value } },
   };
-  return { ok: true, value: new Run({ ...options, ...how, resources: resources.value }) };
 }
 
 async function resourcesOf(

@@ -143,7 +143,7 @@ async function openFollowed(spec: RunSpec, loadResource: LoadResource): Promise<
   if (!run.ok) return run;
   const rival =
     run.value.world.scenario.withBuiltInTuner &&
-    (await openSpec(spec, loadResource, { ...how, hasBuiltInTuner: true }));
+    (await openSpec({ ...spec, hasBuiltInTuner: true }, loadResource, how));
   if (rival?.ok === false) return rival;
   const builtIn = rival && { run: rival.value, seconds: [] };
   const empty = { curves: new Map(), seconds: [], counters: new Map(), totals: [], wholeRun: new Map() };

@@ -6,6 +6,7 @@ const HEADLESS = [
   "npm run catalog",
   "npm run golden",
   "npm run roadmap",
+  "npm run day",
   "npm run chapter -- --all",
   "npm run reference",
   "npx vitest run src/architecture.test.ts --update",

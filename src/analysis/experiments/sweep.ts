@@ -192,37 +192,32 @@ export function changesFactor(action: Action, { kind, name, setting }: Factor): 
 }
 
 function orderOf(run: Sweep, factors: readonly Factor[], point: SweepPoint, seed: number): TrialOrder {
-  const { scenario, defects, untilUs } = run;
+  const { scenario, parameters, defects, untilUs } = run;
+  const inputs = run.inputs.toSorted((a, b) => a.atUs - b.atUs);
+  const order: TrialOrder = { kind: "trial", scenario, seed, parameters, defects, inputs, untilUs };
+  return factors.reduce((held, factor, at) => holdFactor(held, factor, point[at] ?? null), order);
+}
+
+/** The run with this value of a factor. Null leaves a variable to the agents. */
+export function holdFactor<
+  T extends Pick<TrialOrder, "inputs" | "held"> & Partial<Pick<TrialOrder, "parameters">>,
+>(run: T, factor: Factor, value: SweepValue | null): T {
+  const { kind, name, parameter, setting, turnsTuningOff } = factor;
   const parameters = { ...run.parameters };
-  const inputs = [...run.inputs];
-  const held: HeldValue[] = [];
-  for (const [at, factor] of factors.entries()) {
-    const value = point[at] ?? null;
-    if (factor.turnsTuningOff)
-      parameters["tuning" satisfies keyof PlatformParameters] = value === null ? "on" : "off";
-    if (value === null) continue;
-    const { name, parameter, setting } = factor;
-    if (parameter !== undefined) parameters[parameter] = value;
-    else inputs.push(...holdingInputs(run, factor, value));
-    if (setting !== undefined) held.push({ kind: "setting", name: setting, value });
-    else if (factor.kind === "variable") held.push({ kind: "variable", name, value });
-  }
-  inputs.sort((a, b) => a.atUs - b.atUs);
-  return {
-    kind: "trial",
-    scenario,
-    seed,
-    parameters,
-    defects,
-    inputs,
-    untilUs,
-    ...(held.length > 0 && { held }),
-  };
+  if (turnsTuningOff) parameters["tuning" satisfies keyof PlatformParameters] = value === null ? "on" : "off";
+  if (value === null) return { ...run, parameters };
+  if (parameter !== undefined) parameters[parameter] = value;
+  const added = parameter === undefined ? holdingInputs(run, factor, value) : [];
+  const inputs = [...run.inputs, ...added].sort((a, b) => a.atUs - b.atUs);
+  const held: HeldValue[] = [...(run.held ?? [])];
+  if (setting !== undefined) held.push({ kind: "setting", name: setting, value });
+  else if (kind === "variable") held.push({ kind: "variable", name, value });
+  return { ...run, parameters, inputs, ...(held.length > 0 && { held }) };
 }
 
 /** The inputs that fix a value. A `reset_config` input may be meant for other settings, so it stays, and the value is set again after it. */
 function holdingInputs(
-  { inputs }: Sweep,
+  { inputs }: Pick<Sweep, "inputs">,
   { name, setting, current }: Factor,
   value: SweepValue,
 ): readonly InputRecord[] {

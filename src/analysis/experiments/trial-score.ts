@@ -2,15 +2,12 @@
 
 import { sumBy } from "../../engine/numeric/index.ts";
 import type { World } from "../../engine/world/world.ts";
-import {
-  objectiveResults,
-  readClientFigures,
-  readOutcomeTotals,
-  readRankedLevels,
-} from "../../platform/cluster/index.ts";
+import { objectiveResults, readOutcomeTotals, readRankedLevels } from "../../platform/cluster/index.ts";
+import { readLosses } from "../cluster/losses.ts";
 import type { StopRule, TrialScore } from "./order.ts";
 
-export function readScore({ nodes }: World): Omit<TrialScore, "hasLost" | "plan"> {
+export function readScore(world: World): Omit<TrialScore, "hasLost" | "plan"> {
+  const { nodes } = world;
   const totals = readOutcomeTotals(nodes);
   const objectives = objectiveResults(nodes).map(({ id, limit }) => {
     const { good = 0, bad = 0 } = totals[id.slice(id.indexOf("/") + 1)] ?? {};
@@ -18,7 +15,7 @@ export function readScore({ nodes }: World): Omit<TrialScore, "hasLost" | "plan"
   });
   const [good, bad] = [sumBy(objectives, (one) => one.good), sumBy(objectives, (one) => one.bad)];
   return {
-    bad: readClientFigures(nodes)?.readLateOrFailed(nodes) ?? (objectives.length > 0 ? bad : null),
+    bad: readLosses(world)?.lost ?? null,
     good,
     total: good + bad,
     errorBudget: sumBy(objectives, ({ allowed }) => allowed),

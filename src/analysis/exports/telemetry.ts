@@ -74,6 +74,7 @@ export function writeTelemetryJson(run: Run): string {
         telemetry: _telemetry,
         eventTotals: _totals,
         results: _results,
+        losses: _losses,
         ...sample
       }) => ({
         ...sample,

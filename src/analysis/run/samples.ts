@@ -5,6 +5,7 @@ import type { EventTotalsByNode } from "../../engine/world/telemetry-totals.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import { METRICS_TABLE, readMetrics, totalsOf } from "../../platform/foundation/telemetry/index.ts";
+import { type Losses, readLosses } from "../cluster/losses.ts";
 import type { Scrape } from "../exports/scrape.ts";
 import type { Accuracy } from "./scoreboard.ts";
 
@@ -41,6 +42,8 @@ export interface Sample {
   readonly charts: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** What `Scenario.results` returned. */
   readonly results?: readonly RunResult[];
+  /** Of a service on the platform. No export holds them. */
+  readonly losses?: Losses;
 }
 
 export function takeSample(world: World, accuracy: Accuracy | undefined): Sample {
@@ -58,6 +61,7 @@ export function takeSample(world: World, accuracy: Accuracy | undefined): Sample
   const charts = Object.fromEntries(
     (world.scenario.charts ?? []).map(({ id, read }) => [id, read(world.nodes)]),
   );
+  const losses = world.scenario.features && readLosses(world);
   return {
     atUs,
     events,
@@ -70,6 +74,7 @@ export function takeSample(world: World, accuracy: Accuracy | undefined): Sample
     metrics: metricTotals(world),
     custom: world.scenario.sample?.(world.nodes, world),
     charts,
+    ...(losses && { losses }),
     ...(world.scenario.results && { results: world.scenario.results(world) }),
     ...(world.scenario.sampleTelemetry && { telemetry: world.scenario.sampleTelemetry(world) }),
     ...(world.scenario.eventTotals && { eventTotals: world.scenario.eventTotals(world) }),

@@ -66,6 +66,7 @@ export const SCENARIO_FOLDERS: ReadonlyMap<string, string> = new Map([
   ["thousand-nodes", "scale"],
   ["security", "security"],
   ["serving", "serving"],
+  ["tuning-day", "serving"],
   ["tune-digits", "studies"],
   ["tune-together", "studies"],
   ["supervision-basics", "supervision"],

@@ -14,6 +14,7 @@ import {
   SERVICE_LEVEL_OBJECTIVES,
 } from "../../platform/cluster/index.ts";
 import type { HookValue } from "../../platform/foundation/hooks/index.ts";
+import { startAimd } from "./aimd.ts";
 import type { ServingParameters } from "./feature.ts";
 import { METRICS } from "./model/metrics.ts";
 import { BALANCER, CLIENT, GATEWAY } from "./model/names.ts";
@@ -58,6 +59,11 @@ export function deploymentHooks({ parameters }: PlatformSetup<ServingParameters>
         return late + failed;
       },
       tradeOff: TRADE_OFF,
+      handWrittenRule: {
+        variable: TRADE_OFF.variable,
+        everyUs: 250_000,
+        start: (world) => startAimd(world, "backlog"),
+      },
       setLoad: (requests) => ({ kind: "set_inference_load", target: "network", requests }),
       ...(parameters.trafficPattern === "varying" && {
         restorePattern: { kind: "restore_inference_load", target: "network" },

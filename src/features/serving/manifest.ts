@@ -26,6 +26,20 @@ export const manifest = {
       opensWith: "serving",
       provides: ["dashboard"],
     },
+    {
+      id: "tuning-day",
+      title: "A day of tuning",
+      variantOf: "platform",
+      summary:
+        "Traffic peaks twice, and the machines slow down in between. The agents tune the batch size as the conditions change.",
+      question: "Would a fixed batch size do as well as the agents?",
+      keywords: ["autotuning", "AIMD", "batch size", "baseline"],
+      position: 6,
+      mainParameters: ["maxBatchSize", "latencyObjectiveMs", "protocol"],
+      defaultSpeed: 1,
+      opensWith: "overview",
+      provides: ["dashboard"],
+    },
   ],
   pages: [
     {

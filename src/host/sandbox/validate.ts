@@ -70,24 +70,43 @@ const exportFile = v.pipe(
 
 const divergence = v.nullable(v.object({ atUs: number, node: text, common: number }));
 const progress = { atUs: number, content: divergence, course: divergence };
-const trafficSeconds = v.array(
-  v.object({
-    ...v.entriesFromList(["atS", "sent", "succeeded", "failed"], number),
-    late: number,
-    ...v.entriesFromList(["capacity", "p95Ms", "meanMs"], v.nullable(number)),
-  }),
-);
+const trafficSecond = v.object({
+  ...v.entriesFromList(["atS", "sent", "succeeded", "failed", "late"], number),
+  ...v.entriesFromList(["capacity", "p95Ms", "meanMs"], v.nullable(number)),
+});
+const trafficSeconds = v.array(trafficSecond);
+const namedGoal = {
+  ...v.entriesFromList(["id", "name", "unit"], text),
+  limit: v.nullable(number),
+  isMaximized: v.boolean(),
+  variables: v.array(text),
+};
 const goalLevels = v.array(
   v.object({
-    ...v.entriesFromList(["id", "name", "unit"], text),
-    ...v.entriesFromList(["limit", "level"], v.nullable(number)),
-    isMaximized: v.boolean(),
-    variables: v.array(text),
+    ...namedGoal,
+    level: v.nullable(number),
     breaches: v.array(
       v.object({ fromUs: number, provedUs: number, toUs: v.nullable(number), level: number }),
     ),
   }),
 );
+const variantSecond = v.object({
+  ...v.entriesFromList(["sent", "lost"], number),
+  outcomes: v.array(v.tuple([number, number])),
+  levels: v.array(v.nullable(number)),
+  breached: v.array(number),
+  details: v.optional(v.object({ traffic: trafficSecond, goals: goalLevels })),
+});
+/** It names no parameter, so a variant of it cannot name other code or files. */
+const factor = v.object({
+  name: text,
+  parameter: v.optional(v.undefined()),
+  setting: v.optional(text),
+  current: scalar,
+  ...v.entriesFromList(["min", "max"], v.optional(number)),
+  choices: v.optional(v.array(scalar)),
+  suggested: v.array(scalar),
+});
 const curve = v.array(v.tuple([number, number]));
 const curves = v.object({ telemetry: v.object({}), variables: v.object({}) });
 
@@ -135,6 +154,18 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
   variations: v.object({ parameters: parameterSpecs, defects: v.array(v.object({ id: text })) }),
   advance: v.object(progress),
   facts: v.object({ ...progress, rows: v.array(v.object({})), a: curves, b: curves }),
+  readBandSubject: v.object({
+    factors: v.array(factor),
+    unit: v.nullable(v.picklist(["requests", "events"])),
+    targets: v.array(v.nullable(number)),
+    goals: v.array(v.object({ ...namedGoal, isCounted: v.boolean() })),
+    errorBudget: number,
+    ruleVariable: v.nullable(text),
+    ...v.entriesFromList(["hasBuiltInTuner", "isSteady"], v.boolean()),
+    littleTraining: v.strictObject({ examplesPerTask: v.optional(number) }),
+    scriptUs: v.array(time),
+  }),
+  advanceVariant: v.object({ seconds: v.array(variantSecond), problem: v.optional(text) }),
   followUntuned: v.object({
     atUs: number,
     isThere: v.boolean(),

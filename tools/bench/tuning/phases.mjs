@@ -2,17 +2,16 @@
 
 import { quantileOf } from "../../../src/dev/commands/measuring/statistics.ts";
 import { printTable } from "../../../src/dev/commands/measuring/table.ts";
+import { startAimd } from "../../../src/features/serving/aimd.ts";
 import { GATEWAY } from "../../../src/features/serving/model/names.ts";
-import { SETTINGS } from "../../../src/features/serving/model/settings.ts";
 import { countsBetween, latencyQuantileMs } from "../../../src/features/serving/read-clients.ts";
 import { readAll } from "../../../src/features/serving/readings.ts";
 import { readLeader } from "../../../src/platform/foundation/consensus/index.ts";
-import { AIMD_RULES } from "./aimd.mjs";
 import { act, advance, enter, openLanding, schedule, showMs } from "./landing-run.mjs";
 import { measureGrid, NEAR_BEST } from "./rows/grid.mjs";
 
 /** @typedef {import("./landing-run.mjs").Run} Run */
-/** @typedef {{ isTuning: boolean, isUnlimited?: boolean, batchSize?: number, rule?: keyof typeof AIMD_RULES }} Policy */
+/** @typedef {{ isTuning: boolean, isUnlimited?: boolean, batchSize?: number, rule?: import("../../../src/features/serving/aimd.ts").AimdRule }} Policy */
 /** @typedef {Awaited<ReturnType<typeof playPhases>>} Played */
 
 const PHASES = /** @type {const} */ (["normal", "tenfold", "normal", "slow"]);
@@ -22,7 +21,7 @@ export const STEP_S = 0.25;
 const WINDOW_S = 5;
 const WINDOW_STEPS = WINDOW_S / STEP_S;
 
-/** @type {(run: Run) => readonly import("./aimd.mjs").Gateway[]} */
+/** @type {(run: Run) => readonly import("../../../src/features/serving/model/gateway.ts").Gateway[]} */
 const gatewaysOf = ({ world }) => readAll(world.nodes, GATEWAY);
 
 /**
@@ -38,24 +37,11 @@ function faultsOf({ world }, phase, phaseS) {
   return [`cut off ${leader}, ${leader === "n5" ? "n4" : "n5"} ${lasting}`];
 }
 
-/** @type {(run: Run, rule: keyof typeof AIMD_RULES) => () => void} */
-export function driverOf(run, rule) {
-  const { parameters } = run.world;
-  const { path, min, max } = SETTINGS.batchSize;
-  let size = Number(parameters["maxBatchSize"]);
-  return () => {
-    const wanted = AIMD_RULES[rule](size, gatewaysOf(run), 1_000 * Number(parameters["latencyObjectiveMs"]));
-    const next = Math.min(max, Math.max(min, wanted));
-    if (next !== size) act(run, [`configure ${path} = ${next}`]);
-    size = next;
-  };
-}
-
 /** @param {Policy & { seed: number, phaseS: number, hasFaults: boolean, phases: number }} input */
 export async function playPhases({ phaseS, hasFaults, phases, rule, isUnlimited, ...options }) {
   const run = await openLanding(options);
   if (isUnlimited) schedule(run, ["at 1 s: remove the limit of headroom"]);
-  const drive = rule && driverOf(run, rule);
+  const drive = rule && startAimd(run.world, rule);
   /** @type {(counts: ReturnType<typeof advance>) => number} */
   const p95Of = (counts) => latencyQuantileMs(counts, 0.95) ?? Number.POSITIVE_INFINITY;
   const results = PHASES.slice(0, phases).map((condition, phase) => {

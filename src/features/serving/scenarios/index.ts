@@ -5,6 +5,7 @@ import type { Scenario } from "../../../engine/world/scenario.ts";
 import { platformPreset } from "../../dashboard/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";
+import { tuningDay } from "./day.ts";
 
 export const SCENARIOS: readonly Scenario[] = [
   platformPreset({
@@ -22,4 +23,5 @@ export const SCENARIOS: readonly Scenario[] = [
     },
     campaignParameters: { taskEveryMs: 500, trialEveryTasks: 6 },
   }),
+  tuningDay,
 ];

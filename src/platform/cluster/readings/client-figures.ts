@@ -94,6 +94,12 @@ export interface ClientFigures {
   readonly restorePattern?: Action;
   /** The live variable that "Tune it yourself" offers unless the user chooses another, and what its low and its high values are good for. */
   readonly tradeOff?: { readonly variable: string; readonly ends: readonly [low: string, high: string] };
+  /** A baseline for the agents, which runs outside the cluster. `start` returns the function that applies it once. */
+  readonly handWrittenRule?: {
+    readonly variable: string;
+    readonly everyUs: number;
+    readonly start: (world: World) => () => void;
+  };
 }
 
 /** The hook through which a feature reports what its clients see. Only observers read it. */

@@ -48,26 +48,30 @@ export function goalResults(nodes: readonly Node[]): readonly RunResult[] {
   });
 }
 
-/** The attainment (share of good events) of each SLO that a feature has added. The training SLOs, which every run has, are left out. */
-export function objectiveResults(nodes: readonly Node[]): readonly RunResult[] {
-  const totals = readOutcomeTotals(nodes);
+/** The objectives other than those of the agents' training. */
+export function listServiceObjectives(nodes: readonly Node[]): ReturnType<typeof objectivesIn> {
   return nodes
     .slice(0, 1)
     .flatMap(objectivesIn)
-    .filter(({ id }) => TRAINING_OBJECTIVES.every((one) => one.id !== id))
-    .map(({ id, title, target }) => {
-      const { good = 0, bad = 0 } = totals[id] ?? {};
-      return {
-        id: `objective/${id}`,
-        title: `SLO attainment: ${title}`,
-        objectiveTitle: title,
-        unit: "%",
-        kind: "mean",
-        better: "higher",
-        limit: { atLeast: percentOf(target) },
-        value: good + bad === 0 ? null : percentOf(good / (good + bad)),
-      };
-    });
+    .filter(({ id }) => TRAINING_OBJECTIVES.every((one) => one.id !== id));
+}
+
+/** The attainment (share of good events) of each SLO that a feature has added. The training SLOs, which every run has, are left out. */
+export function objectiveResults(nodes: readonly Node[]): readonly RunResult[] {
+  const totals = readOutcomeTotals(nodes);
+  return listServiceObjectives(nodes).map(({ id, title, target }) => {
+    const { good = 0, bad = 0 } = totals[id] ?? {};
+    return {
+      id: `objective/${id}`,
+      title: `SLO attainment: ${title}`,
+      objectiveTitle: title,
+      unit: "%",
+      kind: "mean",
+      better: "higher",
+      limit: { atLeast: percentOf(target) },
+      value: good + bad === 0 ? null : percentOf(good / (good + bad)),
+    };
+  });
 }
 
 /** A model's validation score, from 0 to 1: an accuracy in %, or R² for a regression. */

@@ -1,8 +1,9 @@
 // The requests that are late or fail under surges, spikes and a ramp: the agents beside the simple baselines.
 import { printTable } from "../../../../src/dev/commands/measuring/table.ts";
+import { startAimd } from "../../../../src/features/serving/aimd.ts";
 import { countsBetween, latencyQuantileMs } from "../../../../src/features/serving/read-clients.ts";
 import { advance, openLanding, schedule, showMs } from "../landing-run.mjs";
-import { driverOf, STEP_S } from "../phases.mjs";
+import { STEP_S } from "../phases.mjs";
 import { SURGE_PLANS } from "../surge-plans.mjs";
 import { measureFixedSize, measureGrid } from "./grid.mjs";
 
@@ -17,7 +18,7 @@ const START_S = 2;
 export async function playSurge({ plan, rule, ...options }) {
   const run = await openLanding({ batchSize: plan.batchSize, set: plan.set, ...options });
   schedule(run, plan.lines);
-  const drive = rule && driverOf(run, rule);
+  const drive = rule && startAimd(run.world, rule);
   let [nowS, counts] = [START_S, advance(run, START_S)];
   const first = counts;
   const totals = plan.periods.map(({ untilS }) => {
