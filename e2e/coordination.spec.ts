@@ -48,7 +48,7 @@ test("the cap stops liars, and the run is switched to PBFT and compared", async 
   await page.getByRole("button", { name: "Set behaviour" }).press("Enter");
   await advanceUntil(page.getByText("agent_03 is equivocating"));
   await page.getByRole("button", { name: "PBFT", exact: true }).press("Enter");
-  await advanceUntil(page.getByRole("list", { name: "Messages by kind" }), { text: "commit" });
+  await advanceUntil(page.locator(".sequence-diagram figcaption"), { text: "commit" });
   await expect(page.getByText("agent_03 is equivocating")).toBeVisible();
   await page.getByRole("button", { name: "Compare all protocols" }).press("Enter");
   await expect(page.getByText("7 of 7 runs done")).toBeVisible();

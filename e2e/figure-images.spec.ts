@@ -189,7 +189,7 @@ test("charts and canvases can be saved too, and a page without a figure says so"
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Share" })).toBeFocused();
 
-  for (const lens of ["spacetime", "density"]) {
+  for (const lens of ["density"]) {
     await inPage(page, `uiStore.setState({ lens: "${lens}" })`);
     await expect(page.locator(`.${lens}-frame canvas`)).toBeVisible();
     await advance(page, 0.1);

@@ -94,10 +94,9 @@ test("supervision, processes and events are lists already: arrows move, Enter op
 });
 
 // million.spec.ts covers keyboard navigation from a million processes down to one.
-test("pictures: space-time, consensus and density are walked in, and have tables", async ({ page }) => {
+test("pictures: consensus and density are walked in, and have tables", async ({ page }) => {
   await openAtRest(page, "learning-cluster", 4);
   for (const [key, picture, button, table] of [
-    ["8", "Space-time diagram", "Table", page.getByRole("grid", { name: "Events in order" })],
     ["9", "Server logs", "Tables", page.getByRole("region", { name: "Entries" })],
     ["7", "Process map", "Table", page.getByRole("region", { name: "Process map as tables" })],
   ] as const) {

@@ -21,7 +21,7 @@ const PAGE_IDS = [
   ["5", "Telemetry"],
   ["6", "Events"],
   ["7", "Process map"],
-  ["8", "Space-time"],
+  ["8", "Sequence diagram"],
   ["9", "Replication"],
   ["0", "Queues"],
   ["a", "Market"],

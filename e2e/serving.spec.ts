@@ -32,7 +32,7 @@ test("a drawn digit is recognised, a bad model is rolled back, and the model is 
   await expect(page.getByText("Press Play to send it")).toBeVisible();
   await advance(page, 0.5);
   await expect(prediction).toHaveText("7");
-  await expect(page.getByRole("img", { name: /^Your request: 4 messages/ })).toBeVisible();
+  await expect(page.getByRole("figure", { name: "Your request" }).locator(".sequence-row")).toHaveCount(4);
 
   await pad.focus();
   const moves = { Left: "ArrowLeft", Up: "ArrowUp", Right: "ArrowRight", Down: "ArrowDown" };

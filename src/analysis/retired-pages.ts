@@ -6,6 +6,8 @@
  */
 
 export const RETIRED_PAGES: ReadonlyMap<string, string> = new Map([
+  // The Space-time canvas.
+  ["spacetime", "sequence"],
   // The process map.
   ["density", "processes"],
 ]);

@@ -2,7 +2,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { CausalLog } from "./causal-log.ts";
-import { foldLocal, layersOf } from "./folding.ts";
 import { coneSizes, futureCut, messagePath, NEVER, relationOf } from "./relation.ts";
 
 interface Step {
@@ -172,66 +171,6 @@ describe("the path of messages", () => {
           }
           expect(messages).toBe(fewest(steps, a, b));
         }
-      }),
-    );
-  });
-});
-
-describe("folding", () => {
-  const standing = fc.uniqueArray(fc.nat(59), { maxLength: 5 });
-
-  test("joins only neighbours on a line that neither send nor receive nor have to stand alone", async () => {
-    await fc.assert(
-      fc.property(history, standing, (steps, alone) => {
-        const log = logOf(steps);
-        const folded = foldLocal(log, (at) => alone.includes(at));
-        const isTalking = (at: number) =>
-          alone.includes(at) ||
-          steps.some(({ line, back }, receiver) => {
-            const sender = back > 0 && back <= receiver ? receiver - back : -1;
-            return (sender === at || receiver === at) && sender >= 0 && steps[sender]?.line !== line;
-          });
-        for (const [at] of steps.entries()) {
-          const previous = log.previousOf(at);
-          const mayFold = previous >= 0 && !isTalking(at) && !isTalking(previous);
-          expect(folded[at]).toBe(mayFold ? 1 : 0);
-        }
-      }),
-    );
-  });
-
-  test("keeps the order: all events of a fold have one relation to every event outside", async () => {
-    await fc.assert(
-      fc.property(history, (steps) => {
-        const log = logOf(steps);
-        const folded = foldLocal(log, () => false);
-        for (const [at] of steps.entries()) {
-          if (folded[at] !== 1) continue;
-          const previous = log.previousOf(at);
-          for (const [other] of steps.entries()) {
-            if (other === at || other === previous || log.lineOf(other) === log.lineOf(at)) continue;
-            expect(relationOf(log, other, at)).toBe(relationOf(log, other, previous));
-          }
-        }
-      }),
-    );
-  });
-
-  test("layers put every event after all that happened before it, and leave no layer out", async () => {
-    await fc.assert(
-      fc.property(history, fc.boolean(), (steps, isFolded) => {
-        const log = logOf(steps);
-        const folded = isFolded ? foldLocal(log, () => false) : new Uint8Array(steps.length);
-        const layers = layersOf(log, folded);
-        for (const [a, b] of pairsOf(steps)) {
-          if (relationOf(log, a, b) !== "before") continue;
-          const isSameLine = log.lineOf(a) === log.lineOf(b);
-          if (isSameLine) expect(layers[a]).toBeLessThanOrEqual(layers[b] ?? -1);
-          else expect(layers[a]).toBeLessThan(layers[b] ?? -1);
-          if (isSameLine && folded[b] === 0) expect(layers[a]).toBeLessThan(layers[b] ?? -1);
-        }
-        const used = new Set(layers);
-        expect(used.size).toBe(Math.max(...layers) + 1);
       }),
     );
   });

@@ -1,6 +1,7 @@
 /** The data of a sequence diagram, and how a message is named in one. */
 
 import { isTagged, Pid, readTagRef, type Term } from "../../engine/kernel/index.ts";
+import type { CausalRelation } from "../causality/relation.ts";
 
 export interface Sequence {
   readonly participants: readonly Participant[];
@@ -8,6 +9,8 @@ export interface Sequence {
   readonly arrows: readonly SequenceArrow[];
   /** Of a long sequence: its middle part has `count` arrows and begins at `at`. While it is closed, `arrows` lacks them. */
   readonly fold?: { readonly at: number; readonly count: number; readonly isOpen: boolean };
+  /** In order. Each is a heading above the arrow at the place `at`, or below the last one. */
+  readonly phases?: readonly { readonly at: number; readonly label: string; readonly isShort: boolean }[];
 }
 
 export interface Participant {
@@ -15,6 +18,10 @@ export interface Participant {
   readonly name: string;
   /** Present where the name alone does not identify the process. */
   readonly pid?: string;
+  /** A word or two under the name, such as "primary". */
+  readonly note?: string;
+  /** The note must say so too. */
+  readonly isFaulty?: boolean;
 }
 
 type MessageKind = "call" | "cast" | "reply" | "message" | "ack" | "system";
@@ -25,7 +32,7 @@ export interface SequenceArrow {
   /** Places in `participants`. They are equal for a timer, a message to oneself, an exit and a change of state. */
   readonly from: number;
   readonly to: number;
-  /** `receive`: the entry takes a message that it did not cause. */
+  /** `receive`: the entry takes a message that it did not cause. `note`: any other event on one lifeline. */
   readonly kind:
     | MessageKind
     | "receive"
@@ -34,7 +41,8 @@ export interface SequenceArrow {
     | "spawn"
     | "spawn_link"
     | "exit"
-    | "state";
+    | "state"
+    | "note";
   readonly text: string;
   /** The other process, where one lifeline stands for several. */
   readonly peer?: string;
@@ -42,6 +50,16 @@ export interface SequenceArrow {
   readonly trouble?: "lost" | "crash";
   /** It happens after the moment shown. */
   readonly isLater?: true;
+  /** It has been sent and not received. */
+  readonly isUnderWay?: true;
+  /** Its time as text, for the margin. */
+  readonly time?: string;
+  /** How long the message took. */
+  readonly delayUs?: number;
+  /** How its event is ordered against the selected one. Set it only if all messages are known, also those that are not drawn. */
+  readonly relation?: CausalRelation;
+  /** It is on the path between two selected events. */
+  readonly isOnPath?: true;
 }
 
 /** Removes OTP's envelope, which leaves what the code wrote. */

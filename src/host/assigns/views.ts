@@ -30,8 +30,7 @@ import type { InspectorAssigns } from "./inspector.ts";
 import type { LabAssigns } from "./lab.ts";
 import type { TelemetryAssigns, VariablesAssigns } from "./platform.ts";
 import type { OwnershipAssigns } from "./registry.ts";
-import type { ExchangesAssigns } from "./sequence.ts";
-import type { SpacetimeAssigns } from "./spacetime.ts";
+import type { ExchangesAssigns, SequenceAssigns } from "./sequence.ts";
 import type { SupervisionAssigns } from "./supervision.ts";
 import type { TimelineAssigns } from "./timeline.ts";
 
@@ -57,7 +56,6 @@ export type {
   VersionRow,
   WatchRow,
 } from "./platform.ts";
-export type { SpacetimeAssigns } from "./spacetime.ts";
 export type {
   ExitPreview,
   Incarnation,
@@ -345,7 +343,7 @@ export interface AssignsByView {
   readonly advice: { readonly space: Result<SearchSpace> };
   readonly sweep: { readonly factors: readonly Factor[] };
   readonly events: EventsAssigns;
-  readonly spacetime: SpacetimeAssigns;
+  readonly sequence: SequenceAssigns;
   readonly lab: LabAssigns;
   readonly distribution: DistributionAssigns;
   readonly ownership: OwnershipAssigns;

@@ -20,3 +20,16 @@ export function useWidth<E extends HTMLElement>(): MeasuredWidth<E> {
   }, []);
   return { ref, width };
 }
+
+const SMALL_TEXT_PX = 13;
+
+/** How much larger than usual the small text in an element is, as on a projector. It is read again when `width` changes. */
+export function useTextScale(ref: RefObject<Element | null>, width: number): number {
+  const [scale, setScale] = useState(1);
+  useLayoutEffect(() => {
+    if (ref.current === null || width === 0) return;
+    const sizePx = Number.parseFloat(getComputedStyle(ref.current).getPropertyValue("--text-s"));
+    setScale(sizePx / SMALL_TEXT_PX || 1);
+  }, [ref, width]);
+  return scale;
+}

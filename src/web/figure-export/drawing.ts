@@ -27,7 +27,6 @@ const KINDS: readonly Kind[] = [
   { figure: "figure.picture", plot: ".picture-container > svg", legend: ".picture-legend li" },
   { figure: ".html-figure" },
   { figure: "figure.chart", plot: ".chart-sketch, .recharts-wrapper > svg", legend: ".chart-readout-value" },
-  { figure: ".spacetime-frame", plot: "canvas", legend: ".spacetime-key li", legendIn: "main" },
   { figure: ".density-frame", plot: "canvas" },
 ];
 
@@ -36,8 +35,6 @@ interface Kind {
   /** Without it, the whole figure is copied. */
   readonly plot?: string;
   readonly legend?: string;
-  /** The ancestor that holds the legend, if the figure does not. */
-  readonly legendIn?: string;
 }
 
 /** The figures that are drawn in a part of the page: pictures before charts, and each kind in reading order. */
@@ -54,8 +51,7 @@ export function readDrawing(figure: Element): Drawing {
   const kind = KINDS.find((one) => figure.matches(one.figure));
   const plot = kind && plotOf(figure, kind);
   if (kind === undefined || !plot?.isConnected) throw new Error("the picture is no longer on the page");
-  const holder = kind.legendIn === undefined ? figure : figure.closest(kind.legendIn);
-  const entries = kind.legend === undefined ? [] : [...(holder?.querySelectorAll(kind.legend) ?? [])];
+  const entries = kind.legend === undefined ? [] : [...figure.querySelectorAll(kind.legend)];
   return {
     label: figure.getAttribute("aria-label") ?? "Figure",
     heading: figure.querySelector(".chart-title")?.textContent ?? "",

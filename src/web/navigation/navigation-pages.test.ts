@@ -38,7 +38,7 @@ test.each(
     Consensus: "consensus",
     Supervisors: "supervision processes density",
     Telemetry: "services alerts telemetry",
-    Events: "events spacetime",
+    Events: "events sequence",
     Roadmap: "roadmap registry bottlenecks tests",
   }),
 )("%s takes over the released page ids %s", (title, ids) => {

@@ -30,7 +30,7 @@ function playgroundNavigation(
   const { nodes } = parameters ?? {};
   const ofCluster: readonly PageId[] = Number(nodes) > 1 ? ["distribution", "stage"] : [];
   const listed = [
-    ...new Set<PageId>(["supervision", "ownership", ...ofCluster, "telemetry", "events", "spacetime", open]),
+    ...new Set<PageId>(["supervision", "ownership", ...ofCluster, "telemetry", "events", "sequence", open]),
   ];
   return [...new Set(listed.map(pageTitleOf))].map((title) => ({
     title,

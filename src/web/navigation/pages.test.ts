@@ -12,7 +12,7 @@ const GENERIC = [
   "density",
   "telemetry",
   "events",
-  "spacetime",
+  "sequence",
   "ownership",
   "sweep",
 ];

@@ -81,11 +81,9 @@ function KeyEvent({ mark, isHere }: { readonly mark: TimelineMark; readonly isHe
   );
 }
 
-/** The sentences so far, newest first, in the style that the reader chooses. A brief list leaves out the routine ones, unless there are no others. */
-export function NarrationList({ isBrief = false }: { readonly isBrief?: boolean }): ReactNode {
-  const all = useRun((run) => run.narration) ?? [];
-  const notable = all.filter(({ importance }) => importance > 1);
-  const lines = isBrief && notable.length > 0 ? notable : all;
+/** The sentences so far, newest first, in the style that the reader chooses. */
+export function NarrationList(): ReactNode {
+  const lines = useRun((run) => run.narration) ?? [];
   const [count, setCount] = useState(LINES_STEP);
   return (
     <div className="event-list">

@@ -15,6 +15,8 @@ const HEADS = [
   { columns: 10, isTight: true },
 ];
 const TIGHT_PADDING_PX = 8;
+/** The margin has room for a time to the microsecond, or for "concurrent". */
+const MARGIN_PX = 96;
 /** So many equal arrows from one process share a row of a dense diagram. */
 const FAN_MIN = 3;
 const WIDE = /[\p{Emoji_Presentation}\p{Script=Han}\p{Script=Hangul}\u3000-\u30ff\uff01-\uff60]/gu;
@@ -56,10 +58,15 @@ export interface SequenceLayout {
 }
 
 export function labelText({ kind, text, peer, trouble }: SequenceArrow): string {
-  const words = kind === "message" || kind === "state" ? text : `${kind} ${text}`.trimEnd();
+  const words =
+    kind === "message" || kind === "state" || kind === "note" ? text : `${kind} ${text}`.trimEnd();
   const whole = trouble === "lost" ? `not delivered: ${words}` : words;
   return peer === undefined ? whole : `${peer}: ${whole}`;
 }
+
+/** Whether it is drawn on one lifeline, without an arrow. */
+export const isNote = ({ kind }: SequenceArrow): boolean =>
+  kind === "state" || kind === "exit" || kind === "note";
 
 const columnsOf = (text: string): number => [...text].length + (text.match(WIDE)?.length ?? 0);
 const widest = (lines: readonly string[]): number => Math.max(0, ...lines.map(columnsOf));
@@ -90,6 +97,7 @@ function wrap(text: string, roomPx: number): Pick<Label, "lines" | "width"> {
 function placeLanes(
   participants: readonly Participant[],
   roomPx: number,
+  marginPx: number,
 ): Pick<SequenceLayout, "lanes" | "width"> {
   const options = HEADS.map(({ columns, isTight }) => {
     const shortened = (text: string): string => (isTight ? text.replace(/#PID<(.*?)>/, "$1") : text);
@@ -98,18 +106,19 @@ function placeLanes(
       const lines = [
         ...fill(shortened(one.name).split(/(?<= )|(?<=\.)(?!\d)/), columns),
         ...(pid ? [pid] : []),
+        ...(one.note ? fill(one.note.split(/(?<= )/), columns) : []),
       ];
       const width =
         Math.max(4, widest(lines)) * NAME_CHAR_PX + (isTight ? TIGHT_PADDING_PX : LANE_PADDING_PX);
       return { ...one, ...(pid && { pid }), lines, width };
     });
-    return { boxes, needed: boxes.reduce((sum, { width }) => sum + width + GAP_PX.edge, 0) };
+    return { boxes, needed: boxes.reduce((sum, { width }) => sum + width + GAP_PX.edge, marginPx) };
   });
   const { boxes, needed } =
     options.find((one) => one.needed <= roomPx) ?? (options.at(-1) as (typeof options)[number]);
   const width = Math.ceil(Math.max(roomPx, needed));
   const gap = GAP_PX.edge + (width - needed) / Math.max(1, boxes.length);
-  let right = 0;
+  let right = marginPx;
   const lanes = boxes.map((box) => {
     right += box.width + gap;
     return { ...box, x: Math.round(right - (box.width + gap) / 2) };
@@ -119,21 +128,23 @@ function placeLanes(
 
 /** A dense diagram draws a fan of equal arrows in one row, and an orderly exit in the row of the last message. */
 export function layOutSequence(
-  { participants, arrows, fold }: Sequence,
+  { participants, arrows, fold, phases = [] }: Sequence,
   roomPx: number,
   isDense = false,
 ): SequenceLayout {
-  const { width, lanes } = placeLanes(participants, roomPx);
+  const marginPx = arrows.some(({ time, relation }) => time ?? relation) ? MARGIN_PX : 0;
+  const leftPx = marginPx + GAP_PX.edge;
+  const { width, lanes } = placeLanes(participants, roomPx, marginPx);
   const xOf = (lane: number): number => lanes[lane]?.x ?? 0;
   const above = (arrow: SequenceArrow): Label => {
-    const text = wrap(labelText(arrow), roomPx - 2 * GAP_PX.edge);
+    const text = wrap(labelText(arrow), roomPx - leftPx - GAP_PX.edge);
     const centred = (xOf(arrow.from) + xOf(arrow.to) - text.width) / 2;
-    return { ...text, x: Math.max(GAP_PX.edge, Math.min(centred, width - GAP_PX.edge - text.width)), y: 3 };
+    return { ...text, x: Math.max(leftPx, Math.min(centred, width - GAP_PX.edge - text.width)), y: 3 };
   };
   const beside = (arrow: SequenceArrow): Label => {
     const [x, words] = [xOf(arrow.from), labelText(arrow)];
-    const gap = arrow.kind === "state" || arrow.kind === "exit" ? GAP_PX.note : GAP_PX.loop;
-    const [left, right] = [x - GAP_PX.note - GAP_PX.edge, width - x - gap - GAP_PX.edge];
+    const gap = isNote(arrow) ? GAP_PX.note : GAP_PX.loop;
+    const [left, right] = [x - GAP_PX.note - leftPx, width - x - gap - GAP_PX.edge];
     const isRight = right >= Math.min(left, columnsOf(words) * CHAR_PX);
     const text = wrap(words, Math.min(roomPx, isRight ? right : left));
     return { ...text, x: isRight ? x + gap : x - GAP_PX.note - text.width, y: 5 };
@@ -152,37 +163,40 @@ export function layOutSequence(
       rows[rows.length - 1] = { ...last, state: { ...label, y: last.height - LINE_PX } };
     else rows.push({ index, arrow, label, height: textPx + (isOwn ? 10 : 14), y: isOwn ? 13 : textPx + 8 });
   }
-  return { width, lanes, rows: isDense ? withExitsJoined(withFans(rows, fold?.at, above), fold?.at) : rows };
+  if (!isDense) return { width, lanes, rows };
+  const breaks = [fold?.at, ...phases.map(({ at }) => at)];
+  return { width, lanes, rows: withExitsJoined(withFans(rows, breaks, above), fold?.at) };
 }
 
 function withFans(
   rows: readonly SequenceRow[],
-  foldAt: number | undefined,
+  breaks: readonly (number | undefined)[],
   labelAbove: (arrow: SequenceArrow) => Label,
 ): SequenceRow[] {
   const fans: [SequenceRow, ...SequenceRow[]][] = [];
   for (const row of rows) {
     const fan = fans.at(-1);
-    if (fan !== undefined && row.index !== foldAt && continuesFan(fan, row)) fan.push(row);
+    if (fan !== undefined && !breaks.includes(row.index) && continuesFan(fan, row)) fan.push(row);
     else fans.push([row]);
   }
   return fans.flatMap((fan) => {
     const [first, ...rest] = fan;
     if (fan.length < FAN_MIN) return fan;
-    const label = labelAbove({ ...first.arrow, to: rest.at(-1)?.arrow.to ?? 0 });
+    const ends = [first.arrow.from, ...fan.map(({ arrow }) => arrow.to)];
+    const label = labelAbove({ ...first.arrow, from: Math.min(...ends), to: Math.max(...ends) });
     return { ...first, label, alsoTo: rest.map(({ arrow }) => arrow.to) };
   });
 }
 
 function continuesFan(fan: readonly SequenceRow[], { arrow, state }: SequenceRow): boolean {
   const isEqual = (other: SequenceArrow): boolean =>
-    (["from", "kind", "text", "peer", "trouble", "isLater"] as const).every(
+    (["from", "kind", "text", "peer", "trouble", "isLater", "isUnderWay", "time"] as const).every(
       (key) => other[key] === arrow[key],
     );
   return (
-    arrow.to > arrow.from &&
+    arrow.to !== arrow.from &&
     state === undefined &&
-    fan.every((one) => isEqual(one.arrow) && one.arrow.to > arrow.from && one.arrow.to !== arrow.to)
+    fan.every((one) => isEqual(one.arrow) && one.arrow.to !== arrow.from && one.arrow.to !== arrow.to)
   );
 }
 

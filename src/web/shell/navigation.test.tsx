@@ -60,8 +60,8 @@ test("a page that does not apply is listed while it is open", () => {
 test("a tab opens another page of the same page", () => {
   show("learning-cluster");
   fireEvent.click(screen.getByRole("button", { name: "Events" }));
-  fireEvent.click(screen.getByRole("button", { name: "Space-time" }));
-  expect(uiStore.getState().lens).toBe("spacetime");
+  fireEvent.click(screen.getByRole("button", { name: "Sequence diagram" }));
+  expect(uiStore.getState().lens).toBe("sequence");
   expect(screen.getByRole("button", { current: "page" }).textContent).toBe("Events");
 });
 

@@ -41,23 +41,12 @@ export function parseJournal(text: string): Parsed<JournalRun> {
   return { ok: true, value: { scenario, seed, inputs, untilUs, events, hash, otherEngine, ...settings } };
 }
 
-/** A failing test is about the order of its operations, which take microseconds. False for any other run. */
-export function prepareForInterleaving(
-  { scenario }: Pick<JournalRun, "scenario">,
-  uiStore: UiStore,
-): boolean {
-  if (scenario !== TESTS_SCENARIO) return false;
-  uiStore.setState(({ params }) => ({
-    params: { ...params, spacetime: { ...params.spacetime, axis: "order" } },
-  }));
-  return true;
-}
-
-/** The page for the journal of a Mix project's application. `mabeam diagnose` runs it on one node. */
+/** The page for the journal of a Mix project's test or application. `mabeam diagnose` runs it on one node. */
 export function pageOfProject({
   scenario,
   parameters,
-}: Pick<JournalRun, "scenario" | "parameters">): "diagnosis" | "distribution" | undefined {
+}: Pick<JournalRun, "scenario" | "parameters">): "events" | "diagnosis" | "distribution" | undefined {
+  if (scenario === TESTS_SCENARIO) return "events";
   const { nodes } = parameters ?? {};
   const project =
     scenario === ELIXIR_APPLICATION && !isSessionRun(parameters) ? projectIn(parameters) : undefined;

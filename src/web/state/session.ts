@@ -287,18 +287,14 @@ async function importJournal(
   open: ReturnType<typeof openersOf>["show"],
 ): Promise<void> {
   const { uiStore } = options;
-  const { pageOfProject, parseJournal, prepareForInterleaving } = await loadCode(
-    () => import("./journal-file.ts"),
-  );
+  const { pageOfProject, parseJournal } = await loadCode(() => import("./journal-file.ts"));
   const parsed = parseJournal(text);
   if (!parsed.ok) return addNotice(uiStore, "problem", parsed.error);
   uiStore.setState({ labs: null });
   const { untilUs, events, hash, otherEngine, ...run } = parsed.value;
   const { parameters: _replaced, defects: _planted, ...now } = currentAddress(options);
   const address = { ...now, ...run, selection: null, atUs: untilUs, untilUs: null };
-  const lens = prepareForInterleaving(run, uiStore)
-    ? "events"
-    : (pageOfProject(run) ?? pageThatApplies(address));
+  const lens = pageOfProject(run) ?? pageThatApplies(address);
   const origin = otherEngine !== undefined && ({ otherVersionOf: "journal" } as const);
   await open(
     { ...address, lens, ...origin },

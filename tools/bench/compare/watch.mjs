@@ -46,7 +46,12 @@ const FIGURES = [
     ratioMax: 1,
   },
   { part: "telemetry", key: "agentsShare", title: "desktop, Agents: main thread, × the Overview's", max: 1 },
-  { part: "paused", key: "pausedFrames", title: "paused Space-time and Topology: frames a second", max: 0 },
+  {
+    part: "paused",
+    key: "pausedFrames",
+    title: "paused Sequence diagram and Topology: frames a second",
+    max: 0,
+  },
 ];
 
 /** @type {readonly import("./report.mjs").Benchmark[]} */
@@ -97,7 +102,7 @@ async function watch(page, { parts, length }) {
     sample["agentsShare"] = (await play(page, meter)).mainMs / overviewMs;
   }
   if (parts.has("paused"))
-    sample["pausedFrames"] = (await pausedFrames(page, "spacetime")) + (await pausedFrames(page, "stage"));
+    sample["pausedFrames"] = (await pausedFrames(page, "sequence")) + (await pausedFrames(page, "stage"));
   return sample;
 }
 
@@ -211,7 +216,7 @@ async function click(page, meter, us) {
   return mainMs + workerMs - before.mainMs - before.workerMs;
 }
 
-/** @type {(page: Page, lens: "telemetry" | "agents" | "spacetime" | "stage") => Promise<void>} */
+/** @type {(page: Page, lens: "telemetry" | "agents" | "sequence" | "stage") => Promise<void>} */
 async function openPage(page, lens) {
   await page.evaluate((one) => window.mabeam?.uiStore.setState({ lens: one }), lens);
   await page.waitForFunction(
@@ -221,7 +226,7 @@ async function openPage(page, lens) {
   await page.waitForTimeout(2 * SETTLE_MS);
 }
 
-/** Frames of data and animation frames in one second. @type {(page: Page, lens: "spacetime" | "stage") => Promise<number>} */
+/** Frames of data and animation frames in one second. @type {(page: Page, lens: "sequence" | "stage") => Promise<number>} */
 async function pausedFrames(page, lens) {
   await openPage(page, lens);
   return page.evaluate(async () => {

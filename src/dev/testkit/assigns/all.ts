@@ -10,7 +10,7 @@ import { FIXTURE_NOW_US } from "./facts.ts";
 import { inspectorFixture } from "./inspector.ts";
 import { processesFixture } from "./processes.ts";
 import { runFixture } from "./run.ts";
-import { spacetimeFixture } from "./spacetime.ts";
+import { sequenceFixture } from "./sequence.ts";
 import { stageFixture } from "./stage.ts";
 import { supervisionFixture } from "./supervision.ts";
 import { telemetryFixture } from "./telemetry.ts";
@@ -42,7 +42,7 @@ export function assignsFixture(nowUs: number = FIXTURE_NOW_US): AssignsByView {
     },
     events: eventsFixture(),
     timeline: timelineFixture(nowUs),
-    spacetime: spacetimeFixture(nowUs),
+    sequence: sequenceFixture(nowUs),
     lab: { nowUs, lanes: [], observations: [], faults: [], violation: null },
     consensus: consensusFixture(),
     cluster: clusterFixture(),

@@ -1,8 +1,8 @@
 /** The user's request: its way through the cluster, and both JSON bodies. */
 
 import { type ReactNode, useState } from "react";
-import { MessageSequence } from "../../../web/parts/message-sequence.tsx";
 import { Card } from "../../../web/parts/page.tsx";
+import { TimedSequence } from "../../../web/parts/timed-sequence.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { ExchangeAssigns } from "../view/exchange.ts";
 import type { ServingProps } from "./props.ts";
@@ -14,7 +14,7 @@ export function SequenceCard({ exchange }: { readonly exchange: ExchangeAssigns 
       title="Path of your request"
       hint="The gateway admits a request while its pool has room, and calls a replica through a circuit breaker"
     >
-      <MessageSequence
+      <TimedSequence
         label="Your request"
         {...{ lanes, messages, phases }}
         empty="Ask for a prediction to follow its first request."

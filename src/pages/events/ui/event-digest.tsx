@@ -1,8 +1,7 @@
-/** The incidents and decisions of the run, beside its narration. A row expands into its events, and an event leads to its causes. */
+/** The incidents and decisions of the run. A row expands into its events, and an event leads to its causes. */
 import type { ComponentProps, ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import type { PageProps } from "../../../web/page.ts";
-import { NarrationList } from "../../../web/parts/event-lists.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
@@ -25,41 +24,36 @@ export function EventDigest(props: PageProps<"events"> & { readonly digest: Dige
     push({ tab: "events", select: id, unfold: [] });
   };
   return (
-    <div className="events-summary">
-      <section className="card" aria-label="Incidents and decisions">
-        <div className="event-list">
-          <header>
-            <h3>Incidents and decisions</h3>
-            {hasEarlier && (
-              <Button onPress={() => push({ rows: rows.length + MORE_ROWS })}>Show earlier</Button>
-            )}
-          </header>
-          {rows.length === 0 && <p className="hint">Nothing has happened yet.</p>}
-          <ol className="digest">
-            {rows.map((row) => (
-              <li key={row.id} className="slab" data-kind={row.kind}>
-                <button
-                  type="button"
-                  className="row-button"
-                  aria-expanded={row.events !== null}
-                  onClick={() => push({ open: row.events === null ? row.id : "" })}
-                >
-                  <i>
-                    <Icon {...(SIGNS[row.kind] ?? { name: "info" })} size={16} />
-                  </i>
-                  <time>{formatSeconds(row.atUs / 1e6)}</time> <b>{row.kind}</b> <span>{row.text}</span>
-                  <Icon name={row.events === null ? "chevronDown" : "chevronUp"} size={16} />
-                </button>
-                <Steps {...{ row, explain }} />
-              </li>
-            ))}
-          </ol>
-        </div>
-      </section>
-      <div className="card">
-        <NarrationList isBrief />
+    <section className="card page-card" aria-label="Incidents and decisions">
+      <div className="event-list">
+        <header>
+          <h3>Incidents and decisions</h3>
+          {hasEarlier && (
+            <Button onPress={() => push({ rows: rows.length + MORE_ROWS })}>Show earlier</Button>
+          )}
+        </header>
+        {rows.length === 0 && <p className="hint">Nothing has happened yet.</p>}
+        <ol className="digest">
+          {rows.map((row) => (
+            <li key={row.id} className="slab" data-kind={row.kind}>
+              <button
+                type="button"
+                className="row-button"
+                aria-expanded={row.events !== null}
+                onClick={() => push({ open: row.events === null ? row.id : "" })}
+              >
+                <i>
+                  <Icon {...(SIGNS[row.kind] ?? { name: "info" })} size={16} />
+                </i>
+                <time>{formatSeconds(row.atUs / 1e6)}</time> <b>{row.kind}</b> <span>{row.text}</span>
+                <Icon name={row.events === null ? "chevronDown" : "chevronUp"} size={16} />
+              </button>
+              <Steps {...{ row, explain }} />
+            </li>
+          ))}
+        </ol>
       </div>
-    </div>
+    </section>
   );
 }
 

@@ -1,25 +1,27 @@
 /**
- * The run at a glance: its incidents, a lane for each kind of key event, and the simulator's activity, on one time axis.
+ * The run at a glance: its incidents, and a lane for each kind of key event, on one time axis.
  * A press on a mark seeks to it. The keyboard and screen readers get a lane's events as a list, through its title.
  */
 import { type CSSProperties, memo, type ReactNode } from "react";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import type { MarkKind, TimelineMark } from "../../../host/assigns/views.ts";
-import { useWidth } from "../../../web/charts/use-width.ts";
+import { useTextScale, useWidth } from "../../../web/charts/use-width.ts";
 import { useMarks } from "../../../web/parts/event-lists.tsx";
 import { MarkGlyph } from "../../../web/shell/mark-key.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { type Axis, ticksOf, xOf } from "../../../web/shell/strip-axis.ts";
 import { layMarks, MARK_KINDS, MARK_STYLES } from "../../../web/shell/strip-marks.ts";
 import { useAssigns } from "../../../web/state/hooks.ts";
-import { formatCount, formatTime } from "../../../web/widgets/format.ts";
+import { formatTime } from "../../../web/widgets/format.ts";
 import type { IncidentSpan } from "../view/event-digest.ts";
-import { binActivity, findAxisEndUs, placeLabels } from "./lane-layout.ts";
+import { findAxisEndUs, placeIncidentLabels, placeLabels } from "./lane-layout.ts";
 import "./event-lanes.css";
 
 /** The width of a mark with its gap. */
 const MARK_PX = 28;
 const BAR_PX = 9;
+/** Upper estimates of a character's width, in text of the usual size. */
+const [LABEL_CHAR_PX, RESULT_CHAR_PX] = [7.2, 8.6];
 /** Recoveries are drawn among the alerts that they end. */
 type LaneKind = Exclude<MarkKind, "recovery">;
 const LANES = MARK_KINDS.filter((kind) => kind !== "recovery");
@@ -45,18 +47,18 @@ export const EventLanes = memo(function EventLanes(props: EventLanesProps): Reac
   const marks = useMarks();
   const endUs = useAssigns("timeline", ({ frontierUs }) => findAxisEndUs(frontierUs)) ?? SECOND_US;
   const { ref, width } = useWidth<HTMLDivElement>();
+  const textScale = useTextScale(ref, width);
   const axis: Axis = { endUs, left: MARK_PX / 2, width: Math.max(0, width - MARK_PX) };
   return (
     <section className="card event-lanes" aria-label="Key events over time">
-      {incidents && <IncidentLane {...{ incidents, axis }} />}
+      {incidents && <IncidentLane {...{ incidents, axis, textScale }} />}
       {LANES.map((kind) => (
         <MarkLane
           key={kind}
-          {...{ kind, axis, onList }}
+          {...{ kind, axis, textScale, onList }}
           marks={marks.filter((mark) => laneOf(mark) === kind)}
         />
       ))}
-      <ActivityLane axis={axis} />
       <div className="lanes-axis" ref={ref} aria-hidden="true">
         {ticksOf(axis).map((us) => (
           <span key={us} style={{ left: xOf(axis, us) }}>{`${us / SECOND_US} s`}</span>
@@ -74,44 +76,39 @@ export const EventLanes = memo(function EventLanes(props: EventLanesProps): Reac
   );
 });
 
-/** Each bar has its problem before it and its result after it. */
+/** Each bar has its problem before it and its result after it. Where only one side has room, the result comes first. */
 function IncidentLane(props: {
   readonly incidents: readonly IncidentSpan[];
   readonly axis: Axis;
+  readonly textScale: number;
 }): ReactNode {
-  const { incidents, axis } = props;
+  const { incidents, axis, textScale } = props;
   const bars = incidents.map((incident) => {
     const left = xOf(axis, incident.atUs);
     return { ...incident, left, right: Math.max(left + BAR_PX, xOf(axis, incident.endUs)) };
   });
-  const ends = bars.flatMap(({ left, right }) => [
-    { left, right },
-    { left: right, right },
-  ]);
-  const labels = placeLabels(ends, axis.width + MARK_PX);
+  const labels = placeIncidentLabels(bars, axis.width + MARK_PX, RESULT_CHAR_PX * textScale);
   return (
-    <div className="lane">
+    <div className="lane lane-incidents">
       <p className="lane-title">Incidents</p>
       <div className="lane-track" aria-hidden="true">
         {bars.length === 0 && <span className="lane-label lane-none">None so far</span>}
-        {bars.map(({ id, problem, result, isGood, left, right }, at) => {
-          const [before, after] = [labels[2 * at], labels[2 * at + 1]];
-          return (
-            <div key={id} title={`${problem} ${result}`}>
-              <i className="lane-incident" style={{ left, width: right - left }} />
-              {before && (
-                <span className="lane-label lane-result" style={before}>
-                  {after ? problem : `${problem} ${result}`}
-                </span>
-              )}
-              {after && (
-                <span className="lane-label lane-result" data-good={isGood} style={after}>
-                  {result}
-                </span>
-              )}
-            </div>
-          );
-        })}
+        {bars.map(({ id, problem, result, isGood, left, right }, at) => (
+          <div key={id} title={`${problem} ${result}`}>
+            <i className="lane-incident" style={{ left, width: right - left }} />
+            {labels[at]?.map(({ text, isInside, ...place }) => (
+              <span
+                key={text}
+                className="lane-label lane-result"
+                data-good={isGood && text === result}
+                data-inside={isInside}
+                style={place}
+              >
+                {text}
+              </span>
+            ))}
+          </div>
+        ))}
       </div>
     </div>
   );
@@ -121,14 +118,19 @@ interface MarkLaneProps extends Pick<EventLanesProps, "onList"> {
   readonly kind: LaneKind;
   readonly marks: readonly TimelineMark[];
   readonly axis: Axis;
+  readonly textScale: number;
 }
 
-function MarkLane({ kind, marks, axis, onList }: MarkLaneProps): ReactNode {
+function MarkLane({ kind, marks, axis, textScale, onList }: MarkLaneProps): ReactNode {
   const session = useSession();
   if (marks.length === 0) return null;
   const drawn = layMarks(marks, axis, MARK_PX);
-  const spans = drawn.map(({ x }) => ({ left: x - MARK_PX / 2, right: x + MARK_PX / 2 }));
-  const labels = placeLabels(spans, axis.width + MARK_PX);
+  const spans = drawn.map(({ x, mark }) => ({
+    left: x - MARK_PX / 2,
+    right: x + MARK_PX / 2,
+    text: mark.label ?? mark.text,
+  }));
+  const labels = placeLabels(spans, axis.width + MARK_PX, LABEL_CHAR_PX * textScale);
   return (
     <div className="lane">
       <button type="button" className="row-button lane-title" title="List them" onClick={() => onList(kind)}>
@@ -155,26 +157,6 @@ function MarkLane({ kind, marks, axis, onList }: MarkLaneProps): ReactNode {
             )}
           </div>
         ))}
-      </div>
-    </div>
-  );
-}
-
-/** A step is one message or timer that the simulator has handled. */
-function ActivityLane({ axis }: { readonly axis: Axis }): ReactNode {
-  const density = useAssigns("timeline", (timeline) => timeline.density);
-  const { total, stepUs, shares } = binActivity(density, axis.endUs, axis.width / BAR_PX);
-  const step = (stepUs / axis.endUs) * axis.width;
-  const bars = shares.map((share, at) => `M${axis.left + at * step} 100v${-100 * share}h${0.8 * step}V100z`);
-  return (
-    <div className="lane lane-activity">
-      <p className="lane-title">
-        Activity <span className="hint">{`${formatCount(total)} steps`}</span>
-      </p>
-      <div className="lane-track" aria-hidden="true">
-        <svg viewBox={`0 0 ${axis.width + MARK_PX} 100`} preserveAspectRatio="none" aria-hidden="true">
-          <path d={bars.join("")} />
-        </svg>
       </div>
     </div>
   );

@@ -5,7 +5,7 @@ import type { FeaturePages } from "../../../web/page.ts";
 export const PAGES: FeaturePages = {
   pages: {
     events: () => import("./events-page.tsx"),
-    spacetime: () => import("./space-time/spacetime-page.tsx"),
+    sequence: () => import("./sequence-page.tsx"),
   },
   extensions: {
     events: () => import("./events-extension.tsx"),

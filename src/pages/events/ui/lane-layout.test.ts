@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { binActivity, findAxisEndUs, placeLabels } from "./lane-layout.ts";
+import { findAxisEndUs, placeIncidentLabels, placeLabels } from "./lane-layout.ts";
 
 test("the axis holds the whole run, and leaves at most a second or a tenth of it empty", () => {
   for (const us of [4_000_001, 14_000_000, 99_500_000, 100_000_001, 3_601_000_000]) {
@@ -12,8 +12,9 @@ test("the axis holds the whole run, and leaves at most a second or a tenth of it
 test("a label takes the gap after its mark, or a wider one before it", () => {
   const sides = (...lefts: number[]) =>
     placeLabels(
-      lefts.map((left) => ({ left, right: left + 28 })),
+      lefts.map((left) => ({ left, right: left + 28, text: "n2 leads term 1" })),
       1_000,
+      7,
     ).map((label) => label?.textAlign);
   expect(sides(20)).toEqual(["left"]);
   expect(sides(950)).toEqual(["right"]);
@@ -25,8 +26,12 @@ test("no label covers a mark, another label or the lane's edge, wherever three m
   for (const [at, first] of places.entries())
     for (const [next, second] of places.slice(at + 1).entries())
       for (const third of places.slice(at + next + 2)) {
-        const marks = [first, second, third].map((left) => ({ left, right: left + 28 }));
-        const labels = placeLabels(marks, 1_000).flatMap((one) =>
+        const marks = [first, second, third].map((left) => ({
+          left,
+          right: left + 28,
+          text: "n2 leads term 1",
+        }));
+        const labels = placeLabels(marks, 1_000, 7).flatMap((one) =>
           one ? { left: one.left, right: one.left + one.width } : [],
         );
         const edges = [...marks, ...labels]
@@ -37,7 +42,31 @@ test("no label covers a mark, another label or the lane's edge, wherever three m
       }
 });
 
-test("joined bars keep every step", () => {
-  const density = { binUs: 100_000, counts: Uint32Array.of(1, 3, 0, 8, 2) };
-  expect(binActivity(density, 600_000, 3)).toEqual({ total: 14, stepUs: 200_000, shares: [0.5, 1, 0.25] });
+test("a label is drawn whole, on at most two lines, or not at all", () => {
+  const isDrawn = (widthPx: number) =>
+    placeLabels(
+      [{ left: 0, right: 28, text: "n2 is declared lost, and its work fails over" }],
+      widthPx,
+      7,
+    )[0] !== undefined;
+  expect([isDrawn(150), isDrawn(220)]).toEqual([false, true]);
+});
+
+test("an incident's texts move to where they fit whole", () => {
+  const [problem, result] = [
+    "Traffic rose to 1 000 requests a second.",
+    "Fixed in 3 s. 457 requests failed.",
+  ];
+  const textsAt = (left: number, right: number, widthPx = 1_000) =>
+    placeIncidentLabels([{ left, right, problem, result }], widthPx, 9)[0]?.map(({ text, isInside }) => [
+      text,
+      isInside,
+    ]);
+  expect(textsAt(300, 400)).toEqual([
+    [problem, false],
+    [result, false],
+  ]);
+  expect(textsAt(100, 200)).toEqual([[`${problem} ${result}`, false]]);
+  expect(textsAt(50, 990)).toEqual([[`${problem} ${result}`, true]]);
+  expect(textsAt(40, 80, 340)).toEqual([[result, false]]);
 });

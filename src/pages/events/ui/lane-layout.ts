@@ -1,10 +1,8 @@
-/** The arithmetic of the lanes: the end of their axis, the room of each label, and the bars of activity. */
+/** The arithmetic of the lanes: the end of their axis, and the room of each label. */
 import { SECOND_US } from "../../../engine/base/index.ts";
-import type { EventDensity } from "../../../host/assigns/views.ts";
 
 const AXIS_MIN_US = 4 * SECOND_US;
-/** A narrower label would show too few words to be of use. */
-const LABEL_MIN_PX = 72;
+const LABEL_LINES_MAX = 2;
 /** A label with this much room after its mark stays there. */
 const LABEL_AMPLE_PX = 300;
 const LABEL_GAP_PX = 6;
@@ -22,48 +20,82 @@ interface LabelPlace {
   readonly textAlign: "left" | "right";
 }
 
+interface Stretch {
+  readonly left: number;
+  readonly right: number;
+}
+
+/** The place of a text in a gap, unless it would need too many lines. No label is ever cut. */
+function fitLabel(
+  text: string,
+  gap: Stretch,
+  textAlign: LabelPlace["textAlign"],
+  charPx: number,
+): LabelPlace | undefined {
+  const width = gap.right - gap.left - 2 * LABEL_GAP_PX;
+  const columns = Math.floor(width / charPx);
+  let [lines, used] = [1, -1];
+  for (const { length } of text.split(" ")) {
+    if (length > columns) return undefined;
+    [lines, used] = used + 1 + length > columns ? [lines + 1, length] : [lines, used + 1 + length];
+  }
+  return text === "" || lines > LABEL_LINES_MAX
+    ? undefined
+    : { left: gap.left + LABEL_GAP_PX, width, textAlign };
+}
+
 /**
  * Gives each mark's label the gap after it, or the one before it if that is free and wider. No two labels share a gap.
  * The marks are in order from left to right, and a label without room is undefined.
  */
 export function placeLabels(
-  marks: readonly { readonly left: number; readonly right: number }[],
+  marks: readonly (Stretch & { readonly text: string })[],
   widthPx: number,
+  charPx: number,
 ): readonly (LabelPlace | undefined)[] {
   let isGapFree = true;
-  return marks.map(({ left, right }, at) => {
-    const start = marks[at - 1]?.right ?? 0;
-    const before = isGapFree ? left - start : 0;
-    const after = (marks[at + 1]?.left ?? widthPx) - right;
-    const isAfter = after >= Math.min(before, LABEL_AMPLE_PX);
-    const width = (isAfter ? after : before) - 2 * LABEL_GAP_PX;
-    isGapFree = !isAfter || width < LABEL_MIN_PX;
-    if (width < LABEL_MIN_PX) return undefined;
-    return { left: (isAfter ? right : start) + LABEL_GAP_PX, width, textAlign: isAfter ? "left" : "right" };
+  return marks.map(({ left, right, text }, at) => {
+    const before = isGapFree
+      ? fitLabel(text, { left: marks[at - 1]?.right ?? 0, right: left }, "right", charPx)
+      : undefined;
+    const after = fitLabel(text, { left: right, right: marks[at + 1]?.left ?? widthPx }, "left", charPx);
+    const isAfter = after !== undefined && after.width >= Math.min(before?.width ?? 0, LABEL_AMPLE_PX);
+    isGapFree = !isAfter;
+    return isAfter ? after : before;
   });
 }
 
-interface Activity {
-  readonly total: number;
-  /** The time that one bar covers. */
-  readonly stepUs: number;
-  /** Each bar's count as a share of the largest. */
-  readonly shares: readonly number[];
+interface IncidentLabel extends LabelPlace {
+  readonly text: string;
+  /** It stands on its bar. */
+  readonly isInside: boolean;
 }
 
-/** Joins the timeline's bins, so that at most `barsMax` bars reach to `endUs`. */
-export function binActivity(density: EventDensity | null, endUs: number, barsMax: number): Activity {
-  if (density === null) return { total: 0, stepUs: endUs, shares: [] };
-  const joined = Math.max(1, Math.ceil(endUs / density.binUs / Math.max(1, barsMax)));
-  const counts: number[] = [];
-  density.counts.forEach((count, bin) => {
-    const bar = Math.floor(bin / joined);
-    counts[bar] = (counts[bar] ?? 0) + count;
+/** The labels of each bar: its problem before it and its result after it, or on the bar. Failing that, both in one label, or the result alone. */
+export function placeIncidentLabels(
+  bars: readonly (Stretch & { readonly problem: string; readonly result: string })[],
+  widthPx: number,
+  charPx: number,
+): readonly (readonly IncidentLabel[])[] {
+  let isGapFree = true;
+  return bars.map((bar, at) => {
+    const { problem, result } = bar;
+    const before = { left: isGapFree ? (bars[at - 1]?.right ?? 0) : bar.left, right: bar.left };
+    const after = { left: bar.right, right: bars[at + 1]?.left ?? widthPx };
+    const put = (text: string, gap: Stretch): IncidentLabel | undefined => {
+      const place = fitLabel(text, gap, gap === before ? "right" : "left", charPx);
+      return place && { ...place, text, isInside: gap === bar };
+    };
+    const choices = [
+      [put(problem, before), put(result, after)],
+      [put(problem, bar), put(result, after)],
+      [put(problem, before), put(result, bar)],
+      ...[`${problem} ${result}`.trim(), result].flatMap((text) =>
+        [after, bar, before].map((gap) => [put(text, gap)]),
+      ),
+    ];
+    const labels = choices.find((choice) => choice.every((label) => label !== undefined)) ?? [];
+    isGapFree = labels.every(({ left }) => left < bar.right);
+    return labels;
   });
-  const most = Math.max(1, ...counts);
-  return {
-    total: counts.reduce((sum, count) => sum + count, 0),
-    stepUs: joined * density.binUs,
-    shares: counts.map((count) => count / most),
-  };
 }

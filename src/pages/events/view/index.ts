@@ -5,7 +5,7 @@ import type { FeatureViews } from "../../../host/live-view.ts";
 export const VIEWS: FeatureViews = {
   views: {
     events: async () => (await import("./events-view.ts")).createEventsView,
-    spacetime: async () => (await import("./space-time/spacetime-view.ts")).createSpacetimeView,
+    sequence: async () => (await import("./sequence-view.ts")).createSequenceView,
   },
   extensions: {
     events: async () => (await import("./events-extension.ts")).createEventsExtension,

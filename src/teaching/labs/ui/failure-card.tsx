@@ -32,7 +32,7 @@ async function openFailure(
     parameters,
     atUs,
     // A budget also counts the signals of links and monitors, which the history leaves out.
-    lens: hasAgent ? "team" : kind === "budget" ? "spacetime" : "lab",
+    lens: hasAgent ? "team" : kind === "budget" ? "sequence" : "lab",
   } as const;
   if (!(await session.openLink(address, false))) return;
   uiStore.setState({ editorOpen: false, teachOpen: false, breakOpen: false });

@@ -67,6 +67,16 @@ function colourCategories(values: readonly string[], usual: string | null): Read
   return new Map(values.map((value) => [value, colours.get(value) ?? GREY]));
 }
 
+const SERIES = 6;
+
+/** The CSS colour of one of these kinds of message. A kind that names a colour gets it, as the agents that it stands for do. */
+export function colourKind(kinds: readonly string[], kind: string): string {
+  const namedBy = (one: string): string | undefined => one.split(" ").map(findNamedColour).find(Boolean);
+  if (!kinds.some(namedBy)) return `var(--series-${(kinds.indexOf(kind) % SERIES) + 1})`;
+  const free = PALETTE.filter((colour) => !kinds.map(namedBy).includes(colour));
+  return namedBy(kind) ?? free[kinds.filter((one) => !namedBy(one)).indexOf(kind) % free.length] ?? GREY;
+}
+
 export type Colourer = (value: Fields[string] | undefined) => string;
 
 /** Returns a function that gives the CSS colour of a value. Numbers go from pale to blue, and negative ones to orange. */

@@ -83,8 +83,8 @@ describe("the texts of arrows that are close together", () => {
 
   test.each([
     [400, "{:elect, 162} and {:elect, 195}"],
-    [160, "162 and 195"],
-  ])("overlapping arrows have all their texts, in a width of %i", (right, text) => {
+    [160, "2 messages"],
+  ])("overlapping arrows have all their texts or their count, in a width of %i", (right, text) => {
     const arrows = [162, 195].map((id, at) => [id, 10 + 9 * at, 0, 65, 17]);
     expect(label(arrows, [8], right).map((one) => one.text)).toEqual([text]);
   });

@@ -80,8 +80,9 @@ function bundleMessages(messages: readonly LaneMessage[], paths: readonly Path[]
         texts.map((one) => shortened(one, LENGTH_MAX)),
       );
     const [text, isMixed] = [unlike.map((one) => one.text).join(), unlike.length > 1];
-    const short = join(unlike.map((one) => dropKind(one) || (isMixed ? one.text : "")));
-    const labels = [join(unlike.map((one) => one.text)), short, isMixed ? `${members.length} messages` : ""];
+    // Values without their tags, such as "6 and 102", would read as a fragment.
+    const short = isMixed ? `${members.length} messages` : join(unlike.map(dropKind));
+    const labels = [join(unlike.map((one) => one.text)), short];
     const isCurrent = members.some((one) => one.isCurrent);
     return { ...(members[0] as LaneMessage), text, isCurrent, isMixed, paths: own, labels };
   });
@@ -194,7 +195,7 @@ export function placeLabels(
     if (!placed.some(({ message }) => message.kind === kind))
       placeBest(bundles.flatMap((one) => (one.kind === kind ? spotsOf(one) : [])).filter(isAtOwnArrow));
   for (const one of byRarity) {
-    const spot = isTold(one) ? undefined : findClear(spotsOf(one, 3));
+    const spot = isTold(one) ? undefined : findClear(spotsOf(one, 2));
     if (spot !== undefined) placed.push(spot);
   }
   return placed;

@@ -1,22 +1,24 @@
 /** The Messages picture: a sequence diagram with a lane for each of a user's agents, coloured by a field of its state. */
 
 import type { ReactNode } from "react";
-import { formatCount } from "../../../../analysis/figures/numbers.ts";
+import { formatCount, formatRoundedDuration } from "../../../../analysis/figures/numbers.ts";
 import { pluralize } from "../../../../engine/base/index.ts";
-import { colourKind, SequencePlot, traceMessage } from "../../../../web/parts/message-sequence.tsx";
-import { createSequenceScale, type SequenceScale } from "../../../../web/parts/sequence-scale.ts";
+import { drawLegendArrow, type Fate, MessageArrow } from "../../../../web/parts/sequence-arrow.tsx";
+import type { Path } from "../../../../web/picture/geometry.ts";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { fitted, textWidth } from "../../../../web/picture/search/scales.ts";
 import { Badge, Label } from "../../../../web/picture/shapes.tsx";
 import {
+  type LaneMessage,
   OTHERS,
   type OwnRow,
   type OwnTeamData,
   type TeamLane,
   type TeamSequence,
 } from "../../view/own-team/assigns.ts";
-import { type Colourer, createColourer, paint } from "./field-colours.ts";
+import { type Colourer, colourKind, createColourer, paint } from "./field-colours.ts";
 import { findClearX, placeLabels } from "./message-labels.ts";
+import { createSequenceScale, type SequenceScale } from "./message-scale.ts";
 import {
   AgentList,
   AgentMark,
@@ -33,6 +35,8 @@ type Props = TeamPictureProps & { readonly sequence: TeamSequence };
 /** A long pause is as wide as this much time with messages under way. */
 const PAUSE_US = 14_000;
 const [BAND_HEIGHT, AXIS_HEIGHT, MARK_ROOM, NAME_WIDTH_MAX] = [16, 18, 30, 100];
+/** The least length of the arrow of a message that has not been received. */
+const UNRECEIVED_PX = 16;
 const [LEGEND_KINDS_MAX, NARROW_BELOW] = [6, 480];
 
 export function TeamMessages(props: Props): ReactNode {
@@ -57,19 +61,13 @@ export function TeamMessages(props: Props): ReactNode {
 }
 
 function listKindLegend({ messages, kinds }: TeamSequence): readonly LegendEntry[] {
-  const drawArrow = (colour: string, state: string): ReactNode => (
-    <g className="sequence-message" data-state={state} color={colour}>
-      <path d="M-11 0H4" />
-      <path d={state === "lost" ? "M2-4l8 8m0-8l-8 8" : state === "open" ? "M6 0h5" : "M10 0l-8-3.5v7z"} />
-    </g>
-  );
   const entry = (name: string, count: number, mark: ReactNode) =>
     count === 0 ? [] : { mark, text: `${count} ${name}` };
   const counted = kinds.flatMap((kind) =>
     entry(
       kind,
       messages.filter((one) => one.kind === kind).length,
-      drawArrow(colourKind(kinds, kind), "received"),
+      drawLegendArrow("delivered", colourKind(kinds, kind)),
     ),
   );
   const open = messages.filter(({ receivedUs, isLost }) => receivedUs === null && !isLost);
@@ -78,10 +76,10 @@ function listKindLegend({ messages, kinds }: TeamSequence): readonly LegendEntry
     counted.length > LEGEND_KINDS_MAX
       ? { mark: null, text: `and ${pluralize(counted.length - LEGEND_KINDS_MAX, "more kind")}` }
       : [],
-    entry("lost", messages.filter(({ isLost }) => isLost).length, drawArrow("var(--danger)", "lost")),
+    entry("lost", messages.filter(({ isLost }) => isLost).length, drawLegendArrow("lost")),
     // While the run plays, this entry would come and go several times a second.
     messages.some(({ isCurrent }) => isCurrent)
-      ? entry("under way", open.length, drawArrow("var(--text-hint)", "open"))
+      ? entry("under way", open.length, drawLegendArrow("under way", "var(--text-hint)"))
       : [],
   ].flat();
 }
@@ -147,7 +145,7 @@ function layOut(
 
 function Scene(props: Props & { readonly canvas: Canvas }): ReactNode {
   const { data, sequence, canvas } = props;
-  const { lanes, messages, kinds, others } = sequence;
+  const { lanes, messages, others } = sequence;
   const rows = lanes.flatMap(({ id }) => data.rows.find((row) => row.id === id) ?? []);
   const names = rows.map(({ kind, isCopy }, at) =>
     isCopy ? "old copy" : data.kinds.length > 1 ? kind : (lanes[at]?.remark ?? ""),
@@ -161,39 +159,40 @@ function Scene(props: Props & { readonly canvas: Canvas }): ReactNode {
   const { isNarrow, left, right, bottom, pitch, scale } = layout;
   const colourOf = createColourer(data.colouring ?? data.field);
   const inset = Math.min(BAND_HEIGHT, 0.55 * pitch) / 2;
+  const paths = messages.map((message) => traceMessage(message, layout, inset, sequence.openUs));
   const othersY = layout.rows.get(OTHERS);
   return (
     <g className="team-sequence">
-      <SequencePlot {...layout} {...{ messages, kinds, inset }} openUs={sequence.openUs}>
-        <AgentList {...props} rows={data.rows}>
-          {rows.map((row, at) => (
-            <Lane
-              key={row.id}
-              lane={lanes[at] as TeamLane}
-              name={isNarrow ? "" : fitted(names[at] ?? "", nameWidth + 4)}
-              isSelected={row.id === data.selected?.id}
-              {...{ row, layout, colourOf, inset }}
-            />
-          ))}
-        </AgentList>
-        {othersY !== undefined && (
-          <g style={paint(colourOf(undefined))}>
-            <Label at={{ x: 0, y: othersY }} anchor="start" tone="neutral">
-              {others > 0 ? `+${others}` : "other"}
-            </Label>
-            <rect
-              className="team-band"
-              x={left}
-              y={othersY - inset}
-              width={right - left}
-              height={2 * inset}
-              rx={4}
-            />
-          </g>
-        )}
-        <Faults {...{ sequence, layout }} />
-      </SequencePlot>
-      <Texts {...{ sequence, layout, inset }} field={(data.colouring ?? data.field)?.name ?? ""} />
+      <Pauses {...layout} />
+      <AgentList {...props} rows={data.rows}>
+        {rows.map((row, at) => (
+          <Lane
+            key={row.id}
+            lane={lanes[at] as TeamLane}
+            name={isNarrow ? "" : fitted(names[at] ?? "", nameWidth + 4)}
+            isSelected={row.id === data.selected?.id}
+            {...{ row, layout, colourOf, inset }}
+          />
+        ))}
+      </AgentList>
+      {othersY !== undefined && (
+        <g style={paint(colourOf(undefined))}>
+          <Label at={{ x: 0, y: othersY }} anchor="start" tone="neutral">
+            {others > 0 ? `+${others}` : "other"}
+          </Label>
+          <rect
+            className="team-band"
+            x={left}
+            y={othersY - inset}
+            width={right - left}
+            height={2 * inset}
+            rx={4}
+          />
+        </g>
+      )}
+      <Faults {...{ sequence, layout }} />
+      <Arrows {...{ sequence, paths }} />
+      <Texts {...{ sequence, layout, inset, paths }} field={(data.colouring ?? data.field)?.name ?? ""} />
       {messages.length > 0 &&
         [scale.startUs, scale.startUs + scale.spanUs].map((us, end) => (
           <Label
@@ -213,6 +212,53 @@ function Scene(props: Props & { readonly canvas: Canvas }): ReactNode {
       </Label>
     </g>
   );
+}
+
+function Arrows({ sequence: { messages, kinds }, paths }: Pick<TextsProps, "sequence" | "paths">): ReactNode {
+  return messages.map((message, at) => (
+    <g key={message.id}>
+      <title>{`${message.from} to ${message.to}: ${message.text}`}</title>
+      <MessageArrow
+        {...(paths[at] as Path)}
+        fate={fateOf(message)}
+        lostAt={1}
+        colour={colourKind(kinds, message.kind)}
+        width={message.isCurrent ? 3 : 1.5}
+      />
+    </g>
+  ));
+}
+
+const fateOf = ({ isLost, receivedUs }: LaneMessage): Fate =>
+  isLost ? "lost" : receivedUs === null ? "under way" : "delivered";
+
+/** An arrow begins and ends `inset` from the middle of a lane. One that has not been received stops short, at the present time `openUs`. */
+function traceMessage(message: LaneMessage, { rows, xOf }: Layout, inset: number, openUs: number): Path {
+  const { from, to, sentUs, receivedUs, isLost } = message;
+  const [fromY = 0, toY = 0] = [rows.get(from), rows.get(to)];
+  const start = { x: xOf(sentUs), y: fromY + (toY > fromY ? inset : -inset) };
+  const endY = toY + (toY < fromY ? inset : -inset);
+  if (receivedUs !== null)
+    return { from: start, to: { x: xOf(receivedUs), y: endY }, bend: from === to ? 8 : 0 };
+  const x = Math.max(start.x, isLost || openUs < sentUs ? 0 : xOf(openUs)) + UNRECEIVED_PX;
+  return { from: start, to: { x, y: endY + Math.sign(start.y - endY) * 7 } };
+}
+
+/** The stretches of the axis that are shortened, each with its real length. */
+function Pauses({ scale, xOf, top, bottom }: Layout): ReactNode {
+  return scale.pauses.map(({ fromUs, toUs }) => {
+    const [x, width, text] = [xOf(fromUs), xOf(toUs) - xOf(fromUs), formatRoundedDuration(toUs - fromUs)];
+    return (
+      <g key={fromUs} className="team-pause">
+        <rect y={top} height={bottom - top} {...{ x, width }} />
+        {textWidth(text) <= width + 8 && (
+          <Label at={{ x: x + width / 2, y: top + 11 }} tone="neutral">
+            {text}
+          </Label>
+        )}
+      </g>
+    );
+  });
 }
 
 interface LaneProps {
@@ -274,16 +320,15 @@ interface TextsProps {
   readonly sequence: TeamSequence;
   readonly layout: Layout;
   readonly inset: number;
+  /** The arrow of each message. */
+  readonly paths: readonly Path[];
   /** The name of the lanes' field, which stands for the value `true`. */
   readonly field: string;
 }
 
 /** The texts of the messages, and each stretch's value where no arrow crosses it. */
-function Texts({ sequence, layout, inset, field }: TextsProps): ReactNode {
+function Texts({ sequence, layout, inset, paths, field }: TextsProps): ReactNode {
   const { rows, pitch, right } = layout;
-  const paths = sequence.messages.map((message) =>
-    traceMessage(message, { ...layout, inset, openUs: sequence.openUs }),
-  );
   const perGap = Math.max(1, Math.floor((pitch - 2 * inset) / 16));
   const lines = [...rows.values()]
     .slice(0, -1)

@@ -3,8 +3,8 @@
 import type { ComponentProps, ReactNode } from "react";
 import type { DistributionAssigns, NodeRole, Period } from "../../../../host/assigns/distribution.ts";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
-import { Lane, Span, timeScale } from "../../../../web/picture/sequence.tsx";
 import { Label } from "../../../../web/picture/shapes.tsx";
+import { Lane, Span, timeScale } from "../../../../web/picture/time-lanes.tsx";
 
 type Style = Pick<ComponentProps<typeof Span>, "tone" | "fill" | "texts">;
 

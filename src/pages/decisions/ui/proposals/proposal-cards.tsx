@@ -3,9 +3,9 @@
 import { type ReactNode, useMemo } from "react";
 import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
 import { pluralize } from "../../../../engine/base/index.ts";
-import { MessageSequence } from "../../../../web/parts/message-sequence.tsx";
 import { Card } from "../../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../../web/parts/table.tsx";
+import { TimedSequence } from "../../../../web/parts/timed-sequence.tsx";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
 import type {
@@ -105,7 +105,7 @@ export function SequenceCard({
   );
   return (
     <Card title={`Messages of proposal ${number}`} hint={`${messages} in all`} action={action}>
-      <MessageSequence
+      <TimedSequence
         label={`Proposal ${number}`}
         lanes={lanes}
         messages={arrows ?? []}

@@ -4,8 +4,8 @@ import type { ReactNode } from "react";
 import type { CallsFacts } from "../../../../features/roadmap/index.ts";
 import { Lifeline } from "../../../../web/picture/lifeline.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
-import { timeScale } from "../../../../web/picture/sequence.tsx";
 import { AgentShape, Box, Label } from "../../../../web/picture/shapes.tsx";
+import { timeScale } from "../../../../web/picture/time-lanes.tsx";
 import { isBlockedByHang } from "../wording.ts";
 import { Axis, type DrawingProps, Hang, Life, NARROW_WIDTH, Note, numberAgent, Tag } from "./parts.tsx";
 

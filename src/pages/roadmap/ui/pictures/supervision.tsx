@@ -4,8 +4,8 @@ import type { ReactNode } from "react";
 import type { SupervisionFacts } from "../../../../features/roadmap/index.ts";
 import { Lifeline } from "../../../../web/picture/lifeline.tsx";
 import { Link, Polyline } from "../../../../web/picture/links.tsx";
-import { timeScale } from "../../../../web/picture/sequence.tsx";
 import { Badge } from "../../../../web/picture/shapes.tsx";
+import { timeScale } from "../../../../web/picture/time-lanes.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
 import { Axis, type DrawingProps, Hang, Life, NARROW_WIDTH, Note, Tag } from "./parts.tsx";
 

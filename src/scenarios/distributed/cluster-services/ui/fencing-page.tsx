@@ -9,8 +9,8 @@ import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../..
 import { Link } from "../../../../web/picture/links.tsx";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
-import { Lane, timeScale } from "../../../../web/picture/sequence.tsx";
 import { Badge, Box, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
+import { Lane, timeScale } from "../../../../web/picture/time-lanes.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import type { SharedPressParameters } from "../scenarios/shared-press.ts";
 import type { FencingAssigns, Holding } from "../view/fencing-view.ts";

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from "react";
 import type { LegendEntry } from "../../../../web/picture/picture.tsx";
-import { Span } from "../../../../web/picture/sequence.tsx";
 import { Badge, Label } from "../../../../web/picture/shapes.tsx";
+import { Span } from "../../../../web/picture/time-lanes.tsx";
 import { secondsText } from "../../../../web/widgets/words.ts";
 import type { FailoverHistory } from "../view/failover-view.ts";
 import type { Lease } from "../view/leases.ts";

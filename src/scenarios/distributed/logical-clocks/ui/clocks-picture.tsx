@@ -2,13 +2,13 @@
 
 import type { ReactNode } from "react";
 import { nodeName } from "../../../../engine/base/index.ts";
+import { MessageArrow } from "../../../../web/parts/sequence-arrow.tsx";
 import { Control } from "../../../../web/picture/control.tsx";
 import { betweenRims, type Point } from "../../../../web/picture/geometry.ts";
-import { Link } from "../../../../web/picture/links.tsx";
 import { Panel, type Verdict } from "../../../../web/picture/panel.tsx";
 import { type LegendEntry, Picture, type PictureProps } from "../../../../web/picture/picture.tsx";
-import { Lane, timeScale } from "../../../../web/picture/sequence.tsx";
 import { Box, Label } from "../../../../web/picture/shapes.tsx";
+import { Lane, timeScale } from "../../../../web/picture/time-lanes.tsx";
 import type { ClocksData, StampedEvent } from "../view/clocks-view.ts";
 import { isBackwards, type Message, messagesOf, outcomeOf, type Relation, relationOf } from "./order.ts";
 
@@ -184,11 +184,11 @@ function Diagram({ data, scene, wrong }: PartProps & { readonly wrong: readonly 
         const rim = (11 * Math.hypot(to.x - from.x, to.y - from.y)) / Math.abs(to.y - from.y);
         return (
           <g key={received.id}>
-            <Link
+            <MessageArrow
               {...betweenRims({ from, to, bend }, bend === 0 ? rim : 20)}
               tone={isWrong ? "bad" : "neutral"}
               width={isWrong ? 2 : 1.25}
-              hasArrow
+              fate="delivered"
             />
             {isWrong ? (
               <Label at={{ x: to.x, y: to.y + 17 }} size={isNarrow ? 11 : 12} tone="bad" isBold>

@@ -1,9 +1,9 @@
 /** A message diagram with time running downwards: a column for each participant, and a row for each message. */
 
 import type { ReactNode } from "react";
+import { MESSAGE_LEGEND, MessageArrow } from "../../../../web/parts/sequence-arrow.tsx";
 import { Link, Token } from "../../../../web/picture/links.tsx";
 import { Picture, type PictureProps } from "../../../../web/picture/picture.tsx";
-import { MESSAGE_LEGEND, MessageArrow } from "../../../../web/picture/sequence.tsx";
 import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
 import type { MessagesData, SentMessage } from "../view/messages-view.ts";
 import { isStale, knowledgeOf, labelOf, nameOf } from "./words.ts";
@@ -143,14 +143,12 @@ function Row({ data, sent, y, xOf, width }: RowProps): ReactNode {
   const text = labelOf(data, sent.message) + remark;
   const room = text.length * CHARACTER_WIDTH;
   const isRightwards = path.to.x > path.from.x;
-  const crossX = path.to.x + (isRightwards ? -20 : 20);
-  const to = fate === "lost" ? { x: 2 * crossX - path.from.x, y } : path.to;
   const x = isRightwards ? Math.min(path.from.x + 6, width - room) : Math.max(path.from.x - 6, room);
   return (
     <>
       <MessageArrow
-        from={path.from}
-        to={to}
+        {...path}
+        lostAt={1 - 20 / Math.abs(path.to.x - path.from.x)}
         fate={fate}
         tone={isWrong ? "bad" : "accent"}
         width={isOfStep ? 2.5 : 1.5}

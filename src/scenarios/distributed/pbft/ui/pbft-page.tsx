@@ -4,10 +4,10 @@ import type { ReactNode } from "react";
 import { formatDuration } from "../../../../analysis/figures/numbers.ts";
 import { percentText } from "../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
-import { MessageSequence } from "../../../../web/parts/message-sequence.tsx";
 import { Card, Page } from "../../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../../web/parts/table.tsx";
+import { TimedSequence } from "../../../../web/parts/timed-sequence.tsx";
 import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
@@ -140,7 +140,7 @@ function Messages({ assigns, params, setParams }: PageProps<"pbft">): ReactNode 
           </Button>
         }
       >
-        <MessageSequence
+        <TimedSequence
           label="PBFT messages"
           lanes={lanes}
           messages={shown?.messages ?? []}

@@ -31,19 +31,6 @@ type Received = Receipt & { readonly to: number; readonly isCorrect: boolean };
 const ARROWS_MAX = 400;
 const PHASES_MAX = 12;
 
-/** The chart has six colours, so related kinds share one. In this order the colours stay the same from request to request. */
-const LEGEND: Readonly<Record<string, string>> = {
-  request: "request and reply",
-  reply: "request and reply",
-  "pre-prepare": "pre-prepare",
-  prepare: "prepare",
-  commit: "commit",
-  "view-change": "view change",
-  "new-view": "view change",
-  "state-transfer": "state transfer",
-};
-const KINDS = Object.keys(LEGEND);
-
 export function laneName(lane: number, replicas: number): string {
   if (lane === CLIENT_LANE) return "Trainer";
   const first = replicaName(lane);
@@ -67,9 +54,7 @@ export function readSequence(servers: readonly ReplicaServer[], trainer: Trainer
     ),
   ].sort((a, b) => a.sentUs - b.sentUs);
   const drawn = received.filter(({ lane, to }) => lane !== to).slice(0, ARROWS_MAX);
-  const messages = drawn
-    .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
-    .map((one) => arrowOf(one, group));
+  const messages = drawn.map((one) => arrowOf(one, group));
   // A liar may vote early, which does not begin a phase.
   const isLiar = ({ lane }: Receipt): number =>
     Number(lane < OWN_LANES && servers.some(({ replica, fault }) => replica.self === lane && fault !== null));
@@ -85,7 +70,7 @@ function arrowOf(
   return {
     from: laneName(lane, size),
     to: laneName(to, size),
-    kind: LEGEND[kind] ?? kind,
+    kind,
     sentUs,
     receivedUs,
     detail,

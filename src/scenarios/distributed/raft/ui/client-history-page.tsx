@@ -10,8 +10,8 @@ import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/pictu
 import type { Point } from "../../../../web/picture/geometry.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";
-import { timeScale } from "../../../../web/picture/sequence.tsx";
 import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
+import { timeScale } from "../../../../web/picture/time-lanes.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { ClientCall } from "../model/client-calls.ts";

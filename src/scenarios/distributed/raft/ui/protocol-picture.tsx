@@ -1,12 +1,12 @@
 /** Raft, message by message. Each server keeps its row: the request to it and its reply, its role, term and vote, and its log. */
 
 import type { ReactNode } from "react";
+import { MESSAGE_LEGEND, MessageArrow } from "../../../../web/parts/sequence-arrow.tsx";
 import { Control } from "../../../../web/picture/control.tsx";
 import { Ring } from "../../../../web/picture/gauges.tsx";
 import { Link, Polyline, Token } from "../../../../web/picture/links.tsx";
 import { LogEntry } from "../../../../web/picture/log.tsx";
 import { type LegendEntry, Picture, type PictureProps } from "../../../../web/picture/picture.tsx";
-import { MESSAGE_LEGEND, MessageArrow } from "../../../../web/picture/sequence.tsx";
 import { Box, Label } from "../../../../web/picture/shapes.tsx";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { ProtocolData, ProtocolMessage, ProtocolRow } from "../view/protocol-assigns.ts";

@@ -15,8 +15,8 @@ import {
   Picture,
   type PictureProps,
 } from "../../../../web/picture/picture.tsx";
-import { Lane, Span, timeScale } from "../../../../web/picture/sequence.tsx";
 import { Badge, Label, NodeShape } from "../../../../web/picture/shapes.tsx";
+import { Lane, Span, timeScale } from "../../../../web/picture/time-lanes.tsx";
 import { LOG_COLUMNS, type RaftData, type RaftEntry, type RaftServer } from "../view/raft-assigns.ts";
 import { COLUMN_PITCH, layOut, NODE_RADIUS, type Place, type RaftLayout, sizesOf } from "./raft-layout.ts";
 import {

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { LabAssigns, LabFault, LabLane, SolutionMessage } from "../../../../host/assigns/lab.ts";
-import { MessageArrow } from "../../../../web/picture/sequence.tsx";
+import { MessageArrow } from "../../../../web/parts/sequence-arrow.tsx";
 import "../../../../web/picture/picture.css";
 import type { Entry } from "./entries.ts";
 import { centred, isIn, labelsOf, type Range, type Scale, scaleOf, ticksOf } from "./layout.ts";

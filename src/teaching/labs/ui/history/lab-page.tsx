@@ -5,7 +5,7 @@ import type { LabAssigns } from "../../../../host/assigns/lab.ts";
 import { useWidth } from "../../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { type PlainColumn, PlainTable } from "../../../../web/parts/plain-table.tsx";
-import { MESSAGE_LEGEND } from "../../../../web/picture/sequence.tsx";
+import { MESSAGE_LEGEND } from "../../../../web/parts/sequence-arrow.tsx";
 import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";

@@ -1,9 +1,7 @@
-/** Diagrams with time from left to right: a lane for each participant, stretches of time on it, and messages. */
+/** Lanes with time from left to right, and stretches of time on them. */
 import type { ReactNode } from "react";
-import { type Path, pointOn } from "./geometry.ts";
 import { Link } from "./links.tsx";
-import type { LegendEntry } from "./picture.tsx";
-import { Badge, Box, type Fill, Label } from "./shapes.tsx";
+import { Box, type Fill, Label } from "./shapes.tsx";
 import type { Tone } from "./tone.ts";
 
 interface LaneProps {
@@ -53,32 +51,6 @@ export function Span({ left, right, y, height = 18, texts = [], tone, fill }: Sp
     </Box>
   );
 }
-
-interface MessageArrowProps extends Path {
-  readonly fate: "under way" | "delivered" | "lost";
-  readonly tone?: Tone;
-  readonly width?: number;
-}
-
-/** A message in any direction. It is dashed until it is delivered, and a lost one ends halfway in a cross. */
-export function MessageArrow({ fate, tone = "accent", width = 1.5, ...path }: MessageArrowProps): ReactNode {
-  if (fate !== "lost")
-    return <Link {...path} {...{ tone, width }} isDashed={fate === "under way"} hasArrow />;
-  const middle = pointOn(path, 0.5);
-  return (
-    <>
-      <Link from={path.from} to={middle} tone="bad" width={width} isDashed />
-      <Badge at={middle} sign="cross" radius={6} />
-    </>
-  );
-}
-
-export const MESSAGE_LEGEND: readonly LegendEntry[] = (["under way", "delivered", "lost"] as const).map(
-  (fate) => ({
-    mark: <MessageArrow from={{ x: -11, y: 0 }} to={{ x: 11, y: 0 }} fate={fate} />,
-    text: fate,
-  }),
-);
 
 /** Maps the times of a window to x. Earlier times go to its left edge. */
 export function timeScale(

@@ -1,5 +1,5 @@
 /**
- * Test assigns for the space-time page: a small hand-written history in real traces, read by the real view, so that
+ * Test assigns for the sequence diagram of Events: a small hand-written history in real traces, read by the real view, so that
  * parameters behave as they do in the worker.
  *
  * n1 asks n2 and n3; n2 answers, the answer to n3's reply is lost; n3 does some work of its own meanwhile. Times are in
@@ -9,8 +9,8 @@
 import { CrashLog } from "../../../analysis/crash/crash-log.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { EVENT_KIND, type EventKind, Trace } from "../../../engine/kernel/index.ts";
-import type { SpacetimeAssigns } from "../../../host/assigns/views.ts";
-import { createSpacetimeView } from "../../../pages/events/view/space-time/spacetime-view.ts";
+import type { SequenceAssigns } from "../../../host/assigns/sequence.ts";
+import { createSequenceView } from "../../../pages/events/view/sequence-view.ts";
 
 const NAMES = ["n1", "n2", "n3"];
 const NO_INPUT = 0xffff;
@@ -55,16 +55,16 @@ const TOLD: readonly (readonly Told[])[] = [
 ];
 
 /** The answer of the worker to these parameters. */
-export function spacetimeFixture(
+export function sequenceFixture(
   nowUs: number,
   params: Readonly<Record<string, unknown>> = {},
-): SpacetimeAssigns {
+): SequenceAssigns {
   const nodes = NAMES.map((name, index) => ({ name, index, slots: [], serial: 0, trace: traceOf(index) }));
   const lost = { lost: true, signal: { causeNode: 2, causeSeq: 7 } };
   const world = { nodes, nowUs, scenario: {}, inputs: [], flights: { since: () => [lost] } };
   const driving = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
   const domain = { count: 0, since: () => [] };
-  return createSpacetimeView().render(
+  return createSequenceView().render(
     { world, domain, crashes: new CrashLog(world) } as unknown as Run,
     driving,
     params,
