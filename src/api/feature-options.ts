@@ -86,6 +86,13 @@ export interface ActionOption<State> {
   whyRefused?(ctx: Context, fields: Readonly<Record<string, Scalar>>, state: State): string | undefined;
   /** Gives the next state. */
   run(ctx: Context, fields: Readonly<Record<string, Scalar>>, state: State): State;
+  /**
+   * Makes it a fault, which lasts until this function undoes it or its process exits. Gives the next state. It becomes the
+   * action `cure_NAME`, which the fault menu offers.
+   */
+  cure?(ctx: Context, state: State): State;
+  /** With `cure`: the words that pictures and charts put on its node or agent, such as "jammed". Default: the title. */
+  readonly mark?: string;
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { ALL_ACTIONS, addOwnActions } from "../catalog/actions.ts";
 import { decodeText, err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
+import type { Action } from "../engine/world/faults/action.ts";
 import type { ActionSet } from "../engine/world/faults/action-set.ts";
 import type { ActionSpec } from "../engine/world/faults/action-spec.ts";
 import { type FaultFacts, faultsOf, makeFault } from "../engine/world/faults/catalogue.ts";
@@ -50,8 +51,9 @@ async function readPlanFile(file: Blob, actions: ActionSet): Promise<Result<stri
 }
 
 /** The page only reads and writes such an action. The worker applies it. */
-function specOf(action: CustomAction): ActionSpec {
-  return { ...action, family: "custom", role: "fault", apply: () => undefined };
+function specOf({ cure, ...action }: CustomAction): ActionSpec {
+  const lasting = cure && { end: ({ target }: Action) => ({ kind: cure, target }) as Action };
+  return { ...action, ...lasting, family: "custom", role: "fault", apply: () => undefined };
 }
 
 function facadeFor(actions: ActionSet) {

@@ -2,6 +2,7 @@
 
 import { type InputOutcome, outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
+import type { Action } from "../engine/world/faults/action.ts";
 import type { ActionSpec } from "../engine/world/faults/action-spec.ts";
 import { actionsOf } from "../engine/world/faults/core-actions.ts";
 import { describeAction } from "../engine/world/input.ts";
@@ -25,7 +26,10 @@ export interface VariableSuggestion {
   readonly example: number | string | boolean;
 }
 
-export type CustomAction = Pick<ActionSpec, "kind" | "title" | "what" | "target" | "fields" | "phrases">;
+export type CustomAction = Pick<ActionSpec, "kind" | "title" | "what" | "target" | "fields" | "phrases"> & {
+  /** Present for a lasting fault: the kind of its cure, which has the same target. */
+  readonly cure?: ActionSpec["kind"];
+};
 
 /** Absent from the first render of a visit, which takes no inputs. */
 export interface InputFacts {
@@ -62,7 +66,8 @@ export function inputFacts(run: Run): InputFacts {
     }));
   const customActions = (scenario.actions ?? [])
     .filter(({ family }) => family === "custom")
-    .map(({ kind, title, what, target, fields, phrases }) => ({
+    .map(({ kind, title, what, target, fields, phrases, end }) => ({
+      ...(end && { cure: end({ kind, target: "" } as Action).kind }),
       kind,
       title,
       what,

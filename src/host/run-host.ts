@@ -148,7 +148,7 @@ export class RunHost implements WorkerApi {
       const parsed = parseAction(action, driver.run.world.actions);
       if (!parsed.ok) return parsed;
       const reply = driver.act(parsed.value, forUs);
-      if (reply.ok && roleOf(parsed.value, driver.run.world.actions) !== "order")
+      if (reply.ok && roleOf(driver.run.world, parsed.value) !== "order")
         this.#pacer.holdAt(reply.value.atUs);
       return reply;
     });

@@ -45,6 +45,8 @@ export interface PictureNode {
   readonly electedWith: number | null;
   /** Processes other than agents that hang or are suspended. */
   readonly hung: readonly string[];
+  /** The marks of the faults on it and its links that its other fields do not show: "20× slower". Absent without any. */
+  readonly marks?: readonly string[];
   /** Services that its health monitor reports as unhealthy. */
   readonly unhealthy: readonly string[];
   /** Processes that nothing supervises. */

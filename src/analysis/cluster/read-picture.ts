@@ -21,6 +21,7 @@ import {
   type ServerReading,
 } from "../../platform/foundation/consensus/index.ts";
 import { readBehaviour } from "../../platform/mabeam/protocols/index.ts";
+import { listMarksOn } from "../faults/fault.ts";
 import { eventsOfNames } from "../run/event-index.ts";
 import type { Run } from "../run/run.ts";
 import type { ClusterPictureData, PictureAgent, PictureNode, PictureVote } from "./picture-data.ts";
@@ -34,7 +35,7 @@ type Start = DomainEvent<"placement.copy_started">;
 
 /** A caller that has read the status and the agents of this moment passes them on. */
 export function readClusterPicture(
-  { world, domain }: Pick<Run, "world" | "domain">,
+  { world, domain, faults }: Pick<Run, "world" | "domain" | "faults">,
   status = readStatus(world),
   agents = readAgents(world.nodes),
 ): ClusterPictureData {
@@ -46,8 +47,11 @@ export function readClusterPicture(
   const all = world.nodes.map((node): PictureNode => {
     const isReporting = status.word !== "Starting" && status.nodes[node.index] === "up";
     const services = status.services.filter((row) => isReporting && row.node === node.name);
+    const residents = agents.flatMap(({ agent, node: home }) => (home === node.index ? agent : []));
+    const marks = listMarksOn(faults, node.name, residents);
     return {
       name: node.name,
+      ...(marks.length > 0 && { marks }),
       ...titleOf(world, node),
       status: !node.up ? "down" : node.paused ? "paused" : "up",
       ...electionOn(world, node),

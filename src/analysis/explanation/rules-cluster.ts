@@ -3,7 +3,6 @@
 import { nodeName, SECOND_US } from "../../engine/base/index.ts";
 import { type DomainEvent, type FieldValues, isNamed } from "../../engine/world/domain-log.ts";
 import { numberOf, textOf } from "../narration/facts.ts";
-import { cureBehind, faultAround, faultBehind } from "./faults.ts";
 import {
   type Cause,
   hasFields,
@@ -14,6 +13,7 @@ import {
   type Rules,
   since,
 } from "./past.ts";
+import { cureBehind, faultAround, faultBehind } from "./silence.ts";
 
 /** The event's node has heard nothing from the node in this field. */
 function silenceOf<Field extends string>(name: Field, process?: string): RuleOn<NoInfer<Field>> {

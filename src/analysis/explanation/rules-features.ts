@@ -1,7 +1,7 @@
 /** The causes that features declare for their own events, in `EventMessage.cause`. */
 
-import { cureBehind, newestFault } from "./faults.ts";
 import { lastOf, type Rule } from "./past.ts";
+import { cureBehind, newestFault } from "./silence.ts";
 
 export const featureRule: Rule = (event, past) => {
   const { world, notes } = past.run;

@@ -3,9 +3,9 @@
 import type { DomainEvent, EventWith } from "../../engine/world/domain-log.ts";
 import { numberOf, textOf } from "../narration/facts.ts";
 import { requestBehind } from "../run/proposers.ts";
-import { faultBehind } from "./faults.ts";
 import { lastOf, type Past, type Rule, type RuleOn, type Rules } from "./past.ts";
 import { driftBehind, evidenceFor, overrulingOf } from "./rules-tuning.ts";
+import { faultBehind } from "./silence.ts";
 
 /** The newest earlier event about the same proposal, of the first of these kinds that has one. */
 function after(...names: readonly EventWith<"proposal">["name"][]): RuleOn<"proposal"> {

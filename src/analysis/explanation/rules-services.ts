@@ -5,10 +5,10 @@ import { nodeIndexOf } from "../../engine/world/input.ts";
 import { readServices } from "../../platform/cluster/index.ts";
 import { lostDependencyReason } from "../../platform/foundation/health/index.ts";
 import { textOf } from "../narration/facts.ts";
-import { cureBehind, faultBehind, faultOfProcess } from "./faults.ts";
 import { lastOf, type Past, type Rule, type RuleOn, type Rules } from "./past.ts";
 import { leaderSilence } from "./rules-cluster.ts";
 import { objectiveMissed } from "./rules-tuning.ts";
+import { cureBehind, faultBehind, faultOfProcess } from "./silence.ts";
 
 function stalled<Field extends string>(name: Field): RuleOn<NoInfer<Field>> {
   return (event, past) =>

@@ -1,17 +1,13 @@
 /**
  * Each node's state over time: down, paused, follower, candidate or leader.
  *
- * Put together from inputs, the trace (a node whose first process ends goes down by itself) and the domain events of
- * the replicated log. Where the beginning of the run is no longer kept, the first phase is what the later events imply.
+ * Put together from the faults, the nodes' downtimes (a node whose first process ends goes down by itself) and the domain
+ * events of the replicated log. Where the beginning of the run is no longer kept, the first phase is what the later events imply.
  */
 
-import { EVENT_KIND, type TraceRecord } from "../../engine/kernel/index.ts";
 import type { ByEvent, DomainEvent } from "../../engine/world/domain-log.ts";
-import type { Action } from "../../engine/world/input.ts";
-import { nodeIndexOf } from "../../engine/world/input.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import type { Run } from "../run/run.ts";
-import { readWindow } from "./trace-window.ts";
 
 export type Phase = "up" | "leader" | "candidate" | "paused" | "down";
 
@@ -29,7 +25,7 @@ interface Change {
 
 /** The phases of every node, oldest first. Consecutive phases differ, and the first begins at 0. */
 export function nodePhases(run: Run): PhaseStart[][] {
-  const changes = [...inputChanges(run), ...traceChanges(run), ...consensusChanges(run)];
+  const changes = [...faultChanges(run), ...consensusChanges(run)];
   changes.sort((a, b) => a.atUs - b.atUs);
   const phases = run.world.nodes.map(({ index }): PhaseStart[] => [
     { fromUs: 0, phase: firstPhase(run, index, changes) },
@@ -69,33 +65,19 @@ function firstPhase(run: Run, node: number, changes: readonly Change[]): Phase {
   return isQuiet ? "leader" : "up";
 }
 
-const INPUT_CHANGES: Partial<Record<Action["kind"], Change["what"]>> = {
-  crash_node: "down",
-  restart_node: "up",
-  pause_node: "paused",
-  resume_node: "resumed",
-};
-
-function inputChanges({ world, notes }: Run): Change[] {
-  return notes.flatMap(({ record: { atUs, action } }) => {
-    const what = INPUT_CHANGES[action.kind];
-    const node = nodeIndexOf(action.target, world.nodes.length);
-    return what === undefined || node === undefined ? [] : [{ atUs, node, what }];
-  });
-}
-
-export function isPhaseRecord({ kind, node, peerNode }: TraceRecord): boolean {
-  return kind === EVENT_KIND.boot || (kind === EVENT_KIND.node_down && peerNode === node);
-}
-
-function traceChanges(run: Run): Change[] {
-  return readWindow(run, Number.POSITIVE_INFINITY)
-    .records.filter(isPhaseRecord)
-    .map(({ kind, node, timeUs }) => ({
-      atUs: timeUs,
-      node,
-      what: kind === EVENT_KIND.boot ? "up" : "down",
-    }));
+function faultChanges({ world, faults }: Run): Change[] {
+  const downtimes = world.outages.items.filter(({ peer }) => peer === null);
+  return [
+    ...downtimes.map(({ atUs, node, isOver }): Change => ({ atUs, node, what: isOver ? "up" : "down" })),
+    ...faults.flatMap(({ effect, nodes, fromUs, toUs }): Change[] => {
+      if (effect !== "pause") return [];
+      const node = world.nodes.findIndex(({ name }) => name === nodes[0]);
+      return [
+        { atUs: fromUs, node, what: "paused" },
+        ...(toUs === null ? [] : [{ atUs: toUs, node, what: "resumed" as const }]),
+      ];
+    }),
+  ];
 }
 
 const CONSENSUS_CHANGES: ByEvent<Change["what"]> = {

@@ -13,7 +13,7 @@ import { formatCount } from "../figures/numbers.ts";
 import { isNotable } from "../narration/narrate.ts";
 import type { Archive, Run } from "../run/run.ts";
 import type { FormatFacts } from "./formats.ts";
-import { isPhaseEvent, isPhaseRecord } from "./node-phases.ts";
+import { isPhaseEvent } from "./node-phases.ts";
 import { inTraceOrder } from "./trace-window.ts";
 
 /**
@@ -46,19 +46,14 @@ export class RunArchive implements Archive {
   }
 
   addRecordsOf({ trace, index }: Node): void {
-    if (this.#holds !== "trace" && this.#holds !== "key_events") return;
+    if (this.#holds !== "trace") return;
     const [first, oldest] = [(this.#seqs[index] ?? 0) + 1, trace.oldest()];
     this.#seqs[index] = trace.seq;
     // One event has written more records than the node's buffer holds.
     if (first < oldest) this.#lose(trace.read(oldest));
     for (let seq = Math.max(first, oldest); seq <= trace.seq; seq++) {
       const record = trace.read(seq);
-      if (
-        record !== undefined &&
-        record.timeUs >= this.fromUs &&
-        (this.#holds === "trace" || isPhaseRecord(record))
-      )
-        this.#records.push(record);
+      if (record !== undefined && record.timeUs >= this.fromUs) this.#records.push(record);
     }
     if (this.#records.length > 2 * this.#recordsMax) this.#trim();
   }

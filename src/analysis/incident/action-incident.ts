@@ -38,7 +38,7 @@ export function readActionIncident(whole: History, { action, cure, overUs }: Mem
     inputs: cure ? [note.number, cure.note.number] : [note.number],
     repairedUs: repairedUsOf(responses),
     ...findDip(run, action),
-    ...(cure && { cure: readCure(history, cure, responses) }),
+    ...(cure && { cure: readCure(history, action, cure, responses) }),
     why: actionTarget(note.number),
   };
   const isWaiting = action.doneUs === Infinity;
@@ -58,6 +58,7 @@ export function readActionIncident(whole: History, { action, cure, overUs }: Mem
 /** A cure's responses leave out those that the fault has too. Agents that start again on their own node have not also returned. */
 function readCure(
   history: History,
+  { record }: FollowedAction,
   cure: FollowedAction,
   told: readonly Response[],
 ): NonNullable<Incident["cure"]> {
@@ -71,7 +72,7 @@ function readCure(
     told.some((one) => (one.kind === other.kind && one.atUs === other.atUs) || isSameStart(one, other));
   const responses = cure.cluster.responses.filter((one) => !isTold(one));
   const isSettled = history.clients ? cure.settledUs !== Infinity : cure.doneUs !== Infinity;
-  return { atUs: cure.atUs, text: describeCause(history, cure).text, responses, isSettled };
+  return { atUs: cure.atUs, text: record?.ended ?? describeCause(history, cure).text, responses, isSettled };
 }
 
 /** Adds what a user's own team did about the harm of a value that the user has set. */

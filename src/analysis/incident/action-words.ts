@@ -1,39 +1,29 @@
 /** Describes an action in words: the sentence on its incident's first card, its title on a timeline, and that it is still in effect. */
 
-import { nodeName } from "../../engine/base/index.ts";
+import { nameProcess } from "../faults/fault-log.ts";
 import { describeInput } from "../narration/action-descriptions.ts";
-import { isScripted } from "../narration/outcome.ts";
 import { observedSpec } from "../run/action-role.ts";
-import type { InputNote } from "../run/input-note.ts";
+import { type InputNote, isScripted } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 import { variableNames } from "../tuning/variable-wording.ts";
-import { CUTS, type Fault, HANGS, KILLS, nodeOfProcess } from "./faults.ts";
 import { endUsOf } from "./harm.ts";
 import type { History } from "./history.ts";
 import type { ActionCause, TimelineBar } from "./incident.ts";
+import { isCut, type TakenAction } from "./taken-action.ts";
 import { nodesText } from "./words.ts";
-
-const MISBEHAVIOURS: Readonly<Record<string, string>> = {
-  silent: "stopped voting",
-  equivocating: "began to vote both ways",
-  delayed: "began to vote late",
-  forging: "began to forge its measurements",
-  colluding: "began to vote for every proposal",
-  correct: "became honest again",
-};
 
 /** A card has room only for one short line of code, without a comment. */
 const QUOTABLE_ENTRY = /^[^\n#]{1,32}$/;
 
 /** Describes the action as the cause of an incident. */
-export function describeCause({ run, clients }: History, fault: Fault): ActionCause {
+export function describeCause({ run, clients }: History, fault: TakenAction): ActionCause {
   const { note, role, nodes, lostNodes, endedUs } = fault;
   const { action } = note.record;
   const spec = observedSpec(run.world, action);
   const sent = clients?.seconds.findLast((one) => endUsOf(one) <= note.record.atUs)?.sent ?? 0;
   // Until a setting takes effect, the user has only asked for it.
   const opening =
-    fault.delayedUntilUs === Infinity ? undefined : spec?.opening?.(action, run.world.parameters, sent).text;
+    fault.delayedUntilUs === Infinity ? undefined : spec?.opening?.(action, run.world.parameters, sent);
   // The clients of a user's service run on the nodes, and only those that the setting reaches change their rate.
   const reached = [...nodes.keys()].filter((node) => nodes[node] === "up");
   const where =
@@ -45,6 +35,7 @@ export function describeCause({ run, clients }: History, fault: Fault): ActionCa
     input: note.number,
     action,
     role,
+    effect: fault.effect ?? null,
     retunes: spec?.retunes ?? null,
     text: opening ? opening + where : (faultText(run, fault) ?? declaredText(run, note)),
     endedUs: role === "fault" && endedUs !== Infinity ? endedUs : null,
@@ -52,55 +43,17 @@ export function describeCause({ run, clients }: History, fault: Fault): ActionCa
   };
 }
 
-/** Every node has its own Raft process and services, so those are named with their node. An agent exists once. */
-function processOf({ note, nodes }: Fault): string {
-  const { isLeaderProcess, processLabel = note.record.action.target, placed } = note;
-  const node = nodeOfProcess({ note, nodes });
-  if (placed.has(processLabel) || node < 0) return processLabel;
-  return `${isLeaderProcess ? "Raft" : processLabel} on ${nodeName(node)}`;
+function faultText(run: Run, fault: TakenAction): string | undefined {
+  const { record, note, role } = fault;
+  if (record !== undefined) return record.began ?? (isCut(record) ? cutText(run, fault) : undefined);
+  if (role !== "cure") return undefined;
+  if (fault.effect === "kill") return `${nameProcess(note, run.world.nodes.length)} was killed`;
+  return run.faults.findLast(({ endedBy }) => endedBy === note.number)?.ended ?? undefined;
 }
 
-function faultText(run: Run, fault: Fault): string | undefined {
-  const { note } = fault;
-  const { action } = note.record;
-  const { target } = action;
-  const index = run.world.nodes.findIndex(({ name }) => name === target);
-  const owner =
-    index === note.leaderNode ? "leader's" : index === run.world.scenario.outsideNode && "clients'";
-  const machine = owner ? `The ${owner} machine, ${target},` : `Machine ${target}`;
-  const process = note.isLeaderProcess ? "The leader's Raft process" : processOf(fault);
-  const isCure = fault.role === "cure";
-  switch (action.kind) {
-    case "crash_node":
-      return `${machine} crashed`;
-    case "pause_node":
-      return `${machine} froze`;
-    case "kill_process":
-      return `${process} was killed`;
-    case "hang_process":
-      return `${process} stopped answering`;
-    case "set_agent_behaviour":
-      return `${target} ${MISBEHAVIOURS[action.behaviour]}`;
-    case "clock":
-      return `The clock of ${target} was ${isCure ? "reset" : "skewed"}`;
-    case "slow_node":
-      return `${machine} ${isCure ? "returned to full speed" : "was slowed down"}`;
-    case "storage":
-      return `The disk of ${target} ${isCure ? "was repaired" : `became ${action.state.replace("_", "-")}`}`;
-    case "link_quality":
-      return `The link ${target} was degraded`;
-    case "flap_link":
-      return `The link ${target} began to go down and up`;
-    case "clog_link":
-      return `The link ${target} began to hold back its messages`;
-    default:
-      return CUTS.test(action.kind) ? cutText(run, fault) : undefined;
-  }
-}
-
-function cutText({ world }: Run, { note, lostNodes, endedUs }: Fault): string | undefined {
+function cutText({ world }: Run, { note, record, lostNodes, endedUs }: TakenAction): string | undefined {
   const absent = nodesText(lostNodes);
-  if (lostNodes.length > 0 && note.record.action.kind === "cut_link")
+  if (lostNodes.length > 0 && record?.links.length === 1)
     return `A cut link separated ${absent} from the leader`;
   if (lostNodes.length === 1 && lostNodes[0] === note.leaderNode)
     return `A network partition cut off the leader, ${absent}`;
@@ -129,46 +82,44 @@ function declaredText({ world }: Run, note: InputNote): string {
 }
 
 /** The names of the rows in which a timeline can draw the action. */
-export function nameRows({ world }: Run, fault: Fault): Pick<TimelineBar, "title" | "family"> {
-  const { note, role, lostNodes } = fault;
+export function nameRows({ world }: Run, fault: TakenAction): Pick<TimelineBar, "title" | "family"> {
+  const { note, role, lostNodes, record, effect } = fault;
   const { action } = note.record;
-  const { kind, target } = action;
   const spec = observedSpec(world, action);
-  const [family, process] = ["Nodes and links", processOf(fault)] as const;
   if (spec?.retunes === "live")
     return { title: role === "fault" ? "Traffic surge" : "Traffic set", family: "Traffic and data" };
   if (spec?.retunes === "training") return { title: "Data changed", family: "Traffic and data" };
-  if (kind === "crash_node") return { title: `${target} down`, family };
-  if (kind === "pause_node") return { title: `${target} paused`, family };
-  if (CUTS.test(kind))
-    return { title: lostNodes.length > 0 ? `${nodesText(lostNodes)} cut off` : "Links cut", family };
-  if (KILLS.test(kind))
-    return { title: `${note.placed.has(process) ? "Agent" : process} killed`, family: "Processes" };
-  if (HANGS.test(kind)) return { title: `${process} hung`, family: "Processes" };
-  const isLiar = kind === "set_agent_behaviour" && role === "fault";
-  const title = isLiar ? "Byzantine agent" : kind === "force" ? "Forced value" : (spec?.title ?? kind);
-  return { title, family: spec?.target === "node" || spec?.target === "link" ? family : "Other actions" };
+  if (record === undefined)
+    return {
+      title: action.kind === "force" ? "Forced value" : (spec?.title ?? action.kind),
+      family: "Other actions",
+    };
+  if (isCut(record))
+    return {
+      title: lostNodes.length > 0 ? `${nodesText(lostNodes)} cut off` : "Links cut",
+      family: "Nodes and links",
+    };
+  if (effect === "kill" || effect === "hang") {
+    const isAgent = effect === "kill" && note.placed.has(record.subject);
+    return {
+      title: `${isAgent ? "Agent" : nameProcess(note, world.nodes.length)} ${record.mark}`,
+      family: "Processes",
+    };
+  }
+  const family = record.nodes.length + record.links.length > 0 ? "Nodes and links" : "Other actions";
+  return { title: record.label, family };
 }
 
 /**
  * The clause that says a fault is still in effect. Undefined if the state of its nodes says so, and for a change of the traffic or
  * the data, which may last without harm.
  */
-export function describeStanding({ world }: Run, fault: Fault): string | undefined {
-  const { note, lostNodes, after, delayedUntilUs } = fault;
-  const { action } = note.record;
-  const spec = observedSpec(world, action);
-  if (spec?.opening?.(action, world.parameters, 0).lasting !== undefined)
-    return delayedUntilUs === Infinity ? "the surge has not begun" : undefined;
-  if (CUTS.test(action.kind))
-    return lostNodes.some((node) => after.at(-1)?.nodes[node] !== "up")
-      ? undefined
-      : "the network is still cut";
+export function describeStanding(fault: TakenAction): string | undefined {
+  const { note, record, effect, lostNodes, after, delayedUntilUs, nodes } = fault;
+  if (effect === "strain") return delayedUntilUs === Infinity ? "the surge has not begun" : undefined;
+  if (isCut(fault))
+    return lostNodes.some((node) => after.at(-1)?.nodes[node] !== "up") ? undefined : record?.still;
   if (lostNodes.length > 0) return undefined;
-  if (action.kind === "crash_node") return `${action.target} is still down`;
-  if (action.kind === "pause_node") return `${action.target} is still paused`;
-  if (KILLS.test(action.kind)) return `${processOf(fault)} is still down`;
-  if (HANGS.test(action.kind)) return `${processOf(fault)} is still not answering`;
-  if (action.kind === "set_agent_behaviour") return `${action.target} is still Byzantine`;
-  return `the fault “${spec?.title ?? action.kind}” is still on`;
+  if (effect !== "kill" && effect !== "hang") return record?.still;
+  return `${nameProcess(note, nodes.length)} is still ${effect === "kill" ? "down" : "not answering"}`;
 }

@@ -12,14 +12,15 @@ import { readPlacement, readStage } from "../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
 import { readPlacedNodes } from "../../platform/foundation/distributed-supervision/index.ts";
 import { readClusterPicture } from "../cluster/read-picture.ts";
+import { findFailover, findRestart } from "../faults/repairs.ts";
 import { observedSpec } from "../run/action-role.ts";
 import type { Run } from "../run/run.ts";
-import { CUTS, type Fault, findRestart, HANGS, KILLS } from "./faults.ts";
 import type { Phase, Response } from "./incident.ts";
 import { hasMajority } from "./node-history.ts";
+import { isCut, type TakenAction } from "./taken-action.ts";
 import type { Reaction } from "./tuning-responses.ts";
 
-interface Aftermath extends Fault {
+interface Aftermath extends TakenAction {
   readonly run: Run;
   /** Until then, an event that the action has not made necessary may still be its effect. */
   readonly nearUs: number;
@@ -29,8 +30,6 @@ type Step = readonly [Response, (Phase | undefined)?] | undefined;
 
 /** What comes later than this after a cure, or after a fault that does not last, has another cause. */
 const AFTERMATH_US = 5_000_000;
-/** These stay armed or repeat themselves, although no action ends them. */
-const LINGERING = ["flap_link", "fail_next", "double_messages", "flood_process"];
 /** A few message delays. */
 const VOTING_US = 70_000;
 /** Time for the page to slow down before the first timer runs out. */
@@ -41,10 +40,11 @@ const RESTARTS_US = 2_000_000;
 const RESTART_WITHIN_US = { exited: 3_000_000, hung: 30_000_000 } as const;
 
 /** `nextUs` is the time of the next action that can affect the cluster. */
-export function followCluster(run: Run, fault: Fault, nextUs: number): Reaction {
-  const { note, nodes, endedUs, lostNodes } = fault;
-  const { action, atUs } = note.record;
-  const lingers = LINGERING.includes(action.kind) || nodes.some((state) => state !== "up");
+export function followCluster(run: Run, fault: TakenAction, nextUs: number): Reaction {
+  const { note, nodes, endedUs, lostNodes, effect } = fault;
+  const { atUs } = note.record;
+  // What was put into a mailbox may take long to show.
+  const lingers = (effect === "impair" && note.pid !== undefined) || nodes.some((state) => state !== "up");
   const nearUs = Math.min(nextUs, lingers ? Infinity : Math.max(endedUs, atUs + AFTERMATH_US));
   const aftermath = { ...fault, run, nearUs };
   const [elected, moved] = [election(aftermath), failover(aftermath)];
@@ -53,7 +53,7 @@ export function followCluster(run: Run, fault: Fault, nextUs: number): Reaction 
   const isAllDown = fault.after.at(-1)?.nodes.every((state) => state === "down");
   const isStuck = isAwaited && (isAllDown || readQuorumStatus(run.world)?.state === "lost");
   const certain: readonly Step[] = [
-    KILLS.test(action.kind) && lostNodes[0] !== undefined
+    effect === "kill" && lostNodes[0] !== undefined
       ? [{ kind: "node_stop", atUs, node: lostNodes[0], failure: run.crashes.failedRestartAt(atUs) ?? null }]
       : restart(aftermath),
     requestedStart(aftermath),
@@ -69,8 +69,7 @@ export function followCluster(run: Run, fault: Fault, nextUs: number): Reaction 
 
 /** Until when an election answers the action. */
 function electionsUntilUs(aftermath: Aftermath): number {
-  const { note, role, nodes, nodesBefore, lostNodes, after, nearUs } = aftermath;
-  const { kind } = note.record.action;
+  const { note, role, nodes, nodesBefore, lostNodes, after, nearUs, effect } = aftermath;
   const wasLed = nodesBefore[note.leaderNode ?? -1] === "up" && hasMajority(nodesBefore);
   const removesLeader =
     lostNodes.includes(note.leaderNode ?? -1) ||
@@ -80,9 +79,9 @@ function electionsUntilUs(aftermath: Aftermath): number {
   const restoresNodes = role === "cure" && !wasLed && nodes.some((state, at) => state !== nodesBefore[at]);
   if (removesLeader || restoresNodes) {
     const ledUs = after.find(({ isLed }) => isLed)?.atUs ?? Infinity;
-    return HANGS.test(kind) ? Math.max(ledUs, nearUs) : ledUs;
+    return effect === "hang" ? Math.max(ledUs, nearUs) : ledUs;
   }
-  const isHarmless = kind === "crash_node" || !aftermath.affectsClients;
+  const isHarmless = effect === "crash" || !aftermath.affectsClients;
   return wasLed && !isHarmless ? nearUs : -Infinity;
 }
 
@@ -109,24 +108,26 @@ function moved(kind: "failover" | "rejoin", all: readonly (DomainEvent & { data:
 }
 
 /** The agents of the lost nodes start again. It is awaited for as long as one of them does not run. */
-function failover({ run: { world }, note, events, lostNodes, endedUs }: Aftermath): Step {
+function failover(aftermath: Aftermath): Step {
+  const {
+    run: { world },
+    effect,
+    events,
+    lostNodes,
+    endedUs,
+  } = aftermath;
   if (lostNodes.length === 0) return undefined;
-  const { kind } = note.record.action;
-  const stranded = [...note.placed].flatMap(([id, node]) => (lostNodes.includes(node ?? -1) ? id : []));
   const isGivenUp = eventsNamed(events, "placement.node_lost").some(({ atUs }) => atUs <= endedUs);
   // The agents of a node that comes back in time have never stopped for good.
-  if (endedUs !== Infinity && !isGivenUp && (kind === "pause_node" || CUTS.test(kind))) return undefined;
-  const starts = eventsNamed(events, "placement.copy_started").filter(
-    ({ atUs, node, data }) =>
-      stranded.includes(String(data.id)) && (atUs >= endedUs || !lostNodes.includes(node)),
-  );
+  if (endedUs !== Infinity && !isGivenUp && (effect === "pause" || isCut(aftermath))) return undefined;
+  const { stranded, starts } = findFailover(aftermath, lostNodes, endedUs);
   const missing = stranded.filter((id) => !starts.some(({ data }) => data.id === id));
   if (missing.length === 0) return moved("failover", starts);
   // A node that is cut off only from the leader still reaches the cluster through the others.
   const isOutOfReach = (node: number): boolean =>
     endedUs === Infinity &&
     lostNodes.includes(node) &&
-    (!CUTS.test(kind) ||
+    (!isCut(aftermath) ||
       !hasMajority(
         world.nodes
           .slice(0, world.scenario.outsideNode)
@@ -184,10 +185,10 @@ export function lacksFailover(nodes: Parameters<typeof readStage>[0]): boolean {
 }
 
 function restart(aftermath: Aftermath): Step {
-  const { run, note, events, later, endedUs } = aftermath;
+  const { run, note, events, later, endedUs, effect } = aftermath;
   const { action, atUs } = note.record;
-  const isHang = HANGS.test(action.kind);
-  if (!isHang && !KILLS.test(action.kind)) return undefined;
+  const isHang = effect === "hang";
+  if (!isHang && effect !== "kill") return undefined;
   const process = note.processLabel ?? action.target;
   const found = findRestart(aftermath);
   // A restart after the user has resumed the process answers something else.
@@ -197,7 +198,7 @@ function restart(aftermath: Aftermath): Step {
   const isRegistered = eventsNamed(events, "registry.registered").some(
     ({ data }) => String(data.pid) === pid,
   );
-  const isKilledByUser = later.some((one) => one.pid === note.pid && KILLS.test(one.record.action.kind));
+  const isKilledByUser = later.some((one) => one.pid === note.pid && one.killed);
   const response = {
     kind: "restart",
     process,
@@ -209,7 +210,7 @@ function restart(aftermath: Aftermath): Step {
   } as const;
   if (event !== undefined) return [{ ...response, atUs: event.atUs }];
   // A process that traps exits survives the signal.
-  const isAlive = action.kind === "exit_process" && findProcess(run.world, note.pid ?? "") !== undefined;
+  const isAlive = !isHang && !note.killed && findProcess(run.world, note.pid ?? "") !== undefined;
   const isReplaced = endedUs !== Infinity && (isHang || endedUs > atUs || note.killed?.name != null);
   if (isAlive || isReplaced) return undefined;
   const isNoticed = eventsNamed(events, "health.changed").some(
@@ -243,7 +244,7 @@ function symptoms({ run, note, events, role, nearUs, affectsClients }: Aftermath
 }
 
 /** The events of a feature's steps also happen for other reasons, before the first step and after the last. */
-function declaredSteps({ steps = {}, events }: Fault): readonly Response[] {
+function declaredSteps({ steps = {}, events }: TakenAction): readonly Response[] {
   const from = events.findIndex(({ name }) => name === Object.keys(steps)[0]);
   const found = new Map<string, Response>();
   for (const { name, atUs } of from < 0 ? [] : events.slice(from)) {

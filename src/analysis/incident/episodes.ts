@@ -44,11 +44,7 @@ export function findEpisodes(history: History): readonly Episode[] {
 
 function isCureOf(cure: FollowedAction, fault: FollowedAction): boolean {
   // Data that change back are new to the models again, so that change has its own record.
-  if (cure.role !== "cure" || cure.dip !== undefined || fault.role !== "fault" || cure.atUs < fault.atUs)
-    return false;
-  // A hung process that is killed is back only a moment later.
-  const isOfProcess = cure.note.pid !== undefined && cure.note.pid === fault.note.pid;
-  return fault.endedUs === cure.atUs || (isOfProcess && fault.endedUs > cure.atUs);
+  return cure.role === "cure" && cure.dip === undefined && fault.endedBy === cure.note.number;
 }
 
 function listMembers({ actions }: History): readonly Member[] {

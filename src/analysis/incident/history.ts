@@ -9,11 +9,11 @@ import type { Run } from "../run/run.ts";
 import { describeStanding } from "./action-words.ts";
 import { followCluster } from "./cluster-responses.ts";
 import { readTimedProposals, type TimedProposal } from "./decisions.ts";
-import { type Fault, readFaults } from "./faults.ts";
 import { type Awaited, type Clients, findSettledUs, measuredUs } from "./harm.ts";
 import { type NodeStates, readNodeHistory } from "./node-history.ts";
 import { followRequest } from "./requests.ts";
 import { DEAD_ENDS, repairedUsOf } from "./status.ts";
+import { readTakenActions, type TakenAction } from "./taken-action.ts";
 import type { Reaction } from "./tuning-responses.ts";
 import { absenceClauses } from "./words.ts";
 
@@ -27,7 +27,7 @@ export interface History {
   readonly nodes: NodeStates;
 }
 
-export interface FollowedAction extends Fault, Awaited {
+export interface FollowedAction extends TakenAction, Awaited {
   /** Whether it set the traffic, which begins or ends a surge. */
   readonly setsTraffic: boolean;
   readonly cluster: Reaction;
@@ -59,7 +59,7 @@ function computeHistory(run: Run): History {
     errorBudget: figures.errorBudget,
   };
   const [proposals, nodeHistory] = [readTimedProposals(run), readNodeHistory(run)];
-  const faults = readFaults(run, nodeHistory);
+  const faults = readTakenActions(run, nodeHistory);
   const actions = faults.map((fault, at) => {
     const next = faults.slice(at + 1).find(({ affectsClients }) => affectsClients);
     return follow({ run, proposals, clients }, fault, next?.note.record.atUs ?? Infinity);
@@ -69,7 +69,7 @@ function computeHistory(run: Run): History {
 
 function follow(
   { run, proposals, clients }: Pick<History, "run" | "proposals" | "clients">,
-  fault: Fault,
+  fault: TakenAction,
   nextUs: number,
 ): FollowedAction {
   const { action, atUs } = fault.note.record;
@@ -85,7 +85,7 @@ function follow(
   const isJudged = setsTraffic && clients?.seconds.some(({ capacity }) => capacity !== null) !== false;
   // Its nodes came back before their agents could move, so it was open until then, whatever else had been repaired.
   const isCutShort =
-    /^(pause_node|partition|split)$/.test(action.kind) &&
+    (fault.effect === "pause" || fault.effect === "partition") &&
     fault.endedUs !== Infinity &&
     [...fault.note.placed.values()].some((node) => fault.lostNodes.includes(node ?? -1)) &&
     !responses.some(({ kind }) => kind === "failover");
@@ -117,7 +117,7 @@ export function findBreaches({ world }: Run): readonly string[] {
 }
 
 /** The faults that stand now, as clauses. */
-export function findRemaining({ run, actions, nodes }: History): readonly string[] {
-  const others = actions.flatMap((one) => (one.endedUs === Infinity && describeStanding(run, one)) || []);
+export function findRemaining({ actions, nodes }: History): readonly string[] {
+  const others = actions.flatMap((one) => (one.endedUs === Infinity && describeStanding(one)) || []);
   return [...absenceClauses(nodes, ["is still", "are still"]), ...new Set(others)];
 }

@@ -9,6 +9,7 @@
  * - An incident's result is "open" until the response is done and the clients' figures show the outcome.
  */
 
+import type { FaultEffect } from "../../engine/world/faults/fault-declaration.ts";
 import type { Action } from "../../engine/world/input.ts";
 import type { TelemetrySample } from "../../platform/cluster/index.ts";
 import type { Priority } from "../../platform/mabeam/variables/index.ts";
@@ -149,6 +150,8 @@ export interface ActionCause {
   readonly input: number;
   readonly action: Action;
   readonly role: "fault" | "cure" | "order";
+  /** Null unless it declares a fault. */
+  readonly effect: FaultEffect | null;
   /** The variables whose best values it moves. */
   readonly retunes: string | null;
   /** A sentence in the action's own words, without a full stop. */

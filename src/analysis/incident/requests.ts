@@ -6,14 +6,14 @@ import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 import { isAccepted, isByInterest } from "../tuning/vote-wording.ts";
 import { readDecision, type TimedProposal } from "./decisions.ts";
-import type { Fault } from "./faults.ts";
+import type { TakenAction } from "./taken-action.ts";
 import { findOwnProposal, followProposal, type Reaction } from "./tuning-responses.ts";
 
 /** Follows such an action to its outcome. Returns undefined for any other action. */
 export function followRequest(
   run: Run,
   proposals: readonly TimedProposal[],
-  fault: Fault,
+  fault: TakenAction,
 ): Reaction | undefined {
   const { action, atUs } = fault.note.record;
   if (action.kind === "set_agent_behaviour" && fault.role === "fault")
@@ -43,7 +43,7 @@ export function followRequest(
 /** The proposal that a console entry made: the user's first one between this entry and the next action that could make one. */
 function findConsoleProposal(
   proposals: readonly TimedProposal[],
-  { note, later }: Fault,
+  { note, later }: TakenAction,
 ): TimedProposal | undefined {
   const next = later.find(({ record }) => /^(console|propose|force|burst|herd)$/.test(record.action.kind));
   return proposals.find(
@@ -59,7 +59,7 @@ function findConsoleProposal(
 function followLiar(
   run: Run,
   proposals: readonly TimedProposal[],
-  { note, events, endedUs }: Fault,
+  { note, events, endedUs }: TakenAction,
 ): Reaction {
   const { action, atUs } = note.record;
   const votedIn = eventsNamed(events, "variables.vote_cast").flatMap(({ data }) =>

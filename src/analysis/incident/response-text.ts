@@ -91,7 +91,7 @@ function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: 
       `${target === "it" ? "It" : target} was killed for not answering.`,
       `${supervisor} restarted it.`,
     ];
-  const isTarget = cause.kind === "action" && /^(kill|exit)_process$/.test(cause.action.kind);
+  const isTarget = cause.kind === "action" && cause.effect === "kill";
   if (!isTarget) return [`A supervisor restarted ${process}.`];
   return [
     `${supervisor} restarted ${target}.`,

@@ -207,7 +207,7 @@ function endSentence(incident: Incident): string {
   }
   if (repairedUs === null) return `Fixed in ${time}.`;
   // An election has not brought back agents that stayed frozen until their node was resumed.
-  const isPause = cause.kind === "action" && cause.action.kind === "pause_node" && cause.agentsLost > 0;
+  const isPause = cause.kind === "action" && cause.effect === "pause" && cause.agentsLost > 0;
   if (isPause && !findResponse(incident, "failover")) return `The cluster had a leader again after ${time}.`;
   const isRestart = !impact?.harmedSeconds && responses.length === 1 && findResponse(incident, "restart");
   return `${isRestart ? "Back at work" : "Recovered"} in ${time}.`;

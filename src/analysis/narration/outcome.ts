@@ -10,7 +10,7 @@ import { isSameAction } from "../../engine/world/faults/action.ts";
 import type { OutcomeTone } from "../../engine/world/messages.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readConfiguration } from "../../platform/foundation/consensus/index.ts";
-import type { InputNote } from "../run/input-note.ts";
+import { type InputNote, isScripted } from "../run/input-note.ts";
 import type { Outcome } from "../run/input-outcomes.ts";
 import { variableNames, withTitles } from "../tuning/variable-wording.ts";
 import { actionText, describeInput } from "./action-descriptions.ts";
@@ -161,10 +161,6 @@ function toneAfter(world: World, { record: { action }, number }: InputNote): Out
   const isOwnCure = end !== undefined && isSameAction(end, action);
   const hasBroken = world.outages.items.some(({ inputSeq, isOver }) => inputSeq === number && !isOver);
   return hasBroken || (spec?.role === "fault" && !isOwnCure) ? faultTone(world) : "neutral";
-}
-
-export function isScripted({ scenario }: World, { number }: InputNote): boolean {
-  return number <= (scenario.script?.length ?? 0);
 }
 
 function nodeLost(world: World, note: InputNote, events: readonly DomainEvent[], say: Say): OutcomeText {

@@ -93,6 +93,10 @@ export function noteInput(world: World, record: InputRecord, number: number, dom
   };
 }
 
+export function isScripted({ scenario }: World, { number }: InputNote): boolean {
+  return number <= (scenario.script?.length ?? 0);
+}
+
 function noteKill(world: World, process: Process): KillNote {
   const pids = new Set(process.linkedPids());
   for (let watch = process.firstWatcher; watch !== undefined; watch = watch.nextWatcher)

@@ -1,9 +1,9 @@
 /** Tells a user's proposals from a script's. The variables server calls the proposer of both "person". */
 
 import { field } from "../narration/facts.ts";
-import { isScripted } from "../narration/outcome.ts";
 import { type Answer, answersTo } from "../narration/request-tracking.ts";
 import type { InputNote } from "./input-note.ts";
+import { isScripted } from "./input-note.ts";
 import type { Run } from "./run.ts";
 
 /** The input that asked for the proposal which this event opens or refuses; undefined for an agent's own. */

@@ -7,6 +7,7 @@ import type { DomainEvent, DomainLogCapture } from "../../engine/world/domain-lo
 import type { FlightsCapture } from "../../engine/world/flights.ts";
 import type { WorldSnapshot } from "../../engine/world/world-snapshot.ts";
 import type { CrashLogCapture } from "../crash/crash-log.ts";
+import type { Fault } from "../faults/fault.ts";
 import type { ActionEffects } from "./action-effects.ts";
 import type { Election } from "./elections.ts";
 import type { InputNote, SkippedInput } from "./input-note.ts";
@@ -21,6 +22,7 @@ export interface RunCapture {
   readonly domain: DomainLogCapture;
   readonly inputEffects: readonly DomainEvent[];
   readonly actionEffects: readonly ActionEffects[];
+  readonly faults: readonly Fault[];
   readonly scoreboard: ScoreboardCapture;
   readonly crashes: CrashLogCapture;
   readonly deadlocks: DeadlockLogCapture;

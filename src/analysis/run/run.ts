@@ -30,13 +30,15 @@ import {
   totalsOf,
 } from "../../platform/foundation/telemetry/index.ts";
 import { CrashLog } from "../crash/crash-log.ts";
+import type { Fault } from "../faults/fault.ts";
+import { FaultLog } from "../faults/fault-log.ts";
 import { type ActionEffects, withAction, withEffect } from "./action-effects.ts";
 import { type Election, withElection } from "./elections.ts";
 import { InputEffects } from "./input-effects.ts";
 import { type InputNote, noteInput, type SkippedInput } from "./input-note.ts";
 import { NameRecorder } from "./name-recorder.ts";
 import { OwnershipLog } from "./ownership-log.ts";
-import { Reports } from "./reports.ts";
+import { type Report, Reports } from "./reports.ts";
 import type { RunCapture } from "./run-capture.ts";
 import { processesOf, type Sample, takeSample } from "./samples.ts";
 import { Scoreboard } from "./scoreboard.ts";
@@ -110,6 +112,7 @@ export class Run {
   /** Who has held each name. A lean run leaves it empty. */
   readonly owners: OwnershipLog;
   readonly #names: NameRecorder | undefined;
+  readonly #faults: FaultLog | undefined;
   elections: readonly Election[] = [];
   hash: string;
   hashAtUs = 0;
@@ -138,6 +141,7 @@ export class Run {
     this.checks = createChecks(checkers, world, world.scenario.whyExpected, this.domain);
     this.owners = new OwnershipLog(world);
     this.#names = options.isLean ? undefined : new NameRecorder(world, this.owners);
+    this.#faults = this.#isSampled || !options.isLean ? new FaultLog(world) : undefined;
     const isChecked = options.checks !== false;
     if (isChecked || !options.isLean)
       world.observer = (node) => {
@@ -150,16 +154,18 @@ export class Run {
     for (const node of world.nodes) {
       node.onEmit = (name, data, seq) =>
         this.#hear({ atUs: world.nowUs, node: node.index, seq, name, data } as DomainEvent);
-      if (options.isLean !== true || this.checks.onExit !== undefined)
+      if (this.#faults !== undefined || this.checks.onExit !== undefined)
         node.onExit = (process, reason) =>
           tryReading(world, () => {
             this.checks.onExit?.(node, process, reason);
+            this.#faults?.addExit(node, process);
             if (options.isLean !== true) this.crashes.recordExit(node, process, reason);
           });
       node.onOutcome = (number, refusal, isSuperseded) =>
-        this.reports.add({ number, atUs: world.nowUs, refusal, ...(isSuperseded && { isSuperseded }) });
+        this.#noteReport({ number, atUs: world.nowUs, refusal, ...(isSuperseded && { isSuperseded }) });
     }
     world.onInput = (record, number) => this.#noteInput(record, number);
+    world.onApplied = (number) => this.#faults?.review(number);
     for (const input of inOrderOfTime(options.inputs ?? [])) world.schedule(input);
     this.hash = world.hash();
     this.#samples = [takeSample(world, undefined)];
@@ -173,6 +179,11 @@ export class Run {
   /** The state recorded when each input took effect. */
   get notes(): readonly InputNote[] {
     return this.#notes.items;
+  }
+
+  /** The record of the faults so far, oldest first. Empty in a lean run without samples. */
+  get faults(): readonly Fault[] {
+    return this.#faults?.all ?? [];
   }
 
   /** The inputs so far that had no effect. They have no note, so nothing narrates them. */
@@ -293,6 +304,7 @@ export class Run {
       domain: this.domain.capture(),
       inputEffects: this.#inputEffects.capture(),
       actionEffects: this.actionEffects,
+      faults: this.faults,
       scoreboard: this.scoreboard.capture(),
       crashes: this.crashes.capture(),
       deadlocks: this.deadlocks.capture(),
@@ -318,6 +330,7 @@ export class Run {
     this.domain.restore(capture.domain);
     this.#inputEffects.restore(capture.inputEffects);
     this.actionEffects = capture.actionEffects;
+    this.#faults?.restore(capture.faults);
     this.scoreboard.restore(capture.scoreboard);
     this.crashes.restore(capture.crashes);
     this.deadlocks.restore(capture.deadlocks);
@@ -344,8 +357,20 @@ export class Run {
     this.#inputEffects.begin();
     const note = noteInput(this.world, record, number, this.domain.count);
     this.#notes.add(note);
+    if (!this.#isRequest(note)) this.#faults?.addInput(note);
     if (this.#isSampled)
       this.actionEffects = withAction(this.actionEffects, note, this.world, this.scoreboard);
+  }
+
+  #noteReport(report: Report): void {
+    const isDone = report.refusal === undefined && this.reports.about(report.number) === undefined;
+    this.reports.add(report);
+    const note = isDone ? this.notes.findLast(({ number }) => number === report.number) : undefined;
+    if (note !== undefined && this.#isRequest(note)) this.#faults?.addInput(note);
+  }
+
+  #isRequest({ record }: InputNote): boolean {
+    return this.world.actions.find(record.action.kind)?.reportsOutcome === true;
   }
 
   #hear(event: DomainEvent): void {
@@ -365,6 +390,8 @@ export class Run {
   #sampleUpTo(untilUs: number): void {
     if (untilUs < this.#sampleDueUs) return;
     this.#sampleDueUs = untilUs + SECOND_US;
+    // A program can end a fault too, as `:sys.resume` does.
+    this.#faults?.review();
     if (!this.#isSampled) return;
     const sample =
       this.knownSample?.(untilUs) ??

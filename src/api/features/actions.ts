@@ -15,6 +15,7 @@ import { entriesOf, nextState, requireTypes, withoutWaiting } from "./options.ts
 import { fieldSpecs } from "./values.ts";
 
 const TAG = "$action";
+const CURE = "cure_";
 
 type Actions<State> = Readonly<Record<string, ActionOption<State>>> | undefined;
 type Fields = Readonly<Record<string, Scalar>>;
@@ -31,14 +32,24 @@ export function actionSpecs<State>(
   actions: Actions<State>,
   service?: string,
 ): readonly ActionSpec[] {
-  return entriesOf(where, actions).map(([kind, option]) => {
+  return entriesOf(where, actions).flatMap(([kind, option]) => {
     const here = `${where}: ${kind}`;
     if (!/^[a-z][a-z0-9_]{0,59}$/.test(kind))
       throw new Error(`${where}: "${kind}" must be up to 60 lower-case letters, digits and _`);
     if (RESERVED_ACTIONS.has(kind)) throw new Error(`${here} is a built-in action; choose another name`);
-    refuseUnknown(here, option, ["title", "summary", "fields", "phrase", "inCampaigns", "whyRefused", "run"]);
-    requireTypes(here, option, "string", ["title", "summary", "phrase"]);
-    requireTypes(here, option, "function", ["whyRefused"]);
+    refuseUnknown(here, option, [
+      "title",
+      "summary",
+      "fields",
+      "phrase",
+      "inCampaigns",
+      "whyRefused",
+      "run",
+      "cure",
+      "mark",
+    ]);
+    requireTypes(here, option, "string", ["title", "summary", "phrase", "mark"]);
+    requireTypes(here, option, "function", ["whyRefused", "cure"]);
     if (typeof option.run !== "function") throw new Error(`${here} needs a run function`);
     const fields = fieldSpecs(`${here}: fields`, option.fields);
     const words =
@@ -58,8 +69,34 @@ export function actionSpecs<State>(
       ...delivery(fields, service),
     };
     checkPhrase(here, spec, words);
-    return spec;
+    if (option.cure === undefined && option.mark !== undefined)
+      throw new Error(`${here} has a mark, so it needs a cure function that ends the fault`);
+    if (option.cure === undefined) return spec;
+    if (Object.hasOwn(actions ?? {}, CURE + kind))
+      throw new Error(
+        `${here} has a cure, which is the action ${CURE}${kind}; rename your action of that name`,
+      );
+    return withCure(spec, option.mark ?? spec.title, service);
   });
+}
+
+/** The action as a lasting fault, and its cure. The fault is in a process's state, so it ends with that process. */
+function withCure(spec: ActionSpec, mark: string, service: string | undefined): readonly ActionSpec[] {
+  const kind = (CURE + spec.kind) as ActionKind;
+  const words = `cure ${spec.kind} on {target}`;
+  const cure: ActionSpec = {
+    ...{ kind, family: "custom", role: "cure", target: spec.target, fields: [], phrases: [{ words }] },
+    title: `End “${spec.title}”`,
+    what: "Undoes that fault.",
+    narration: { en: (_, who, target) => `${who} ended “${spec.title}” on ${target}` },
+    ...delivery([], service),
+  };
+  const fault: ActionSpec["fault"] = ({ target }, { nodes }) => {
+    const node =
+      service === undefined ? nodes.find(({ up, names }) => up && names.has(target))?.name : target;
+    return { mark, process: `${node}:${service ?? target}`, cure: `End “${mark}” on ${target}` };
+  };
+  return [{ ...spec, fault, end: ({ target }) => ({ kind, target }) as Action }, cure];
 }
 
 function whyWrongType(action: Action, fields: readonly FieldSpec[]): string | undefined {
@@ -122,7 +159,13 @@ function checkPhrase(where: string, spec: ActionSpec, words: string): void {
 export function requestIn<State>(message: Term, actions: Actions<State>): ActionRequest | undefined {
   if (!isTagged(message, TAG)) return undefined;
   const [kind, fields] = message[1] as readonly [string, Fields];
-  return Object.hasOwn(actions ?? {}, kind) ? { kind, fields, inputSeq: message[2] as number } : undefined;
+  return findOption(actions, kind) && { kind, fields, inputSeq: message[2] as number };
+}
+
+function findOption<State>(actions: Actions<State> = {}, kind: string): ActionOption<State> | undefined {
+  if (Object.hasOwn(actions, kind)) return actions[kind];
+  const cure = kind.startsWith(CURE) ? actions[kind.slice(CURE.length)]?.cure : undefined;
+  return cure && { run: (ctx, _, state) => cure(ctx, state) };
 }
 
 export function isActionRequest(message: Term): boolean {
@@ -135,7 +178,7 @@ export function runAction<State>(
   { kind, fields, inputSeq }: ActionRequest,
   state: State,
 ): State {
-  const action = actions?.[kind] as ActionOption<State>;
+  const action = findOption(actions, kind) as ActionOption<State>;
   const refusal = withoutWaiting(`${kind}: whyRefused`, action.whyRefused?.(ctx, fields, state));
   if (typeof refusal === "string") {
     reportRefused(ctx, inputSeq, refusal);

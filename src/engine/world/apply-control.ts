@@ -44,4 +44,5 @@ function carryOut(world: World, control: Touching): void {
   else if (control.kind === "disconnect") noticeDisconnect(world, control.a, control.b, inputSeq);
   else if (control.kind === "connect") noticeConnect(world, control.a, control.b, inputSeq);
   world.distribution?.update(inputSeq);
+  if (control.kind === "input" || control.kind === "effect") world.onApplied?.(inputSeq);
 }

@@ -66,7 +66,11 @@ export class Controls {
 
   /** Takes back the inputs with a number above `inputSeq` that are still to come. */
   dropInputsAfter(inputSeq: number): void {
-    this.keep(this.snapshot().filter(({ control }) => !isInputAfter(control, inputSeq)));
+    this.drop((control) => isInputAfter(control, inputSeq));
+  }
+
+  drop(isDropped: (control: Control) => boolean): void {
+    this.keep(this.snapshot().filter(({ control }) => !isDropped(control)));
   }
 
   snapshot(): ScheduledControl[] {

@@ -84,6 +84,8 @@ export class World {
   observer: Observer | undefined = undefined;
   /** Called just before an input takes effect; `number` is its place in the journal, from 1. */
   onInput: ((record: InputRecord, number: number) => void) | undefined = undefined;
+  /** Called after an input, or a later step of one, has been applied. */
+  onApplied: ((number: number) => void) | undefined = undefined;
   /** Called when a node sends a signal to another. `arriveUs` is undefined if it is lost, or held by a clog. */
   onSend:
     | ((from: number, to: number, signal: RemoteSignal, arriveUs: number | undefined) => void)

@@ -1,6 +1,7 @@
 /** Coverage and batteries. Parsers load this file for every scenario, so it imports only names of the model. */
 
 import { sendFromOutside } from "../../engine/kernel/index.ts";
+import type { Control } from "../../engine/world/controls.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -17,6 +18,7 @@ declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {
     lose_coverage: NoFields;
     regain_coverage: NoFields;
+    steady_coverage: NoFields;
     intermittent_coverage: { readonly offlineMs: number; readonly onlineMs: number; readonly count: number };
     set_battery: { readonly percent: number };
   }
@@ -39,6 +41,18 @@ function setOffline(world: Affected, name: string, isOffline: boolean, inputSeq:
   );
 }
 
+function hasNoLink(world: Affected, name: string): boolean {
+  const { index } = nodeNamed(world, name);
+  return world.nodes.every((other) => other.index === index || world.network.isCut(index, other.index));
+}
+
+/** Whether it is a later step of the device's intermittent link. */
+function isOutageOf(target: string, control: Control): boolean {
+  return (
+    control.kind === "effect" && control.action.target === target && control.action.kind.endsWith("_coverage")
+  );
+}
+
 const ofNode = { family: "network", role: "order", target: "node", fields: [] } as const;
 const DURATION_MS = [100, 5_000, 3_600_000] as const;
 
@@ -48,6 +62,14 @@ export const ACTIONS: readonly ActionSpec[] = [
     kind: "lose_coverage",
     title: "Take a device offline",
     what: "Cuts all its links.",
+    fault: ({ target }, world) => ({
+      mark: "offline",
+      effect: "partition",
+      began: () => `${target} went offline`,
+      still: `${target} is still offline`,
+      cure: `Bring ${target} online`,
+      stands: () => hasNoLink(world, target),
+    }),
     phrases: [{ words: "take {target} offline" }],
     end: ({ target }) => ({ kind: "regain_coverage", target }),
     apply: (world, { target }, inputSeq) => setOffline(world, target, true, inputSeq),
@@ -67,6 +89,13 @@ export const ACTIONS: readonly ActionSpec[] = [
     kind: "intermittent_coverage",
     title: "Intermittent link",
     what: "The device goes offline and online in turn.",
+    fault: ({ target }, { controls }) => ({
+      mark: "intermittent",
+      still: `the link of ${target} is still intermittent`,
+      cure: `Keep ${target} online`,
+      cureAction: { kind: "steady_coverage", target },
+      stands: () => controls.snapshot().some(({ control }) => isOutageOf(target, control)),
+    }),
     fields: [
       numberField("offlineMs", "Time offline", DURATION_MS, { unit: "ms" }),
       numberField("onlineMs", "Time online", DURATION_MS, { unit: "ms" }),
@@ -115,5 +144,18 @@ export const ACTIONS: readonly ActionSpec[] = [
       for (const node of nodes) sendFromOutside(node, target, [SET_BATTERY, percent, inputSeq], inputSeq);
     },
     narration: { en: ({ percent }, who, target) => `${who} set the battery of ${target} to ${percent}%` },
+  }),
+  defineAction({
+    ...ofNode,
+    kind: "steady_coverage",
+    role: "cure",
+    title: "Keep a device online",
+    what: "Ends the outages of its intermittent link.",
+    phrases: [{ words: "keep {target} online" }],
+    apply(world, { target }, inputSeq) {
+      world.controls.drop((control) => isOutageOf(target, control));
+      setOffline(world, target, false, inputSeq);
+    },
+    narration: { en: (_, who, target) => `${who} ended the outages of ${target}` },
   }),
 ];

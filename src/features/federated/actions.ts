@@ -1,5 +1,6 @@
 /** What a user can change in a running federation. Parsers load this file for every scenario, so it imports only names. */
 
+import { pluralize } from "../../engine/base/index.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -80,6 +81,14 @@ export const ACTIONS: readonly ActionSpec[] = [
     kind: "poison_updates",
     title: "Poison updates",
     what: "The first so many agents send scaled, sign-flipped updates; 0 ends the attack.",
+    fault: ({ target, agents }) =>
+      agents === 0
+        ? undefined
+        : {
+            mark: `${pluralize(agents, "agent")} poisoned`,
+            cure: "End the poisoning",
+            cureAction: { kind: "poison_updates", target, agents: 0 },
+          },
     fields: [agentsField],
     phrases: [{ words: "poison the updates of {agents} agents" }],
     ...settingCount("poisoned"),
@@ -90,6 +99,14 @@ export const ACTIONS: readonly ActionSpec[] = [
     kind: "delay_updates",
     title: "Delay updates",
     what: "The last so many agents become stragglers, and miss most deadlines.",
+    fault: ({ target, agents }) =>
+      agents === 0
+        ? undefined
+        : {
+            mark: pluralize(agents, "straggler"),
+            cure: "End the delays",
+            cureAction: { kind: "delay_updates", target, agents: 0 },
+          },
     fields: [agentsField],
     phrases: [{ words: "delay the updates of {agents} agents" }],
     ...settingCount("stragglers"),
@@ -100,6 +117,14 @@ export const ACTIONS: readonly ActionSpec[] = [
     kind: "drop_updates",
     title: "Drop updates",
     what: "In each round, each agent drops out with this probability.",
+    fault: ({ target, percent }) =>
+      percent === 0
+        ? undefined
+        : {
+            mark: `${percent}% dropout`,
+            cure: "End the dropout",
+            cureAction: { kind: "drop_updates", target, percent: 0 },
+          },
     fields: [numberField("percent", "Dropout", [0, 30, 100], { unit: "%" })],
     phrases: [{ words: "set the dropout to {percent}%" }],
     apply: (world, { percent }, inputSeq) => configure(world, { dropoutPercent: percent }, inputSeq),
@@ -110,6 +135,11 @@ export const ACTIONS: readonly ActionSpec[] = [
     kind: "poison_client",
     title: "Poison one client",
     what: "The agent sends scaled, sign-flipped updates.",
+    fault: ({ target }) => ({
+      mark: "poisoned",
+      cure: `Stop poisoning ${target}`,
+      cureAction: { kind: "restore_client", target },
+    }),
     phrases: [{ words: "poison client {target}" }],
     narration: { en: (_, who, target) => `${who} poisoned the updates of ${target}` },
   }),

@@ -68,6 +68,17 @@ export const ACTIONS: readonly ActionSpec[] = [
     kind: "begin_outage",
     title: "Zone or region outage",
     what: "All nodes in the zone or region crash at once.",
+    fault(domain, world) {
+      const [nodes, place] = [nodesIn(world, domain), placeName(String(domain.name))];
+      return {
+        mark: "down",
+        effect: "crash",
+        subject: place,
+        nodes: nodes.map(nodeName),
+        cure: `Restore ${place}`,
+        stands: () => nodes.some((node) => !world.nodes[node]?.up),
+      };
+    },
     end: (action) => ({ ...action, kind: "end_outage" }),
     narration: { en: ({ level, name }, who) => `${who} took down ${level} ${placeName(String(name))}` },
   }),

@@ -19,7 +19,7 @@ import {
   MODEL_REGISTRY,
   REQUESTS_PER_SECOND_MAX,
 } from "./model/names.ts";
-import { loadOpening } from "./text/load-opening.ts";
+import { declareSurge, loadOpening } from "./text/load-opening.ts";
 
 declare module "../../engine/world/faults/action.ts" {
   interface ActionsByKind {
@@ -162,6 +162,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     what: "Sets how many requests the load generators send in all, in place of a varying pattern. One that restarts returns to the initial traffic.",
     retunes: "live",
     opening: ({ requests }, parameters, sent) => loadOpening(requests, parameters, sent),
+    fault: ({ requests }, { parameters }) => declareSurge(requests, parameters),
     fields: [
       numberField("requests", "Requests per second", [0, 400, REQUESTS_PER_SECOND_MAX], { whole: true }),
     ],
@@ -218,7 +219,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     title: "Restore the inference load",
     what: "The load generators return to the traffic that the run began with, including its varying pattern.",
     retunes: "live",
-    opening: () => ({ text: "Traffic returned to its usual pattern" }),
+    opening: () => "Traffic returned to its usual pattern",
     fields: [],
     phrases: [{ words: "restore the inference load" }],
     samples: [],

@@ -11,6 +11,7 @@
 
 import type { SearchSpace } from "../../analysis/experiments/search-types.ts";
 import type { Factor } from "../../analysis/experiments/sweep.ts";
+import type { Fault } from "../../analysis/faults/fault.ts";
 import type { Incident } from "../../analysis/incident/incident.ts";
 import type { RunFacts } from "../../analysis/run/run-facts.ts";
 import type { Result } from "../../engine/base/index.ts";
@@ -135,8 +136,8 @@ export interface RunAssigns extends InputFacts {
   readonly narration: readonly NarrationLine[];
   readonly invariants: Readonly<Record<string, InvariantLight>>;
   readonly inputs: readonly { readonly id: string; readonly atUs: number; readonly text: string }[];
-  /** The newest, oldest first; absent while there is none. */
-  readonly faults?: readonly FaultSpan[];
+  /** The newest and all that stand, oldest first; absent while there is none. */
+  readonly faults?: readonly Fault[];
   /** The action that the front page suggests, and its target; null if none applies. */
   readonly invitation: Invitation | null;
   /** What happened after the last intervention, in one sentence with the measured time. */
@@ -149,13 +150,8 @@ export interface RunAssigns extends InputFacts {
   readonly requests?: RequestFacts | undefined;
 }
 
-export interface FaultSpan {
-  /** "n2 down". */
-  readonly label: string;
-  readonly fromUs: number;
-  /** Null while it lasts; `fromUs` for a fault that has no cure. */
-  readonly toUs: number | null;
-}
+/** What a chart draws of a fault. */
+export type FaultSpan = Pick<Fault, "label" | "fromUs" | "toUs">;
 
 export interface ActiveFeature extends FeatureSummary {
   /** Part of the scenario itself, so it cannot be switched off. */

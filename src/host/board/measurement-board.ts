@@ -1,5 +1,6 @@
 /** The Telemetry rows of an Elixir program: one for each measurement of its `:telemetry` events, and one for each event's rate. */
 
+import { listRecent } from "../../analysis/faults/fault.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
@@ -14,7 +15,6 @@ import type { Board } from "../assigns/board.ts";
 import type { MetricSeries } from "../assigns/views.ts";
 import type { ViewParams } from "../live-view.ts";
 import { growthOf, type Moment, type RowReading, type RowSpec } from "../telemetry-rows.ts";
-import { faultActionsOf } from "../views/fault-spans.ts";
 import { shownSamples } from "../views/scenario-series.ts";
 import { idsIn, spanOf } from "./params.ts";
 import { renderRow, sampledMoments } from "./read-rows.ts";
@@ -66,7 +66,7 @@ export function measurementBoard(
         renderRow(spec, moments, idsIn(params, "split").includes(spec.id), world.scenario.outsideNode),
       ),
     offers: specs.filter((spec) => !isShown(spec)).map(({ id, title, hint }) => ({ id, title, hint })),
-    happenings: faultActionsOf(run, MARKS_MAX)
+    happenings: listRecent(run.faults, MARKS_MAX)
       .map(({ fromUs, label }) => ({ atS: fromUs / SECOND_US, kind: "action" as const, label, text: label }))
       .filter(({ atS }) => atS >= span[0] && atS <= span[1]),
   };

@@ -1,42 +1,35 @@
 /** The run as a whole: transport, narration, invariant lights, the invitation, and what the last intervention did. */
 
-import { isScripted, outcomeOf } from "../../analysis/narration/outcome.ts";
+import { listRecent } from "../../analysis/faults/fault.ts";
+import { outcomeOf } from "../../analysis/narration/outcome.ts";
 import { type Say, sayOutcome } from "../../analysis/narration/say-outcome.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
+import { isScripted } from "../../analysis/run/input-note.ts";
 import { statusOf } from "../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Violation } from "../../engine/world/checkers/checker.ts";
 import { describeExpectedFailure } from "../../engine/world/checks.ts";
 import { tryReading } from "../../engine/world/console-errors.ts";
 import { describeAction } from "../../engine/world/input.ts";
-import type {
-  FaultSpan,
-  InvariantLight,
-  Invitation,
-  NarrationLine,
-  Outcome,
-  RunAssigns,
-} from "../assigns/views.ts";
+import type { InvariantLight, Invitation, NarrationLine, Outcome, RunAssigns } from "../assigns/views.ts";
 import type { Driving, LiveView } from "../live-view.ts";
-import { faultSpansOf } from "./fault-spans.ts";
 import { levelOf, namesOf } from "./names.ts";
 import { createNews } from "./news.ts";
 import { runFacts } from "./run-facts.ts";
 
 const INPUTS_MAX = 60;
+const FAULTS_MAX = 20;
 const NO_STORY = { narration: [], invitation: null, outcome: null };
 
 export function createRunView(): LiveView<"run"> {
   const news = createNews();
-  let marked = { notes: 0, faults: [] as readonly FaultSpan[] };
   return {
     name: "run",
     render(run, driving, params) {
       if (driving.openingAtUs !== undefined)
         return { ...runFacts(run, driving), ...NO_STORY, invariants: lightsOf(run), inputs: inputsOf(run) };
       const level = levelOf(params["level"]);
-      if (marked.notes !== run.notes.length) marked = { notes: run.notes.length, faults: faultSpansOf(run) };
-      const { faults } = marked;
+      const faults = listRecent(run.faults, FAULTS_MAX);
       return {
         ...render(run, driving, tryReading(run.world, () => news(run, level)) ?? []),
         ...(faults.length > 0 && { faults }),

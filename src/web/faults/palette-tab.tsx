@@ -4,6 +4,7 @@
  */
 
 import { useEffect, useRef, useState } from "react";
+import { listCures } from "../../analysis/faults/fault.ts";
 import type { FaultFacade, FaultFacts } from "../../host/fault-facade.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useAssigns, useRun, useUi } from "../state/hooks.ts";
@@ -45,6 +46,7 @@ export function PaletteTab({ facade }: { readonly facade: FaultFacade }) {
   };
   return (
     <>
+      <Cures />
       <fieldset className="break-families">
         <legend className="visually-hidden">Fault category</legend>
         {FAMILIES.filter(([value]) => hasCustom || value !== "custom").map(([value, title]) => (
@@ -77,6 +79,23 @@ export function PaletteTab({ facade }: { readonly facade: FaultFacade }) {
           ))}
       </ul>
     </>
+  );
+}
+
+/** A button for each fault that stands, in a run of any scenario. */
+function Cures() {
+  const session = useSession();
+  const cures = listCures(useRun((run) => run.faults) ?? []);
+  if (cures.length === 0) return null;
+  return (
+    <ul className="break-list" aria-label="Faults that are on">
+      {cures.map(({ title, label, action }) => (
+        <li key={JSON.stringify(action)} className="break-cure">
+          <span>{label}</span>
+          <Button onPress={() => void session.act(action)}>{title}</Button>
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -7,6 +7,7 @@ import type { ByEvent } from "../domain-log.ts";
 import type { Scenario } from "../scenario.ts";
 import type { World } from "../world.ts";
 import type { Action, ActionKind, ActionOf } from "./action.ts";
+import type { FaultDeclaration } from "./fault-declaration.ts";
 
 /** What an effect may use. It runs within a step, so it must not step or restore the world, or schedule inputs. */
 export type Affected = Pick<
@@ -79,8 +80,8 @@ export interface ActionSpec<A = Action> {
   readonly what: string;
   /** Words by which the search finds it. With them, the fault panel offers it even if it is no fault. */
   readonly keywords?: readonly string[];
-  /** For an action that makes the agents retune: how its incident names it. `sent` is the clients' rate just before. */
-  opening?(action: A, parameters: World["parameters"], sent: number): IncidentOpening;
+  /** For an action that makes the agents retune: its incident's first sentence, without a full stop. `sent` is the clients' rate just before. */
+  opening?(action: A, parameters: World["parameters"], sent: number): string;
   /** It may lower the agents' score without a change of the data. Its incident then follows the score, and explains a fall with this sentence in the past tense. */
   readonly whyScoreFalls?: string;
   /** It uses the system as a client does, so it begins no incident. */
@@ -108,6 +109,8 @@ export interface ActionSpec<A = Action> {
   readonly isAnnotation?: boolean;
   /** The action that ends it; absent when it does not last. */
   readonly end?: (action: A) => Action;
+  /** The mark, the words and the cure of the fault that it begins. Undefined for harmless values, which make it a cure. */
+  readonly fault?: (action: A, world: Affected) => FaultDeclaration | undefined;
   /** For a feature's fault: the events that may follow it, by name, with their sentences in its incident. They count from the first one up to a `recovery`, or up to a `fault`, which means that the response has failed. */
   readonly steps?: ByEvent<readonly [kind: "fault" | "detection" | "recovery", label: string]>;
 
@@ -182,12 +185,4 @@ export function choiceField(
   isOptional = false,
 ): FieldSpec {
   return { name, title, unit: "", type: { is: "choice", of }, isOptional, initial: of[0] as string };
-}
-
-/** Both are in the past tense, and have no full stop. */
-export interface IncidentOpening {
-  /** "Traffic rose to 900 requests a second". */
-  readonly text: string;
-  /** Present if the action is a strain. Later incidents mention it while it lasts: "the traffic surge went on". */
-  readonly lasting?: string;
 }

@@ -37,6 +37,7 @@ export interface ActionsByKind {
   resume_node: NoFields;
   clock: { readonly offsetMs?: number; readonly driftPpm?: number };
   slow_node: { readonly factor: number };
+  slow_machines: { readonly factor: number };
   /** `syncMs`: the time until a write is durable; the scenario's own when absent. */
   storage: { readonly state: DiskMode | "slow"; readonly syncMs?: number };
 
@@ -53,6 +54,7 @@ export interface ActionsByKind {
   calm_link: NoFields;
   calm_all: NoFields;
   flap_link: { readonly periodMs: number; readonly count: number };
+  steady_link: NoFields;
   clog_link: { readonly capacity?: number };
   unclog_link: NoFields;
 

@@ -1,6 +1,8 @@
 /** Actions that impair links: loss, delay, duplication, reordering, flapping and clogging. */
 
+import type { Control } from "../controls.ts";
 import type { LinkQuality } from "../link-impairment.ts";
+import type { LinkState } from "../link-state.ts";
 import type { ActionOf, Quality } from "./action.ts";
 import { type ActionSpec, type Affected, defineAction, numberField } from "./action-spec.ts";
 import { setCuts, waysOf } from "./partition-actions.ts";
@@ -30,6 +32,17 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Packet loss",
     what: "Each message is dropped with this probability.",
+    fault: ({ target, percent }, world) =>
+      percent === 0
+        ? undefined
+        : {
+            mark: `loses ${percent}%`,
+            ended: () => `The link ${target} stopped losing messages`,
+            still: `the link ${target} still loses messages`,
+            cure: `End the loss on ${target}`,
+            stands: () =>
+              hasLink(world, target, ({ model }) => model.lossPpm === Math.round(percent * PPM_OF_PERCENT)),
+          },
     fields: [numberField("percent", "Packet loss", [0, 30, 100], { unit: "%" })],
     phrases: [{ words: "{target} loses {percent}%" }],
     aliases: [{ words: "lose {percent}% on {target}" }, { words: "lose {target} = {percent}%" }],
@@ -49,6 +62,14 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Degraded link",
     what: "Any combination of added latency, tail latency, burst loss, duplication and reordering.",
+    fault: ({ target }, world) => ({
+      mark: "degraded",
+      began: () => `The link ${target} was degraded`,
+      ended: () => `The link ${target} was reset`,
+      still: `the link ${target} is still degraded`,
+      cure: `Reset the link ${target}`,
+      stands: () => hasLink(world, target, ({ impairment }) => impairment !== undefined),
+    }),
     fields: QUALITY,
     needsOne: true,
     phrases: [{ words: "disturb {target}" }],
@@ -94,6 +115,16 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Flapping link",
     what: "The link is repeatedly cut and healed.",
+    fault: ({ target }, { controls }) => ({
+      mark: "flaps",
+      effect: "flap",
+      began: () => `The link ${target} began to go down and up`,
+      ended: () => `The link ${target} became steady`,
+      still: `the link ${target} still flaps`,
+      cure: `Steady the link ${target}`,
+      cureAction: { kind: "steady_link", target },
+      stands: () => controls.snapshot().some(({ control }) => isFlapOf(target, control)),
+    }),
     fields: [
       numberField("periodMs", "Flap period", [1, 400, 60_000], { unit: "ms" }),
       numberField("count", "Repetitions", [1, 10, 1_000], { whole: true }),
@@ -116,6 +147,14 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Clogged link",
     what: "The link buffers all messages until it is unclogged, and drops those beyond its capacity.",
+    fault: ({ target }, world) => ({
+      mark: "clogged",
+      began: () => `The link ${target} began to hold back its messages`,
+      ended: () => `The link ${target} was unclogged`,
+      still: `the link ${target} is still clogged`,
+      cure: `Unclog ${target}`,
+      stands: () => hasLink(world, target, ({ clog }) => clog !== undefined),
+    }),
     fields: [
       numberField("capacity", "Capacity in messages", [0, 100, 100_000], { whole: true, optional: true }),
     ],
@@ -137,7 +176,27 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
       for (const [from, to] of waysOf(world, target)) world.unclog(from, to);
     },
   }),
+  defineAction({
+    ...inNetwork,
+    kind: "steady_link",
+    role: "cure",
+    title: "Steady a link",
+    what: "A flapping link stops going down, and delivers messages again.",
+    phrases: [{ words: "steady {target}" }],
+    apply(world, { target }, inputSeq) {
+      world.controls.drop((control) => isFlapOf(target, control));
+      setCuts(world, waysOf(world, target), false, inputSeq);
+    },
+  }),
 ];
+
+function hasLink(world: Affected, target: string, isHit: (link: LinkState) => boolean): boolean {
+  return waysOf(world, target).some(([from, to]) => isHit(world.network.peek(from, to)));
+}
+
+function isFlapOf(target: string, control: Control): boolean {
+  return control.kind === "effect" && control.action.target === target;
+}
 
 function qualityOf(given: Quality): LinkQuality {
   return {

@@ -12,6 +12,7 @@ import {
   slowDown,
 } from "../../kernel/index.ts";
 import { scheduleConnects, takeDown } from "../connections.ts";
+import { clusterNodes } from "../scenario.ts";
 import { type ActionSpec, type Affected, choiceField, defineAction, numberField } from "./action-spec.ts";
 import { nodeIndexOf } from "./targets.ts";
 
@@ -28,6 +29,14 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Crash a node",
     what: "All its processes stop at once. At most the data synced to disk survives.",
+    fault: ({ target }, world) => ({
+      mark: "down",
+      effect: "crash",
+      began: (machine) => `${machine} crashed`,
+      still: `${target} is still down`,
+      cure: `Restart ${target}`,
+      stands: () => !nodeNamed(world, target).up,
+    }),
     fields: [STORAGE],
     phrases: [{ words: "crash {target}" }],
     aliases: [{ words: "kill {target}" }],
@@ -70,6 +79,14 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Pause a node",
     what: "Nothing runs on the node and incoming messages queue up, as in a long GC pause.",
+    fault: ({ target }, world) => ({
+      mark: "paused",
+      effect: "pause",
+      began: (machine) => `${machine} froze`,
+      still: `${target} is still paused`,
+      cure: `Resume ${target}`,
+      stands: () => nodeNamed(world, target).up && nodeNamed(world, target).paused,
+    }),
     phrases: [{ words: "pause {target}" }],
     end: ({ target }) => ({ kind: "resume_node", target }),
     whySkipped(world, { target }) {
@@ -107,6 +124,20 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Clock skew",
     what: "The node's wall clock is offset, or its clock and timers drift.",
+    fault: ({ target, offsetMs, driftPpm }, world) =>
+      offsetMs || driftPpm
+        ? {
+            mark: "clock skewed",
+            began: () => `The clock of ${target} was skewed`,
+            ended: () => `The clock of ${target} was reset`,
+            still: `the clock of ${target} is still skewed`,
+            cure: `Reset the clock of ${target}`,
+            stands() {
+              const { clock } = nodeNamed(world, target);
+              return Boolean(clock?.offsetUs || clock?.driftPpm);
+            },
+          }
+        : undefined,
     fields: [
       numberField("offsetMs", "Clock offset", [-86_400_000, 500, 86_400_000], {
         unit: "ms",
@@ -131,6 +162,17 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Slow node",
     what: "All computation on the node takes longer by this factor.",
+    fault: ({ target, factor }, world) =>
+      factor === 1
+        ? undefined
+        : {
+            mark: slownessText(factor),
+            began: (machine) => `${machine} was slowed down`,
+            ended: (machine) => `${machine} returned to full speed`,
+            still: `${target} is still slow`,
+            cure: `Speed up ${target}`,
+            stands: () => nodeNamed(world, target).slowness === factor,
+          },
     fields: [numberField("factor", "Slowdown factor", [1, 10, 1_000])],
     phrases: [{ words: "slow {target} by {factor}" }],
     end: ({ target }) => ({ kind: "slow_node", target, factor: 1 }),
@@ -143,6 +185,17 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Disk fault",
     what: "The disk is full, read-only, slow or stuck. On a stuck disk no write becomes durable, and messages sent after a write are held back.",
+    fault({ target, state }) {
+      if (state === "ok") return undefined;
+      const [disk, word] = [`disk of ${target}`, state.replace("_", "-")];
+      return {
+        mark: `disk ${word}`,
+        began: () => `The ${disk} became ${word}`,
+        ended: () => `The ${disk} was repaired`,
+        still: `the ${disk} is still ${word}`,
+        cure: `Repair the ${disk}`,
+      };
+    },
     fields: [
       choiceField("state", "Disk state", ["full", "read_only", "stuck", "slow", "ok"]),
       numberField("syncMs", "Sync latency", [0, 20, 60_000], { unit: "ms", optional: true }),
@@ -161,7 +214,46 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
       );
     },
   }),
+  defineAction({
+    kind: "slow_machines",
+    family: "node",
+    role: "order",
+    target: "world",
+    title: "Slow the machines",
+    what: "All computation on every node of the cluster takes longer by this factor.",
+    keywords: ["slow", "throttle", "half speed"],
+    fields: [numberField("factor", "Slowdown factor", [1, 2, 1_000])],
+    phrases: [{ words: "slow every machine by {factor}" }],
+    samples: [],
+    end: ({ target }) => ({ kind: "slow_machines", target, factor: 1 }),
+    fault: ({ factor }, world) =>
+      factor === 1
+        ? undefined
+        : {
+            mark: slownessText(factor),
+            subject: "Machines",
+            nodes: clusterNodes(world).map(({ name }) => name),
+            began: () => "All machines were slowed down",
+            ended: () => "The machines returned to full speed",
+            still: "the machines are still slow",
+            cure: "Speed up the machines",
+            stands: () => clusterNodes(world).some(({ slowness }) => slowness === factor),
+          },
+    apply(world, { factor }, inputSeq) {
+      for (const node of clusterNodes(world)) slowDown(node, factor, inputSeq);
+    },
+    narration: {
+      en: ({ factor }, who) =>
+        factor === 1
+          ? `${who} restored the speed of all machines`
+          : `${who} slowed all machines by a factor of ${factor}`,
+    },
+  }),
 ];
+
+function slownessText(factor: number): string {
+  return factor === 2 ? "at half speed" : `${factor}× slower`;
+}
 
 /** The target of an action on a node. It exists, because invalid actions are neither checked further nor applied. */
 export function nodeNamed({ nodes }: Pick<Affected, "nodes">, name: string): Node {

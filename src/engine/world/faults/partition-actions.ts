@@ -2,6 +2,7 @@
 
 import { setCut } from "../connections.ts";
 import { type ActionSpec, type Affected, defineAction, type FieldSpec } from "./action-spec.ts";
+import type { FaultDeclaration } from "./fault-declaration.ts";
 import { nodeIndexOf, parseWays } from "./targets.ts";
 
 /** One direction of a link, by node index. */
@@ -40,6 +41,11 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Cut a link",
     what: "Drops all messages, in one or both directions. After a second of silence both nodes disconnect.",
+    fault: ({ target }, world) => ({
+      ...declareCut(world, () => waysOf(world, target)),
+      mark: "cut",
+      effect: "cut",
+    }),
     phrases: [{ words: "cut {target}" }],
     end: ({ target }) => ({ kind: "heal_link", target }),
     apply: (world, { target }, inputSeq) => setCuts(world, waysOf(world, target), true, inputSeq),
@@ -63,6 +69,12 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Cut several links",
     what: "A partial partition: a ring of overlapping majorities, a bridge, a chain.",
+    fault: ({ links }, world) => ({
+      ...declareCut(world, () => waysOf(world, links)),
+      mark: "links cut",
+      effect: "cut",
+      links,
+    }),
     target: "world",
     fields: [LINKS],
     phrases: [{ words: "cut the links {links}" }],
@@ -92,6 +104,12 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Partition",
     what: "A group of nodes and the rest cannot reach each other.",
+    fault: ({ group }, world) => ({
+      ...declareCut(world, () => waysBetween(world, [group])),
+      mark: "cut off",
+      effect: "partition",
+      nodes: group,
+    }),
     target: "world",
     fields: [GROUP],
     phrases: [{ words: "cut off {group}" }],
@@ -118,6 +136,13 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Multi-way partition",
     what: "Groups of nodes cannot reach each other.",
+    fault: ({ groups }, world) => ({
+      ...declareCut(world, () => waysBetween(world, groups)),
+      mark: "split",
+      effect: "partition",
+      subject: "network",
+      nodes: groups.flat(),
+    }),
     target: "world",
     fields: [GROUPS],
     phrases: [{ words: "split into {groups}" }],
@@ -163,6 +188,16 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     narration: { en: (_, who) => `${who} healed every link` },
   }),
 ];
+
+/** What all cuts declare. One button heals them all. */
+function declareCut({ network }: Affected, listWays: () => readonly Way[]): Omit<FaultDeclaration, "mark"> {
+  return {
+    still: "the network is still cut",
+    cure: "Heal",
+    cureAction: { kind: "heal_all", target: "network" },
+    stands: () => listWays().some(([from, to]) => network.isCutOneWay(from, to)),
+  };
+}
 
 export function setCuts(world: Affected, ways: readonly Way[], isCut: boolean, inputSeq: number): void {
   for (const way of ways) setCut(world, way, isCut, inputSeq);

@@ -66,6 +66,7 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Kill a process",
     what: "It exits at once with reason killed; its links and monitors are notified.",
+    fault: () => ({ mark: "killed", effect: "kill", began: (process) => `${process} was killed` }),
     fields: [choiceField("reason", "Reason", ["kill", "crash"])],
     phrases: [
       { words: "kill {target}", when: { reason: "kill" } },
@@ -83,6 +84,7 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Exit a process",
     what: "It exits with this reason, whether or not it traps exits.",
+    fault: () => ({ mark: "exited", effect: "kill" }),
     fields: [REASON],
     phrases: [{ words: "end {target} with reason {reason}" }],
     aliases: [{ words: "exit {target} with reason {reason}" }, { words: "exit {target} = {reason}" }],
@@ -100,6 +102,12 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Suspend a process",
     what: "It handles nothing, and its messages wait in its mailbox.",
+    fault: () => ({
+      mark: "suspended",
+      effect: "hang",
+      cure: "Resume {subject}",
+      stands: (process) => (process?.suspensions ?? 0) > 0,
+    }),
     phrases: [{ words: "suspend {target}" }],
     end: ({ target }) => ({ kind: "resume_process", target }),
     whySkipped: whyNotAlive,
@@ -126,6 +134,13 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Hang a process",
     what: "It never handles anything again and ignores even shutdown; only kill ends it.",
+    fault: ({ target }) => ({
+      mark: "hung",
+      effect: "hang",
+      began: (process) => `${process} stopped answering`,
+      cure: "Kill {subject}",
+      cureAction: { kind: "kill_process", target, reason: "kill" },
+    }),
     phrases: [{ words: "hang {target}" }],
     whySkipped: checkProcess(({ isHung }, { target }) =>
       isHung ? `${target} hangs already; only kill ends it` : undefined,
@@ -139,6 +154,7 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Flood a mailbox",
     what: "It receives this many junk messages at once.",
+    fault: () => ({ mark: "flooded" }),
     fields: [numberField("count", "Messages", [1, 1_000, 100_000], { whole: true })],
     phrases: [{ words: "flood {target} with {count} messages" }],
     inputCount: ({ count }) => Math.ceil(count / FLOOD_MESSAGES_PER_INPUT),
@@ -154,6 +170,11 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Limit a process",
     what: "Bounds its mailbox, or terminates it when its state exceeds a memory limit.",
+    fault: () => ({
+      mark: "limited",
+      began: (process) => `${process} was given a limit`,
+      cure: "Remove the limits of {subject}",
+    }),
     fields: [
       numberField("mailbox", "Mailbox limit", [1, 10, 1_000_000], { whole: true, optional: true }),
       numberField("memoryBytes", "Memory limit", [1, 100_000, 1_000_000_000], {
@@ -209,6 +230,12 @@ export const PROCESS_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Fail a callback",
     what: "The next init, handler or terminate callbacks of a process or module raise injected_fault.",
+    fault: ({ where }, { nodes }) => ({
+      mark: `${where} fails`,
+      cureAction: { kind: "disarm_all", target: "network" },
+      stands: () =>
+        nodes.some(({ up, armedFaults }) => up && armedFaults.some(({ point }) => point === where)),
+    }),
     target: "module",
     fields: [
       choiceField("where", "Callback", FAULT_POINTS),

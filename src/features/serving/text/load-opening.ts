@@ -1,19 +1,30 @@
 /** How an incident names a change of the traffic. */
 
 import { formatCount } from "../../../analysis/figures/numbers.ts";
-import type { IncidentOpening } from "../../../engine/world/faults/action-spec.ts";
+import type { FaultDeclaration } from "../../../engine/world/faults/fault-declaration.ts";
 import type { ServingParameters } from "../feature.ts";
 
 /** The rate of one second varies by chance, so only a change by this factor has a direction. */
 const CLEAR_FACTOR = 1.3;
 
-export function loadOpening(requests: number, parameters: ServingParameters, sent: number): IncidentOpening {
+export function loadOpening(requests: number, parameters: ServingParameters, sent: number): string {
   const normal = Number(parameters.requestsPerSecond);
   const direction =
     requests > CLEAR_FACTOR * sent ? "rose" : CLEAR_FACTOR * requests < sent ? "fell" : "was set";
-  const rate = `${formatCount(requests)} ${requests === 1 ? "request" : "requests"} a second`;
+  return `Traffic ${requests === normal ? "returned" : direction} to ${rateText(requests)}`;
+}
+
+/** Traffic above the normal rate is a surge. */
+export function declareSurge(requests: number, parameters: ServingParameters): FaultDeclaration | undefined {
+  if (requests <= Number(parameters.requestsPerSecond)) return undefined;
   return {
-    text: `Traffic ${requests === normal ? "returned" : direction} to ${rate}`,
-    ...(requests > normal && { lasting: "the traffic surge went on" }),
+    mark: rateText(requests),
+    effect: "strain",
+    cure: "End the surge",
+    cureAction: { kind: "restore_inference_load", target: "network" },
   };
+}
+
+function rateText(requests: number): string {
+  return `${formatCount(requests)} ${requests === 1 ? "request" : "requests"} a second`;
 }

@@ -15,6 +15,7 @@ import {
   clusterHistoryOf,
   type NodeState,
 } from "../../../analysis/cluster/connection-history.ts";
+import { readOutageWindow } from "../../../analysis/faults/fault.ts";
 import { isVoluntary } from "../../../analysis/run/ownership-log.ts";
 import { memoizeByObject, nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
@@ -28,7 +29,6 @@ import {
   type RecordedName,
   recordedNames,
 } from "../../../host/views/name-lanes.ts";
-import { outageWindowOf } from "../../../host/views/outages.ts";
 
 const NODES_MAX = 7;
 const NAMES_MAX = 50;
@@ -165,7 +165,7 @@ export function createDistributionView(): LiveView<"distribution"> {
         names: names.slice(0, NAMES_MAX),
         nameCount: names.length,
         chosen: name ? { label: labelOf(name), owners: ownersOf(name), ownerCounts } : null,
-        window: outageWindowOf(
+        window: readOutageWindow(
           run,
           world.scenario.id === TESTS_SCENARIO ? Math.max(TEST_SPAN_US, world.nowUs) : SPAN_US,
         ),

@@ -16,23 +16,24 @@ export const entriesText = ({ count, mayBeMore }: StaleEntries): string =>
 export const violatesRaft = ({ invariants }: RunAssigns): boolean =>
   Object.entries(invariants).some(([id, { violation }]) => id.startsWith("raft_") && violation !== null);
 
-function faultText({ kind, nodes, lostLeader }: LogStory, { quorum }: DecisionLog): string {
-  if (kind === "links cut") return "Links were cut";
-  if (kind === "link flaps") return "A link kept failing";
-  if (kind === "killed" || kind === "hung")
-    return `The leader's Raft process ${kind === "hung" ? "hung" : "was killed"}`;
+function faultText({ effect, nodes, lostLeader }: LogStory, { quorum }: DecisionLog): string {
+  if (effect === "cut") return "Links were cut";
+  if (effect === "flap") return "A link kept failing";
+  if (effect === "kill" || effect === "hang")
+    return `The leader's Raft process ${effect === "hang" ? "hung" : "was killed"}`;
   // If the named nodes are a majority, the picture marks the others as cut off.
-  if (kind === "cut off" && (nodes.length > NODES_MAX || nodes.length >= quorum.needed))
+  if (effect === "partition" && (nodes.length > NODES_MAX || nodes.length >= quorum.needed))
     return "The network was partitioned";
   const who =
     nodes.length === 1 && nodes[0] === lostLeader ? `The leader ${lostLeader}` : listedUpTo(NODES_MAX, nodes);
-  return kind === "crashed" ? `${who} crashed` : `${who} ${nodes.length === 1 ? "was" : "were"} ${kind}`;
+  if (effect === "crash") return `${who} crashed`;
+  return `${who} ${nodes.length === 1 ? "was" : "were"} ${effect === "pause" ? "paused" : "cut off"}`;
 }
 
-function faultDetail({ kind, vote, lostLeader }: LogStory): string | undefined {
+function faultDetail({ effect, vote, lostLeader }: LogStory): string | undefined {
   if (lostLeader === null) return undefined;
   if (vote !== null) return "The proposal had been sent to the others.";
-  return kind === "cut off" ? "Without a majority, a leader cannot commit." : undefined;
+  return effect === "partition" ? "Without a majority, a leader cannot commit." : undefined;
 }
 
 function voteCard({ outcome }: InterruptedVote): StoryCard {
@@ -67,7 +68,7 @@ function resultCard(log: DecisionLog, story: LogStory, isViolated: boolean): Sto
   if (isViolated) return { tone: "problem", title: "A Raft invariant is violated." };
   const [vote, stale] = [story.vote && voteCard(story.vote), staleCard(log, story)];
   return (
-    (story.kind === "cut off" ? (stale ?? vote) : (vote ?? stale)) ?? {
+    (story.effect === "partition" ? (stale ?? vote) : (vote ?? stale)) ?? {
       tone: "good",
       title: "No committed entry was lost.",
     }

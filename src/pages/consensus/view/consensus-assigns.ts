@@ -1,7 +1,7 @@
 /** The assigns of the Consensus page: the Raft log folded into a few wide columns, and what the latest fault did to it. */
 
+import type { Fault } from "../../../analysis/faults/fault.ts";
 import type { Action } from "../../../host/protocol.ts";
-import type { Outage } from "../../../host/views/outages.ts";
 
 /** Consecutive entries of the leader's log. They are all committed, or none is. */
 export interface LogColumn {
@@ -47,7 +47,7 @@ export interface InterruptedVote {
 }
 
 export interface LogStory {
-  readonly kind: Outage["kind"] | "hung";
+  readonly effect: Fault["effect"];
   readonly nodes: readonly string[];
   readonly isOver: boolean;
   /** The leader at that time, if the fault has cost it its majority. */

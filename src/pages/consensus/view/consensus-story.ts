@@ -1,55 +1,35 @@
 /** What the latest fault did to the Raft log: who was elected, which vote went on, and which entries were overwritten. */
 
+import { joinFaults } from "../../../analysis/faults/fault.ts";
+import { findElection, type LeaderFault } from "../../../analysis/faults/repairs.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
-import type { Election } from "../../../analysis/run/elections.ts";
-import type { InputNote } from "../../../analysis/run/input-note.ts";
 import { nodeName } from "../../../engine/base/index.ts";
 import type { Context } from "../../../host/raft-log/context.ts";
 import type { Lane } from "../../../host/raft-log/reading.ts";
-import { outageWindowOf } from "../../../host/views/outages.ts";
 import { OPEN_MAX } from "../../../platform/foundation/consensus/index.ts";
 import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
 import type { InterruptedVote, LogServer, LogStory } from "./consensus-assigns.ts";
 import { termAt } from "./consensus-columns.ts";
 
-export interface Fault extends Pick<LogStory, "kind" | "nodes"> {
-  readonly note: InputNote;
-  readonly toUs: number | null;
-}
+/** A kill stops its whole node within this time if it hits the root supervisor, or escalates to it. */
+const HALT_US = 2_000_000;
 
-/** An election that a short fault has set off ends within this time of the repair. */
-const ELECTION_US = 2_000_000;
-const ELECTION_ORDERS: readonly string[] = ["campaign", "transfer_leadership"];
-
-/** Of nodes, links or the leader's Raft process. */
-function latestInjected({ run }: Context): Fault | undefined {
-  const outage = outageWindowOf(run, run.world.nowUs).outages.findLast(({ kind }) => kind !== "killed");
-  const ofProcess = run.notes.findLast(
-    ({ isLeaderProcess, record }) =>
-      isLeaderProcess && /^(kill|hang|suspend)_process$/.test(record.action.kind),
-  );
-  if (ofProcess !== undefined && ofProcess.record.atUs > (outage?.fromUs ?? -1)) {
-    const kind = ofProcess.killed ? "killed" : "hung";
-    return { kind, nodes: [nodeName(ofProcess.leaderNode ?? 0)], note: ofProcess, toUs: null };
+/** The newest fault of nodes, links or the leader's Raft process. */
+export function latestFault({ run: { world, notes, faults } }: Context): LeaderFault | undefined {
+  const downtimes = world.outages.items.filter(({ peer }) => peer === null);
+  for (const fault of joinFaults(faults).toReversed()) {
+    const { effect, nodes, input, fromUs } = fault;
+    const note = notes.findLast(({ number }) => number === input);
+    if (note === undefined || /^(impair|strain|byzantine)$/.test(effect)) continue;
+    if (fault.pid === null) return { ...fault, note };
+    const [down, back] = downtimes.filter(
+      ({ node, atUs }) => nodes.includes(nodeName(node)) && atUs >= fromUs,
+    );
+    if (effect === "kill" && down?.inputSeq === 0 && down.atUs - fromUs <= HALT_US)
+      return { effect: "crash", nodes, note, toUs: back?.atUs ?? null };
+    if (note.isLeaderProcess) return { effect, nodes, note, toUs: null };
   }
-  const note = run.notes.find(({ record }) => record.atUs === outage?.fromUs);
-  return outage && note && { kind: outage.kind, nodes: outage.nodes, note, toUs: outage.toUs };
-}
-
-/** A kill stops its whole node if it hits the root supervisor, or escalates to it. */
-function latestHalt({ run: { world, notes } }: Context): Fault | undefined {
-  const changes = world.outages.items.filter(({ peer }) => peer === null);
-  const down = changes.findLast(({ isOver }) => !isOver);
-  const note = down && notes.findLast(({ record }) => record.atUs <= down.atUs);
-  if (down === undefined || note?.killed?.node !== down.node) return undefined;
-  if (down.atUs - note.record.atUs > ELECTION_US) return undefined;
-  const back = changes.find(({ node, atUs, isOver }) => isOver && node === down.node && atUs > down.atUs);
-  return { kind: "crashed", nodes: [nodeName(down.node)], note, toUs: back?.atUs ?? null };
-}
-
-export function latestFault(context: Context): Fault | undefined {
-  const [injected, halt] = [latestInjected(context), latestHalt(context)];
-  return halt !== undefined && halt.note.number >= (injected?.note.number ?? 0) ? halt : injected;
+  return undefined;
 }
 
 function outcomeOf({ transitions }: Proposal): InterruptedVote["outcome"] {
@@ -57,42 +37,17 @@ function outcomeOf({ transitions }: Proposal): InterruptedVote["outcome"] {
   return state === "open" || state === "accepted" || state === "rejected" ? state : "undecided";
 }
 
-/** Whether the fault, or a repair, explains why the leader fell silent. */
-function isCauseOf(
-  { run }: Context,
-  { kind, nodes, note, toUs }: Fault,
-  { atUs, heardUs }: Election,
-): boolean {
-  const fromUs = note.record.atUs;
-  const isAtOnce = heardUs <= fromUs + ELECTION_US;
-  const isOfLeader = note.leaderNode === undefined || nodes.includes(nodeName(note.leaderNode));
-  if (isAtOnce && isOfLeader && kind !== "cut off") return true;
-  const isJustBefore = (us: number | null): boolean =>
-    us !== null && us > fromUs && us <= atUs && atUs - us <= ELECTION_US;
-  if (
-    run.notes.some(({ record }) => ELECTION_ORDERS.includes(record.action.kind) && isJustBefore(record.atUs))
-  )
-    return false;
-  // A follower that stops deposes the leader only with the majority, and then the election waits for a repair.
-  if (kind === "link flaps" || (isAtOnce && kind !== "crashed" && kind !== "paused")) return true;
-  const isRepaired =
-    isJustBefore(toUs) || run.world.outages.items.some((one) => one.isOver && isJustBefore(one.atUs));
-  return (
-    isRepaired ||
-    (isAtOnce &&
-      run.notes.some(({ record }) => record.action.kind === "resume_node" && isJustBefore(record.atUs)))
-  );
-}
-
 /** Null once the leader has changed for another reason. */
-export function storyOf(context: Context, fault: Fault, proposals: readonly Proposal[]): LogStory | null {
-  const { kind, nodes, note, toUs } = fault;
+export function storyOf(
+  context: Context,
+  fault: LeaderFault,
+  proposals: readonly Proposal[],
+): LogStory | null {
+  const { effect, nodes, note, toUs } = fault;
   const { run, situation } = context;
   const { atUs } = note.record;
-  const elected = run.elections.find(
-    (one) => one.atUs > atUs && one.atUs <= (toUs ?? one.atUs) + ELECTION_US,
-  );
-  if (elected !== undefined && !isCauseOf(context, fault, elected)) return null;
+  const elected = findElection(run, fault);
+  if (elected?.isCaused === false) return null;
   const isLost = elected !== undefined || situation.quorum?.state !== "committing";
   // A proposal that was overwritten and sent again has its entry in the new term.
   const inherited = Math.min(note.lastIndex, (elected?.firstIndex ?? Number.POSITIVE_INFINITY) - 1);
@@ -103,7 +58,7 @@ export function storyOf(context: Context, fault: Fault, proposals: readonly Prop
       (decided === undefined || decided.index > Math.max(note.committed, opened.index)),
   );
   return {
-    kind,
+    effect,
     nodes,
     isOver: toUs !== null,
     lostLeader: isLost && note.leaderNode !== undefined ? nodeName(note.leaderNode) : null,
@@ -124,7 +79,7 @@ export function storyOf(context: Context, fault: Fault, proposals: readonly Prop
 export function compareWithLeader(
   context: Context,
   lane: Lane,
-  fault: Fault | undefined,
+  fault: LeaderFault | undefined,
 ): Pick<LogServer, "matchIndex" | "stale"> {
   const conflicts = (index: number, term: number | undefined): boolean =>
     (termAt(context, index) ?? term) !== term;

@@ -4,9 +4,9 @@
  * Invariant: neither time nor the agents' work changes what the chart measures. Only the user's actions and choice do.
  */
 
-import { isScripted } from "../../../analysis/narration/outcome.ts";
 import { observedSpec, roleOf } from "../../../analysis/run/action-role.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
+import { isScripted } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
 import {
@@ -79,7 +79,5 @@ function turnsChart({ world, reports }: Run, note: InputNote): boolean {
   if (isScripted(world, note) || reports.about(note.number)?.refusal !== undefined) return false;
   const { action } = note.record;
   const spec = observedSpec(world, action);
-  return (
-    spec?.target === "variable" || spec?.retunes !== undefined || roleOf(action, world.actions) !== "order"
-  );
+  return spec?.target === "variable" || spec?.retunes !== undefined || roleOf(world, action) !== "order";
 }

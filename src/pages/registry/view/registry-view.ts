@@ -1,5 +1,6 @@
 /** The view of the Registry page: the names that match a search, by node, and the story of one name. */
 
+import { readOutageWindow } from "../../../analysis/faults/fault.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
 import { type Holding, isVoluntary, NAMES_MAX } from "../../../analysis/run/ownership-log.ts";
 import type { Run } from "../../../analysis/run/run.ts";
@@ -25,7 +26,6 @@ import {
   type RecordedName,
   recordedNames,
 } from "../../../host/views/name-lanes.ts";
-import { outageWindowOf } from "../../../host/views/outages.ts";
 import { withSessionPids } from "../../../host/views/session-pids.ts";
 import { readClusterNames, readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
 import {
@@ -110,9 +110,9 @@ function storyOf(name: RecordedName, run: Run): NameStory | null {
   const [before, during] = [periods[index - 1], periods[index]];
   if (before === undefined || during === undefined) return null;
   const kill = killOf(during);
-  const cut = outageWindowOf(run, run.world.nowUs).outages.findLast(
-    ({ kind, fromUs, toUs }) =>
-      (kind === "cut off" || kind === "links cut") &&
+  const cut = readOutageWindow(run, run.world.nowUs).outages.findLast(
+    ({ effect, fromUs, toUs }) =>
+      (effect === "partition" || effect === "cut") &&
       fromUs <= during.fromUs &&
       during.fromUs <= (toUs ?? during.fromUs),
   );

@@ -36,7 +36,10 @@ export const FaultButtons = memo(function FaultButtons({
   const change = lead ?? traffic ?? handwriting;
   const toggles = [traffic, handwriting, lead ? crash : null].filter((one) => one !== null);
   const second = toggles.filter((one) => one !== change);
-  const [cure, ...repairs] = [...offers.cures, ...second.filter(({ isReverse }) => isReverse)];
+  const cures = [...offers.cures, ...second.filter(({ isReverse }) => isReverse)];
+  // One button restarts nodes already, so the restarts of further nodes stay in the menu.
+  const cure = cures.find((one) => one === crash || one.action?.kind !== crash.action?.kind);
+  const repairs = cures.filter((one) => one !== cure);
   const faults = [...second.filter(({ isReverse }) => !isReverse), ...offers.faults];
   const primary = lead ?? cure ?? (crash.isReverse ? crash : (change ?? crash));
   return (

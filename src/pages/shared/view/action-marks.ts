@@ -1,14 +1,13 @@
 /** The actions of a run as marks across rows on a time axis. */
 
 import { describeInput } from "../../../analysis/narration/action-descriptions.ts";
-import { isScripted } from "../../../analysis/narration/outcome.ts";
+import { isScripted } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { variableNames } from "../../../analysis/tuning/variable-wording.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import { fieldOf } from "../../../engine/world/faults/action.ts";
 import type { Happening } from "../../../host/assigns/board.ts";
 import type { TelemetryDeclaration } from "../../../host/telemetry-rows.ts";
-import { faultActionsOf } from "../../../host/views/fault-spans.ts";
 
 const ACTIONS_MAX = 100;
 const VERBS: Readonly<Record<string, string>> = { propose: "proposed", force: "forced" };
@@ -22,8 +21,7 @@ const LABELS: Readonly<Record<string, (target: string) => string>> = {
 };
 
 export function readActionMarks(run: Run, declared: readonly TelemetryDeclaration[]): readonly Happening[] {
-  const { world, notes, reports } = run;
-  const faults = faultActionsOf(run, ACTIONS_MAX);
+  const { world, notes, reports, faults } = run;
   return notes
     .slice(-ACTIONS_MAX)
     .filter(({ number }) => reports.about(number)?.refusal === undefined)
@@ -33,7 +31,7 @@ export function readActionMarks(run: Run, declared: readonly TelemetryDeclaratio
       const label =
         declared.flatMap(({ labelOf }) => labelOf?.(action) ?? [])[0] ??
         (verb && `${verb} ${String(fieldOf(action, "value")).slice(0, 12)}`) ??
-        faults.find((one) => one.action === action)?.label ??
+        faults.find(({ input }) => input === note.number)?.label ??
         LABELS[action.kind]?.(action.target) ??
         world.actions.find(action.kind)?.title ??
         action.kind;

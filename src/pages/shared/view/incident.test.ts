@@ -12,7 +12,6 @@ import { describeIncident } from "../../../dev/testkit/incident-words.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
-import { faultSpansOf } from "../../../host/views/fault-spans.ts";
 import { createInspectorExtension } from "../../agents/view/inspect-agent.ts";
 
 const LIGHT = { nodes: 3, agentsPerNode: 1, taskEveryMs: 2_000, trialEveryTasks: 0 };
@@ -90,7 +89,7 @@ test("the leader's crash is told in turn, timed from the crash, and alike after 
   expect(readIncidents(run)).toEqual([
     { ...told, remaining: [], cure, inputs, cause: { ...told.cause, endedUs: cure.atUs } },
   ]);
-  expect(faultSpansOf(run)).toEqual([{ label: `${name} down`, fromUs: told.atUs, toUs: cure.atUs }]);
+  expect(run.faults).toMatchObject([{ label: `${name} down`, fromUs: told.atUs, toUs: cure.atUs }]);
 
   run.restore(early);
   expect(incident()).toEqual(first);
@@ -104,7 +103,7 @@ test("a partition leaves a fenced copy, which is stopped after the heal", () => 
   inject({ kind: "heal_all", target: "network" }, 1_500);
   expect(cards()[2]).toContain(`1 agent returned to ${name}.`);
   expect(picture().agents[leader].staleCopies).toEqual([]);
-  expect(faultSpansOf(run)).toMatchObject([{ label: "partition", toUs: incident().cure.atUs }]);
+  expect(run.faults).toMatchObject([{ effect: "partition", toUs: incident().cure.atUs }]);
 });
 
 test("a second fault begins a timeline, and without a majority nothing is promised", () => {

@@ -8,7 +8,6 @@
 import { formatTime } from "../../../analysis/figures/numbers.ts";
 import { cardText } from "../../../analysis/incident/card.ts";
 import { incidentCards } from "../../../analysis/incident/cards.ts";
-import { canAffectClients } from "../../../analysis/incident/faults.ts";
 import {
   ACTION_TARGET,
   actionTarget,
@@ -23,6 +22,7 @@ import {
 } from "../../../analysis/incident/read-incident.ts";
 import { responseSentences } from "../../../analysis/incident/response-text.ts";
 import { dipSentence, resultCard } from "../../../analysis/incident/result-card.ts";
+import { canAffectClients } from "../../../analysis/incident/taken-action.ts";
 import { inLowerCase } from "../../../analysis/incident/words.ts";
 import { eventsFrom } from "../../../analysis/run/event-index.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";

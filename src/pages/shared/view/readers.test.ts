@@ -1,6 +1,6 @@
 // The rules of the readers that all pages share, and of the search for a fault behind a silence.
 import { beforeAll, beforeEach, expect, test } from "vitest";
-import { faultBehind, faultOfProcess } from "../../../analysis/explanation/faults.ts";
+import { faultBehind, faultOfProcess } from "../../../analysis/explanation/silence.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import type { RunCapture } from "../../../analysis/run/run-capture.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";

@@ -7,10 +7,12 @@ import { labelAgent, listedUpTo, nodeName } from "../../../engine/base/index.ts"
 import { readMistake, readOwnAgents, readStatus } from "../../../platform/cluster/index.ts";
 import {
   crashOfLeader,
-  cures,
   killOffer,
+  listOtherCures,
   type Offer,
   type Offers,
+  restartToggle,
+  slowToggle,
   trafficToggle,
   workingNodes,
 } from "./offers.ts";
@@ -46,12 +48,12 @@ export function teamOffers(
     action: target === undefined ? null : { kind, target },
   });
   const crash = onNode("Crash", "crash_node", "Its agents stop, and messages to them are lost");
-  const repairs = cures(picture);
-  const restart = repairs.find(({ action }) => action?.kind === "restart_node");
+  const [restart, traffic, slow] = [restartToggle(picture), trafficToggle(run.world), slowToggle(run)];
   const minority = followers.slice(-Math.max(1, Math.floor((working.length - 1) / 2)));
   const kill = killOffer(picture);
   return {
-    traffic: trafficToggle(run.world),
+    traffic,
+    slow,
     handwriting: null,
     kill: chosen
       ? {
@@ -60,9 +62,7 @@ export function teamOffers(
           action: { kind: "kill_process", target: `${chosen.node}:${chosen.agent}`, reason: "kill" },
         }
       : kill,
-    crash: restart
-      ? { ...restart, description: "The machine starts again from its disk", isReverse: true }
-      : { ...crash, isReverse: false },
+    crash: restart ?? { ...crash, isReverse: false },
     faults: [
       ...(restart ? [crash] : []),
       {
@@ -76,8 +76,9 @@ export function teamOffers(
         description: "The node that leads the platform, not a leader among your agents",
         action: crashOfLeader(picture),
       },
+      ...(slow.isReverse ? [] : [slow]),
     ],
-    cures: repairs.filter((one) => one !== restart),
+    cures: listOtherCures(run, [traffic, restart ?? null]),
     isStarting,
   };
 }

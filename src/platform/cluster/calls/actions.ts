@@ -29,6 +29,14 @@ export const DATA_ACTIONS: readonly ActionSpec[] = [
     kind: "delay_data_service",
     title: "Slow down the data service",
     what: "The outside service that the agents load their examples from takes this long to answer.",
+    fault: ({ ms }) =>
+      ms > USUAL_LATENCY_MS
+        ? {
+            mark: "data service slow",
+            still: "the data service is still slow",
+            cure: "Speed up the data service",
+          }
+        : undefined,
     fields: [numberField("ms", "Latency", [0, 2_000, 60_000], { unit: "ms", whole: true })],
     phrases: [{ words: "delay data loads by {ms} ms" }],
     end: ({ target }) => ({ kind: "delay_data_service", target, ms: USUAL_LATENCY_MS }),
@@ -41,6 +49,14 @@ export const DATA_ACTIONS: readonly ActionSpec[] = [
     kind: "fail_data_service",
     title: "Make the data service fail",
     what: "The outside service that the agents load their examples from answers this share of loads with an error.",
+    fault: ({ percent }) =>
+      percent > 0
+        ? {
+            mark: "data service fails",
+            still: "the data service still fails",
+            cure: "Repair the data service",
+          }
+        : undefined,
     fields: [numberField("percent", "Error rate", [0, 100, 100], { unit: "%", whole: true })],
     phrases: [{ words: "fail {percent}% of data loads" }],
     end: ({ target }) => ({ kind: "fail_data_service", target, percent: 0 }),

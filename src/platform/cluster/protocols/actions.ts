@@ -28,6 +28,14 @@ declare module "../../../engine/world/faults/action.ts" {
   }
 }
 
+const MISBEHAVIOURS: Readonly<Record<Exclude<Behaviour, "correct">, string>> = {
+  silent: "stopped voting",
+  equivocating: "began to vote both ways",
+  delayed: "began to vote late",
+  forging: "began to forge its measurements",
+  colluding: "began to vote for every proposal",
+};
+
 /** At time 0 no node has started yet, and a change of behaviour would reach nobody. */
 function whyUnheard({ nodes, nowUs }: Affected): string | undefined {
   if (nodes.some(takesFlags)) return undefined;
@@ -60,6 +68,17 @@ export const PROTOCOL_ACTIONS: readonly ActionSpec[] = [
     target: "agent",
     title: "Make an agent Byzantine",
     what: "The agent goes on training, but misbehaves in votes until it is made correct again.",
+    fault: ({ target, behaviour }) =>
+      behaviour === "correct"
+        ? undefined
+        : {
+            mark: "Byzantine",
+            effect: "byzantine",
+            began: () => `${target} ${MISBEHAVIOURS[behaviour]}`,
+            ended: () => `${target} became honest again`,
+            still: `${target} is still Byzantine`,
+            cure: "Make it honest",
+          },
     fields: [choiceField("behaviour", "Behaviour", AGENT_BEHAVIOURS)],
     phrases: [{ words: "make {target} {behaviour}" }],
     aliases: [{ words: "turn {target} {behaviour}" }],
@@ -83,6 +102,15 @@ export const PROTOCOL_ACTIONS: readonly ActionSpec[] = [
     target: "world",
     title: "Make the PBFT coordinator lie",
     what: "The coordinator tries to turn or block the verdict, until it counts ballots again.",
+    fault: ({ handling }) =>
+      handling === "count"
+        ? undefined
+        : {
+            mark: "coordinator lies",
+            effect: "byzantine",
+            still: "the coordinator still lies",
+            cure: "Make the coordinator honest",
+          },
     fields: [choiceField("handling", "What it does with ballots", BALLOT_HANDLINGS)],
     phrases: [{ words: "let the coordinator {handling} ballots" }],
     samples: [],

@@ -91,6 +91,12 @@ export const REGISTRY_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Make the registry backend sick",
     what: "The active backend refuses new entries. The monitor fails over after three failed checks.",
+    fault: ({ target }) => ({
+      mark: "registry sick",
+      process: `${target}:${BACKEND_MONITOR}`,
+      still: `the registry backend of ${target} is still sick`,
+      cure: `Cure the registry of ${target}`,
+    }),
     phrases: [{ words: "make the registry backend of {target} sick" }],
     end: ({ target }) => ({ kind: "cure_registry", target }),
     steps: {

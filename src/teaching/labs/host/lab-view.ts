@@ -1,5 +1,6 @@
 /** The history of a lab's run, with the observations that a violation refers to, and the solution's messages and prints. */
 
+import { listRecent } from "../../../analysis/faults/fault.ts";
 import { eventsWhere } from "../../../analysis/run/event-index.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { nodeName } from "../../../engine/base/index.ts";
@@ -7,7 +8,6 @@ import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import { writePhrase } from "../../../engine/world/faults/phrases.ts";
 import type { LabFault, LabLane } from "../../../host/assigns/lab.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { faultActionsOf } from "../../../host/views/fault-spans.ts";
 import { reportIn } from "../model/events.ts";
 import { printsOf } from "../model/prints.ts";
 import { cite, type Observed } from "./citations.ts";
@@ -92,7 +92,7 @@ function observationsOf(run: Run, events: readonly DomainEvent[], lanes: readonl
 /** One episode can disturb many links, and is listed once. */
 function faultsOf(run: Run): readonly LabFault[] {
   const episodes = new Map<string, LabFault & { readonly count: number }>();
-  for (const { action, fromUs, toUs, label } of faultActionsOf(run, FAULTS_MAX)) {
+  for (const { action, fromUs, toUs, label } of listRecent(run.faults, FAULTS_MAX)) {
     const spec = run.world.actions.find(action.kind);
     const node = /^n\d+(?=$|:)/.exec(action.target)?.[0] ?? null;
     const key = `${action.kind} ${node} ${fromUs} ${toUs}`;

@@ -68,7 +68,7 @@ function electionNote(
 /** What is unusual about a node, the most important first. */
 export function notesOn(data: ClusterPictureData, index: number): readonly Note[] {
   const node = data.nodes[index] as PictureNode;
-  const { status, hung, unhealthy, orphans, title } = node;
+  const { status, hung, unhealthy, orphans, title, marks = [] } = node;
   const own = data.agents.filter((agent) => agent.node === index);
   const about = (agents: readonly PictureAgent[], tone: Tone, what: string, short: string): Note | false =>
     agents.length > 0 && note(tone, `${agentsText(agents)} ${what}`, short);
@@ -88,6 +88,7 @@ export function notesOn(data: ClusterPictureData, index: number): readonly Note[
       ? [down]
       : [
           hung.length > 0 && note("bad", `${namesText(hung)} hangs`, "hung"),
+          marks.length > 0 && note("warning", namesText(marks)),
           status === "up" && !(node.isCutOff && stale.length > 0) && electionNote(node, data.hasQuorum),
           stale.length > 0 && note("warning", "stale copies, fenced", "fenced"),
           about(frozen, "bad", "hung", "hung"),

@@ -1,8 +1,8 @@
 /** The Messages picture of a user's agents: a lane for each, the newest messages between them, and the faults of that time. */
 
+import { listRecent } from "../../../../analysis/faults/fault.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { memoizeByObject, nodeName } from "../../../../engine/base/index.ts";
-import { faultActionsOf } from "../../../../host/views/fault-spans.ts";
 import { faultsNow } from "../../../../host/views/instant.ts";
 import {
   type Envelope,
@@ -212,14 +212,14 @@ function readLane(
 }
 
 function readFaults(run: Run, rows: readonly OwnRow[], sinceUs: number): TeamSequence["faults"] {
-  return faultActionsOf(run, FAULTS_MAX)
+  return listRecent(run.faults, FAULTS_MAX)
     .filter(({ toUs }) => (toUs ?? Infinity) >= sinceUs)
-    .map(({ label, fromUs, toUs, action }) => {
-      const { placed, processLabel } = run.notes.findLast(({ record }) => record.action === action) ?? {};
+    .map(({ label, fromUs, toUs, input, effect, subject, nodes }) => {
+      const { placed } = run.notes.findLast(({ number }) => number === input) ?? {};
       const isHit = ({ agent, isCopy }: OwnRow): boolean => {
         const node = placed?.get(agent) ?? null;
-        if (action.kind === "kill_process") return !isCopy && processLabel === agent;
-        return action.kind === "crash_node" && !isCopy && node !== null && nodeName(node) === action.target;
+        if (effect === "kill") return !isCopy && subject === agent;
+        return effect === "crash" && !isCopy && node !== null && nodes.includes(nodeName(node));
       };
       return { label, fromUs, toUs, hit: rows.filter(isHit).map(({ id }) => id) };
     });

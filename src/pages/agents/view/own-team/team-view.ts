@@ -5,11 +5,11 @@
 
 import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
 import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts";
+import { joinFaults, listRecent } from "../../../../analysis/faults/fault.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { nodeName, SECOND_US } from "../../../../engine/base/index.ts";
 import type { RowNote } from "../../../../host/assigns/agents.ts";
 import { type Driving, type LiveView, textParam, type ViewParams } from "../../../../host/live-view.ts";
-import { faultSpansOf } from "../../../../host/views/fault-spans.ts";
 import { shownSamples } from "../../../../host/views/scenario-series.ts";
 import {
   type OwnAgentReading,
@@ -40,6 +40,8 @@ import { readTeamPast } from "./team-past.ts";
 const SPAN_MIN_S = 3;
 
 /** Parameters: `picture`; `field` and `chart`, the field that is drawn and its statistic; and `agent`, the selected row. */
+const FAULTS_MAX = 20;
+
 export function createTeamView(): LiveView<"team"> {
   return {
     name: "team",
@@ -100,7 +102,7 @@ function readTeamPage(run: Run, driving: Driving, params: ViewParams): OwnTeamDa
     resultSpanS: burstS ?? spanS,
     ...readResults(run, burstS),
     notes: readTeamNotes(world),
-    faults: faultSpansOf(run),
+    faults: joinFaults(listRecent(run.faults, FAULTS_MAX)),
     messages: readMessageCounts(world),
     selected: selected === undefined ? null : detailOf(run, selected, rows),
     mistake: readMistake(world.nodes) ?? readInvariantError(run),

@@ -43,12 +43,12 @@ function stretchesOf<T>(periods: readonly Period<T>[], styleOf: (value: T) => St
 
 function lanesOf({ window, sides, nodes, chosen }: DistributionAssigns): Map<string, readonly Stretch[]> {
   const faults = window.outages.map(
-    ({ label, kind, fromUs, toUs }): Stretch => ({
+    ({ label, mark, fromUs, toUs }): Stretch => ({
       fromUs,
       toUs,
       tone: "bad",
       fill: "tint",
-      texts: [label, kind],
+      texts: [label, mark],
     }),
   );
   const lanes = new Map([

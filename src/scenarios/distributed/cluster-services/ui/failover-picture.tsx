@@ -2,7 +2,6 @@
 
 import type { ReactNode } from "react";
 import type { Action } from "../../../../host/protocol.ts";
-import type { Outage } from "../../../../host/views/outages.ts";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
 import { Control } from "../../../../web/picture/control.tsx";
 import { type LegendEntry, Picture, type PictureProps } from "../../../../web/picture/picture.tsx";
@@ -43,15 +42,15 @@ export function leadersOf({ nodes }: ClusterAssigns): readonly string[] {
   );
 }
 
-/** What had really happened to the node when it was suspected. */
+/** What had really happened to the node when it was suspected, as the mark of its fault. */
 export function causeOf(
   { outages }: FailoverHistory,
   { node, heardUs, suspectedUs }: Silence,
-): Outage["kind"] | undefined {
+): string | undefined {
   return outages.findLast(
     ({ nodes, fromUs, toUs }) =>
       nodes.includes(node) && fromUs <= suspectedUs && (toUs ?? suspectedUs) >= heardUs,
-  )?.kind;
+  )?.mark;
 }
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {
@@ -161,7 +160,7 @@ function Heading(props: Pick<Props, "cluster" | "history"> & Pick<LaneProps, "xO
       <Label at={{ x: right + 10, y: 27 }} anchor="start" size={12} tone={tone}>
         {tally}
       </Label>
-      {history.outages.map(({ label, kind, fromUs, toUs }) => (
+      {history.outages.map(({ label, mark, fromUs, toUs }) => (
         <Span
           key={`${fromUs} ${label}`}
           left={xOf(fromUs)}
@@ -169,7 +168,7 @@ function Heading(props: Pick<Props, "cluster" | "history"> & Pick<LaneProps, "xO
           y={32}
           tone="bad"
           fill="tint"
-          texts={[label, kind]}
+          texts={[label, mark]}
         />
       ))}
     </>
@@ -294,9 +293,9 @@ function NodeLane({ history, node, xOf, y, right }: LaneProps): ReactNode {
     <>
       {history.outages
         .filter(({ nodes }) => nodes.includes(node))
-        .map(({ kind, fromUs, toUs }) => (
+        .map(({ mark, fromUs, toUs }) => (
           <Span
-            key={`${fromUs} ${kind}`}
+            key={`${fromUs} ${mark}`}
             left={xOf(fromUs)}
             right={xOf(toUs ?? nowUs)}
             y={y}

@@ -1,5 +1,6 @@
 /** The last seconds of a cluster: whom one node has heard and suspected, who has led, and where jobs stopped and started. */
 
+import { type OutageWindow, readOutageWindow } from "../../../../analysis/faults/fault.ts";
 import { eventsWhere } from "../../../../analysis/run/event-index.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { nodeName } from "../../../../engine/base/index.ts";
@@ -7,7 +8,6 @@ import type { Node } from "../../../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
 import { clusterNodes } from "../../../../engine/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
-import { type OutageWindow, outageWindowOf } from "../../../../host/views/outages.ts";
 import { readServices } from "../../../../platform/foundation/checkers/index.ts";
 import type { ClusterServicesParameters } from "../scenarios/cluster-services.ts";
 import type { ClusterAssigns } from "./cluster-assigns.ts";
@@ -85,7 +85,7 @@ function isOfFailover({ name }: DomainEvent): boolean {
 }
 
 function historyOf(run: Run, picture: unknown): FailoverHistory {
-  const window = outageWindowOf(run, WINDOW_US);
+  const window = readOutageWindow(run, WINDOW_US);
   const nodes = clusterNodes(run.world);
   const running = nodes.filter(({ up, paused }) => up && !paused);
   const spared = running.find(({ name }) => !window.outages.some((outage) => outage.nodes.includes(name)));
@@ -135,7 +135,9 @@ function silencesOf(
 /** A lead ends with the node's next election event, or with its crash. */
 function leadsOf(events: readonly DomainEvent[], node: Node, window: OutageWindow): readonly Lead[] {
   const own = events.filter((event) => event.node === node.index && event.name.startsWith("election."));
-  const crashes = window.outages.filter(({ kind, nodes }) => kind === "crashed" && nodes.includes(node.name));
+  const crashes = window.outages.filter(
+    ({ effect, nodes }) => effect === "crash" && nodes.includes(node.name),
+  );
   const now = readServices(node).election;
   return own.flatMap(({ name, data, atUs }, i): Lead | [] => {
     if (name !== "election.leader_elected") return [];

@@ -57,7 +57,7 @@ export function toggleOf({ name, status }: RaftServer): Action {
 }
 
 function repairOf(input: Input, { servers, outages }: RaftData): TopicAction | undefined {
-  if (outages.some(({ kind, toUs }) => kind === "link flaps" && toUs === null))
+  if (outages.some(({ effect, toUs }) => effect === "flap" && toUs === null))
     return { label: "The link is flapping…", onPress: undefined };
   if (servers.some(({ cannotReach }) => cannotReach.length > 0))
     return giving(input, "Heal the partition", [{ kind: "heal_all", target }]);

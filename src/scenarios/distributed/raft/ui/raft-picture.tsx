@@ -310,7 +310,12 @@ function Messages({
       const path = pathBetween(layout, a, b);
       if (a.cannotReach.includes(b.name) || b.cannotReach.includes(a.name))
         return <Link key={key} {...path} isBroken />;
-      if (outages.some(({ ends, toUs }) => toUs === null && ends?.includes(a.name) && ends.includes(b.name)))
+      if (
+        outages.some(
+          ({ effect, links: [ends], toUs }) =>
+            effect === "flap" && toUs === null && ends?.includes(a.name) && ends.includes(b.name),
+        )
+      )
         return <FlappingLink key={key} {...{ path, speed }} />;
       return b.follows === a.name ? (
         <g key={key}>
@@ -363,7 +368,7 @@ function History({
     <>
       <Lane name="fault" y={y + 16} {...{ left, right }} />
       <Lane name="leader" y={y + 38} {...{ left, right }} />
-      {outages.map(({ label, kind, ...span }, i) => {
+      {outages.map(({ label, mark, effect, ...span }, i) => {
         // A fault that is still there when the next begins ends there in the drawing, and the next has a plus.
         const endUs = Math.min(span.toUs ?? nowUs, outages[i + 1]?.fromUs ?? nowUs);
         const isAdded = outages.slice(0, i).some(({ toUs }) => (toUs ?? nowUs) > span.fromUs);
@@ -374,8 +379,8 @@ function History({
             right={xOf(endUs)}
             y={y + 16}
             tone="warning"
-            fill={kind === "link flaps" ? "dashed" : "tint"}
-            texts={[label, kind].map((text) => (isAdded ? `+ ${text}` : text))}
+            fill={effect === "flap" ? "dashed" : "tint"}
+            texts={[label, mark].map((text) => (isAdded ? `+ ${text}` : text))}
           />
         );
       })}

@@ -21,7 +21,7 @@ function testStoryOf(
   { defects, invariants }: RunAssigns,
   isViolated: boolean,
 ): TopicOutcome | undefined {
-  const hasOnlyCrashes = state !== "lost" && outages.every(({ kind }) => kind === "crashed");
+  const hasOnlyCrashes = state !== "lost" && outages.every(({ effect }) => effect === "crash");
   if (!isViolated && defects.length === 0 && hasOnlyCrashes)
     return {
       tone: "neutral",
@@ -38,7 +38,7 @@ function testStoryOf(
 function tornStoryOf({ servers, leader, outages }: RaftData): TopicOutcome | undefined {
   const torn = servers.filter(({ hasTornWrite }) => hasTornWrite);
   const last = outages.at(-1);
-  if (torn.length === 0 || last?.kind !== "crashed" || leader === null) return undefined;
+  if (torn.length === 0 || last?.effect !== "crash" || leader === null) return undefined;
   const isOfLast = torn.every(({ name }) => last.nodes.includes(name));
   if (!isOfLast || servers.some(({ isApart }) => isApart)) return undefined;
   const who = torn.length > 2 && torn.length === last.nodes.length ? "each" : namesOf(torn);

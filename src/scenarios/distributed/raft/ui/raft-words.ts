@@ -145,7 +145,7 @@ function connectedOutcomeOf(data: RaftData, leader: string): TopicOutcome {
     return { tone: "good", text };
   }
   const cuts = innerCutsOf(data);
-  const flapping = outages.findLast(({ kind, toUs }) => kind === "link flaps" && toUs === null);
+  const flapping = outages.findLast(({ effect, toUs }) => effect === "flap" && toUs === null);
   if (flapping !== undefined && cuts.length <= 1)
     return {
       tone: "warning",
@@ -284,7 +284,7 @@ function mainVerdictOf(data: RaftData): Verdict {
     return { tone: "good", text: `${entries(committedSince, "new ")} committed` };
   if (!hasNewLeader(data) && outages.at(-1)?.nodes.length === 0)
     return { tone: "good", text: `a majority still hears ${leader}: no election` };
-  const kept = outages.at(-1)?.kind === "crashed" ? "survived on disk" : "were kept";
+  const kept = outages.at(-1)?.effect === "crash" ? "survived on disk" : "were kept";
   return { tone: "good", text: `all ${entries(committedBefore, "committed ")} ${kept}` };
 }
 

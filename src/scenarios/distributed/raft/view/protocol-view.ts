@@ -53,8 +53,9 @@ function messageOf(flight: Flight, { nowUs, outages }: RaftData): ProtocolMessag
     ({ nodes, fromUs, toUs }) =>
       nodes.includes(to) && fromUs <= arrivesUs && (toUs === null || toUs > sentUs),
   );
-  const isLost = flight.lost || stops.some(({ kind }) => kind === "crashed");
-  const isWaiting = arrivesUs > nowUs || stops.some(({ kind, toUs }) => kind === "paused" && toUs === null);
+  const isLost = flight.lost || stops.some(({ effect }) => effect === "crash");
+  const isWaiting =
+    arrivesUs > nowUs || stops.some(({ effect, toUs }) => effect === "pause" && toUs === null);
   const fate = isLost ? "lost" : isWaiting ? "under way" : "delivered";
   return { ...contentOf(message), from, to, term: message.term, sentUs, arrivesUs, fate };
 }

@@ -1,7 +1,7 @@
 /** Assigns of the Raft picture: the servers on the two sides of a fault, the entries that tell its story, and who led when. */
 
+import type { OutageWindow } from "../../../../analysis/faults/fault.ts";
 import type { ConsensusMembership, ConsensusServerRole } from "../../../../host/assigns/raft-log.ts";
-import type { OutageWindow } from "../../../../host/views/outages.ts";
 
 /** Columns of log entries. */
 export const LOG_COLUMNS = 11;

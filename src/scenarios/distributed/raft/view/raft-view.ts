@@ -1,5 +1,6 @@
 /** The view of the Raft picture, which all Raft scenarios share. */
 
+import { type OutageWindow, readOutageWindow } from "../../../../analysis/faults/fault.ts";
 import type { InputNote } from "../../../../analysis/run/input-note.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Timeline } from "../../../../analysis/timeline/timeline.ts";
@@ -18,7 +19,6 @@ import {
   timerOf,
 } from "../../../../host/raft-log/reading.ts";
 import { termsOf } from "../../../../host/raft-log/story.ts";
-import { type OutageWindow, outageWindowOf } from "../../../../host/views/outages.ts";
 import { isServerHung } from "../../../../platform/foundation/consensus/index.ts";
 import { readErrors } from "../../../../platform/foundation/errors/index.ts";
 import type { Trainer } from "../scenarios/seven-trainers.ts";
@@ -47,7 +47,7 @@ export function hasRaft({ world }: Run): boolean {
 export function raftDataOf(run: Run, lanes: readonly Lane[], timeline: Timeline | undefined): RaftData {
   const context = contextOf(run, lanes, historyOf(run, timeline));
   const { quorum, configuration, term } = context.situation;
-  const window = outageWindowOf(run, WINDOW_US);
+  const window = readOutageWindow(run, WINDOW_US);
   const notes = run.notes.slice(-NOTES_MAX).filter(({ record }) => record.atUs >= window.fromUs);
   const needed = Math.floor(configuration.voters.length / 2) + 1;
   const unsafe = run.checks.firstViolation === undefined ? null : unsafeOf(lanes, needed);
