@@ -50,7 +50,7 @@ const start = run.capture();
 
 function give(...actions: readonly unknown[]): void {
   for (const action of actions) expect(giveInput(run.world, action as Action).ok).toBe(true);
-  run.advance(run.world.nowUs + 1_500_000, Infinity);
+  run.advance(run.world.nowUs + 2_000_000, Infinity);
 }
 
 const notesOfN2 = (): readonly string[] => notesOn(readClusterPicture(run), 1).map(({ text }) => text);
@@ -66,9 +66,9 @@ test("the picture, the menu, the cards, the charts, Why? and the summary know it
   const { cures } = readOffers(run);
   expect(cures).toMatchObject([{ title: "Cool n2", action: { kind: "cool", target: "n2" } }]);
   give(cures[0]?.action);
-  expect(run.faults).toMatchObject([{ fromUs: 1_000_001, toUs: 2_500_001, endedBy: 2 }]);
+  expect(run.faults).toMatchObject([{ fromUs: 1_000_001, toUs: 3_000_001, endedBy: 2 }]);
   expect([notesOfN2().includes("overheated"), readOffers(run).cures]).toEqual([false, []]);
-  expect(incidentLines(run).join()).toMatch(/overheated.*cooled down at 2\.5/);
+  expect(incidentLines(run).join()).toMatch(/overheated.*cooled down at 3/);
 });
 
 test("beside other faults it has its own bar, which its own cure ends", () => {

@@ -66,7 +66,7 @@ test.each([
     /n1 is paused, and does not know that it was replaced/,
     "paused, old leader, term 1",
   ],
-  ["torn-write", 0.5, /^No server reaches a majority \(3 of 5 needed\)/, "5 nodes crashed"],
+  ["torn-write", 0.5, /^No server reaches a majority \(3 of 5 needed\)/, "5 nodes down"],
   ["seven-trainers", 1.2, /4 running trainers use batch size 128/, "Majority: 4 of 7"],
 ])("the button of %s shows its fault", async (scenario, seconds, sentence, label) => {
   const figure = await openFigure({ scenario, startUs });
@@ -91,7 +91,7 @@ test.each([
 test("a flapping link has one sentence, whether it is up or down, until it stops flapping", async () => {
   const figure = await openFigure({ scenario: "flapping-link", startUs: 3_000_000 });
   await figure.press(0);
-  const readings = [3.3, 4, 4.5, 5.2, 14.9].map((seconds) => figure.seek(1e6 * seconds));
+  const readings = [3.3, 4, 4.5, 5.2, 14.3].map((seconds) => figure.seek(1e6 * seconds));
   expect(new Set(readings.map((one) => serversOf(one).n1.cannotReach.length))).toEqual(new Set([0, 1]));
   expect([...new Set(readings.map(({ outcome }) => outcome.text))]).toEqual([
     "The link n1-n2 flaps, but n1 reaches a majority, so it stays the leader of term 1.",

@@ -44,7 +44,7 @@ function tornStoryOf({ servers, leader, outages }: RaftData): TopicOutcome | und
   const who = torn.length > 2 && torn.length === last.nodes.length ? "each" : namesOf(torn);
   return {
     tone: "good",
-    text: `${last.label}, and ${who} had to discard a half-written record. No committed entry was lost, because each was on the disks of a majority.`,
+    text: `${last.subject} crashed, and ${who} had to discard a half-written record. No committed entry was lost, because each was on the disks of a majority.`,
   };
 }
 
