@@ -10,12 +10,12 @@ import type { ViewParams } from "../../host/live-view.ts";
 import { createRunView } from "../../host/views/run-view.ts";
 import { readMessageHistory } from "../../platform/cluster/index.ts";
 import { loadModel, playModel } from "../../user-code/testkit/play-model.ts";
+import { listTicks } from "../../web/charts/ticks.ts";
 import { listPhaseSteps } from "../../web/figure-export/story.ts";
 import { toNextMessage } from "../../web/figures/next-message.ts";
 import { groupInvariants } from "../../web/menus/invariant-list.tsx";
 import { listSimilarResults, repeatsResult } from "./ui/own-team/field-chart.tsx";
 import { colourKind, createColourer } from "./ui/own-team/field-colours.ts";
-import { listTicks } from "./ui/own-team/map-places.ts";
 import { describePoint } from "./ui/own-team/team-point.ts";
 import { abbreviateNumber, describeKinds, failureText, valueText } from "./ui/own-team/team-words.ts";
 import { OTHERS, type OwnTeamData } from "./view/own-team/assigns.ts";
@@ -512,7 +512,7 @@ describe("values on the Map", () => {
       await playOptions(`agents: { bird: { count: 5, everyMs: 500, init: (_ctx, { index }) => ({ x: 20.5 * index, y: index }),
       step: (_ctx, { x, y }) => ({ x: x * ${factor}, y }) } }`);
     expect(Object.keys(map?.space?.starts ?? {})).toHaveLength(count);
-    expect(listTicks(map?.space?.x ?? [0, 0])).toEqual([0, 20, 40, 60, 80]);
+    expect(listTicks(...(map?.space?.x ?? [0, 0]), 7)).toEqual([0, 20, 40, 60, 80]);
   });
 
   test("a field's sum repeats a result that is its mean, and no other", async () => {

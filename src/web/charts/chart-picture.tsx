@@ -63,7 +63,7 @@ export function ChartPicture({ title, unit, data, height, cursor, format }: Char
         <LazyPlot
           height={height}
           isPlottedLive={isPointed || atS !== null}
-          sketch={({ TimeSketch }, width) => <TimeSketch {...{ data, unit, width, height }} />}
+          sketch={({ LightTimePlot }, width) => <LightTimePlot {...{ data, unit, width, height }} />}
         >
           {({ TimePlot }, width) => <TimePlot {...{ data, unit, width, height, cursor, isPointed }} />}
         </LazyPlot>

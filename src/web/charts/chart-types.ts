@@ -99,6 +99,8 @@ export interface XyAxis {
   /** Round numbers by default. */
   readonly ticks?: readonly number[];
   readonly format?: (value: number) => string;
+  /** On the y axis, values outside this range are outliers, and are drawn at the end of `domain`. */
+  readonly inliers?: readonly [low: number, high: number];
 }
 
 export interface XySeries {

@@ -15,7 +15,7 @@ import "./chart.css";
 interface LazyPlotProps {
   readonly height: number;
   readonly children: (plots: typeof Plots, width: number) => ReactNode;
-  /** A cheaper picture of the same data, shown instead while the timeline is dragged or the run plays. */
+  /** The same plot by the light renderer, shown instead while the timeline is dragged or the run plays. */
   readonly sketch?: LazyPlotProps["children"] | undefined;
   /** Whether the sketch is kept for a drag and for full speed, as for a plot with a cursor or one that is seldom redrawn. */
   readonly isPlottedLive?: boolean;

@@ -10,6 +10,7 @@
 
 import { SECOND_US } from "../../engine/base/index.ts";
 import type { EventDensity } from "../../host/assigns/views.ts";
+import { listMultiples, roundAbove } from "../charts/ticks.ts";
 
 export interface Axis {
   readonly endUs: number;
@@ -22,13 +23,12 @@ export interface Axis {
 const AXIS_MIN_US = 10_000_000;
 /** Space beyond the simulated range, so that the playhead is not at the edge. */
 const HEADROOM = 1.1;
-const STEPS = [1, 2, 5] as const;
 /** Ticks closer than this would run into each other's labels. */
 const TICK_PX_MIN = 72;
 
 /** End of an axis for a run that has reached `reachedUs` on its farthest branch. */
 export function axisEndUs(reachedUs: number): number {
-  return roundUp(Math.max(AXIS_MIN_US, reachedUs * HEADROOM));
+  return roundAbove(Math.max(AXIS_MIN_US, reachedUs * HEADROOM));
 }
 
 export function xOf(axis: Axis, us: number): number {
@@ -45,10 +45,7 @@ export function timeAt(axis: Axis, x: number): number {
 /** Tick times, including 0 and, where it fits, the end. */
 export function ticksOf(axis: Axis): readonly number[] {
   const fitting = Math.max(1, Math.floor(axis.width / TICK_PX_MIN));
-  const stepUs = roundUp(Math.max(SECOND_US, axis.endUs / fitting));
-  const ticks: number[] = [];
-  for (let us = 0; us <= axis.endUs; us += stepUs) ticks.push(us);
-  return ticks;
+  return listMultiples(0, axis.endUs, roundAbove(Math.max(SECOND_US, axis.endUs / fitting)));
 }
 
 /**
@@ -69,11 +66,4 @@ export function densityOutline(
     outline.push(xOf(axis, bin * binUs), y, xOf(axis, endUs), y);
   }
   return outline;
-}
-
-/** The next 1, 2 or 5 times a power of ten. */
-function roundUp(wanted: number): number {
-  let power = 1;
-  while (power * 10 <= wanted) power *= 10;
-  return power * (STEPS.find((step) => power * step >= wanted) ?? 10);
 }

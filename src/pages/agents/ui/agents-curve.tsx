@@ -3,10 +3,10 @@
 import { memo, type ReactNode } from "react";
 import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
-import { textWidth } from "../../../web/picture/search/scales.ts";
-import { Label } from "../../../web/picture/shapes.tsx";
+import { pathOf, type Scales } from "../../../web/charts/light-plot.tsx";
+import { CHAR_WIDTH_PX } from "../../../web/charts/ticks.ts";
 import { useBaselines } from "../../../web/report/use-baselines.ts";
-import { LinePlot, type PlotLine, pathOf, type Scales } from "../../shared/ui/line-plot.tsx";
+import { ClearLabel, LinePlot, type PlotLine } from "../../shared/ui/line-plot.tsx";
 import { METRICS } from "../../shared/view/messages.ts";
 import type { LearningCurve } from "../view/assigns.ts";
 
@@ -77,7 +77,7 @@ export const AgentsCurve = memo(function AgentsCurve({ curve, metric, added }: A
       {(scales) => (
         <>
           <path className="agents-range" d={pathOf(band, scales)} />
-          <TimeMarks {...{ marks, scales }} fromS={spanS[0]} />
+          <TimeMarks {...{ marks, scales, lines }} />
         </>
       )}
     </LinePlot>
@@ -87,27 +87,24 @@ export const AgentsCurve = memo(function AgentsCurve({ curve, metric, added }: A
 /** Draws a vertical line for each mark. The plot has room for one label, which the newest mark gets. */
 function TimeMarks({
   marks,
-  scales: { xOf, yOf },
-  fromS,
+  scales,
+  lines,
 }: {
   readonly marks: Marks;
   readonly scales: Scales;
-  readonly fromS: number;
+  readonly lines: readonly PlotLine[];
 }): ReactNode {
+  const { xOf, yOf } = scales;
   const newest = marks.at(-1);
   if (newest === undefined) return null;
   const x = xOf(newest.atS);
-  const fitsLeft = x - xOf(fromS) > textWidth(newest.label);
+  const places = [yOf(0) - 10, yOf(0.3), yOf(0.5), yOf(1) + 8].flatMap((y) =>
+    [x - 3 - CHAR_WIDTH_PX * newest.label.length, x + 5].map((left) => ({ x: left, y })),
+  );
   return (
     <>
       <path className="agents-mark" d={marks.map(({ atS }) => `M${xOf(atS)} ${yOf(1)}V${yOf(0)}`).join("")} />
-      <Label
-        at={{ x: x + (fitsLeft ? -5 : 5), y: yOf(0) - 10 }}
-        anchor={fitsLeft ? "end" : "start"}
-        tone="neutral"
-      >
-        {newest.label}
-      </Label>
+      <ClearLabel text={newest.label} tone="neutral" {...{ places, lines, scales }} />
     </>
   );
 }

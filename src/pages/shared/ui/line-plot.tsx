@@ -1,7 +1,10 @@
-/** A plot over time. The newest figures stand above it and name its lines, so that it takes the whole width. */
+/** A chart by the light renderer, for a first screen. The newest figures stand above it and name its lines, so that it takes the whole width. */
 
 import type { CSSProperties, ReactNode } from "react";
 import type { CurvePoint } from "../../../platform/cluster/index.ts";
+import { fillTo, LightPlot, pathOf, type Scales } from "../../../web/charts/light-plot.tsx";
+import { CHAR_WIDTH_PX } from "../../../web/charts/ticks.ts";
+import type { Point } from "../../../web/picture/geometry.ts";
 import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
 import { Label } from "../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../web/picture/tone.ts";
@@ -35,11 +38,6 @@ export interface PlotLimit {
   readonly isMinimum?: boolean | undefined;
 }
 
-export interface Scales {
-  readonly xOf: (atS: number) => number;
-  readonly yOf: (value: number) => number;
-}
-
 interface LinePlotProps {
   readonly label: string;
   readonly description: string;
@@ -58,7 +56,11 @@ interface LinePlotProps {
   readonly children?: (scales: Scales) => ReactNode;
 }
 
-const [LEFT, TOP, RIGHT, LINE_HEIGHT] = [56, 8, 6, 16];
+const [LEFT, TOP, RIGHT] = [56, 8, 6];
+/** Half the height of a label, with the width of a line. */
+const LABEL_REACH = 8;
+const SOLID = { width: 2.5, hasEndDot: true } as const;
+const DASHED = { width: 1.75, dash: "4 5" } as const;
 const STILL = { playing: false, drawTimeUs: (): number => 0 } as const;
 
 export function LinePlot(props: LinePlotProps): ReactNode {
@@ -96,21 +98,6 @@ function Figures({ lines }: Pick<LinePlotProps, "lines">): ReactNode {
   );
 }
 
-export function pathOf(points: readonly CurvePoint[], { xOf, yOf }: Scales, gapS = Infinity): string {
-  return points
-    .map(([atS, value], at) => {
-      const place = `${xOf(atS).toFixed(1)} ${yOf(value).toFixed(1)}`;
-      return at > 0 && atS - (points[at - 1]?.[0] ?? 0) <= gapS ? `L${place}` : `M${place}h0`;
-    })
-    .join("");
-}
-
-/** The areas between a line and the level `base`, one for each stretch without a gap. */
-function traceArea(points: readonly CurvePoint[], scales: Scales, base: number, gapS = Infinity): string {
-  const y = scales.yOf(base).toFixed(1);
-  return pathOf(points, scales, gapS).replace(/M(\S+)[^M]*/g, (stretch, x) => `${stretch}V${y}H${x}z`);
-}
-
 /** The line where it is beyond the limit, and the limit's level elsewhere. */
 export function keepBeyond(
   points: readonly CurvePoint[],
@@ -126,100 +113,93 @@ export function keepBeyond(
   });
 }
 
-interface LayerProps extends Pick<LinePlotProps, "lines" | "gapS"> {
-  readonly scales: Scales;
-}
+const LIMIT_LABEL_SHARES = [0, 0.25, 0.5, 0.75];
 
-function Limit(props: LayerProps & { readonly limit: PlotLimit; readonly spanS: SpanS }): ReactNode {
-  const {
-    lines: [first],
-    limit,
-    spanS,
-    scales,
-    gapS,
-  } = props;
+function Limit(props: LinePlotProps & { readonly limit: PlotLimit; readonly scales: Scales }): ReactNode {
+  const { lines, limit, spanS, scales, gapS } = props;
   const [left, right, y] = [scales.xOf(spanS[0]), scales.xOf(spanS[1]), scales.yOf(limit.value)];
-  const beyond = keepBeyond(first?.points ?? [], limit, gapS);
+  const beyond = keepBeyond(lines[0]?.points ?? [], limit, gapS);
+  const places = LIMIT_LABEL_SHARES.flatMap((share) =>
+    [y - 10, y + 10].map((level) => ({ x: left + 2 + share * (right - left), y: level })),
+  );
   return (
     <>
-      <path className="line-plot-overload" d={traceArea(beyond, scales, limit.value, gapS)} />
+      <path className="line-plot-overload" d={fillTo(y, pathOf(beyond, scales, gapS))} />
       <path className="line-plot-limit" d={`M${left} ${y}H${right}`} />
-      <Label at={{ x: left + 2, y: y + (y < TOP + LINE_HEIGHT ? 10 : -10) }} anchor="start" tone="neutral">
-        {limit.label}
-      </Label>
+      <ClearLabel text={limit.label} tone="neutral" {...{ places, lines, scales }} />
     </>
   );
 }
 
-/** A solid line ends in a dot. */
-function Lines({ lines, scales, gapS: usualGapS }: LayerProps): ReactNode {
-  return lines.toReversed().map(({ label, tone, colour, points, isDashed, isBars, gapS = usualGapS }) => {
-    const [atS = 0, value = 0] = points.at(-1) ?? [];
-    return isBars ? null : (
-      <g key={label} data-tone={tone} style={{ "--tone": colour } as CSSProperties}>
-        <path
-          className="line-plot-line"
-          data-line={label}
-          data-dashed={isDashed}
-          d={pathOf(points, scales, gapS)}
-        />
-        {!isDashed && (
-          <circle className="line-plot-end" cx={scales.xOf(atS)} cy={scales.yOf(value)} r={4.5} />
-        )}
-      </g>
-    );
-  });
+interface ClearLabelProps {
+  readonly text: string;
+  readonly tone: Tone;
+  /** Left ends, from the best to the worst. */
+  readonly places: readonly Point[];
+  readonly lines: readonly Pick<PlotLine, "points">[];
+  readonly scales: Scales;
+}
+
+/** A label at the first of its places that is within the plot and that no line crosses. Without such a place it is left out. */
+export function ClearLabel({ text, tone, places, lines, scales: { xOf, yOf } }: ClearLabelProps): ReactNode {
+  const width = CHAR_WIDTH_PX * text.length;
+  const isCrossedBy = ({ x, y }: Point, points: readonly CurvePoint[]): boolean =>
+    points.some(([atS, value], at) => {
+      const [beforeS, before] = points[at - 1] ?? [atS, value];
+      const [from, to] = [xOf(beforeS), xOf(atS)];
+      if (to < x || from > x + width) return false;
+      const ys = [Math.max(from, x), Math.min(to, x + width)].map(
+        (end, side) =>
+          yOf(before) + (yOf(value) - yOf(before)) * (to === from ? side : (end - from) / (to - from)),
+      );
+      return Math.min(...ys) < y + LABEL_REACH && Math.max(...ys) > y - LABEL_REACH;
+    });
+  const isInside = ({ x, y }: Point): boolean =>
+    x >= xOf(-Infinity) &&
+    x + width <= xOf(Infinity) &&
+    y >= yOf(Infinity) &&
+    y + LABEL_REACH <= yOf(-Infinity);
+  const at = places.find(
+    (place) => isInside(place) && !lines.some(({ points }) => isCrossedBy(place, points)),
+  );
+  return (
+    at && (
+      <Label {...{ at, tone }} anchor="start">
+        {text}
+      </Label>
+    )
+  );
 }
 
 function Scene(props: LinePlotProps & { readonly canvas: Canvas }): ReactNode {
-  const { canvas, lines, limit, spanS, range, ticks, gapS = Infinity, hasTimes = true } = props;
-  const right = canvas.width - RIGHT;
-  const bottom = canvas.height - (hasTimes ? 20 : TOP);
-  const shareOf = (value: number, [low, high]: SpanS): number =>
-    Math.max(0, Math.min(1, (value - low) / (high - low || 1)));
-  const scales: Scales = {
-    xOf: (atS) => LEFT + (right - LEFT) * shareOf(atS, spanS),
-    yOf: (value) => bottom - (bottom - TOP) * shareOf(value, range),
-  };
-  const { yOf } = scales;
-  const readable = ticks.filter(([value], at) =>
-    ticks.slice(0, at).every(([other]) => Math.abs(yOf(other) - yOf(value)) >= LINE_HEIGHT),
-  );
+  const { canvas, limit, spanS, range, ticks, hasTimes = true } = props;
+  const left = Math.max(LEFT, ...ticks.map(([, text]) => CHAR_WIDTH_PX * text.length + 10));
+  const box = { left, top: TOP, right: canvas.width - RIGHT, bottom: canvas.height - (hasTimes ? 20 : TOP) };
+  const lines = props.lines
+    .toReversed()
+    .flatMap(({ isBars, isDashed, colour = "var(--tone)", gapS = props.gapS, ...line }) =>
+      isBars ? [] : { ...line, colour, gapS, ...(isDashed ? DASHED : SOLID) },
+    );
   return (
     <g className="line-plot">
-      <path
-        className="line-plot-grid"
-        d={[bottom, ...readable.map(([value]) => yOf(value))].map((y) => `M${LEFT} ${y}H${right}`).join("")}
-      />
-      {readable.map(([value, text]) => (
-        <Label key={value} at={{ x: LEFT - 5, y: yOf(value) }} anchor="end" tone="neutral">
-          {text}
-        </Label>
-      ))}
-      {hasTimes &&
-        (["start", "end"] as const).map((anchor, at) => (
-          <Label
-            key={anchor}
-            at={{ x: at === 0 ? LEFT : right, y: bottom + 13 }}
-            anchor={anchor}
-            tone="neutral"
-          >{`${spanS[at]} s`}</Label>
-        ))}
-      {lines.map(
-        ({ label, points, isFilled }) =>
-          isFilled && (
-            <path key={label} className="line-plot-area" d={traceArea(points, scales, range[0], gapS)} />
-          ),
-      )}
-      {limit && <Limit {...{ lines, limit, spanS, scales, gapS }} />}
-      {props.children?.(scales)}
-      <Lines {...{ lines, scales, gapS }} />
+      <LightPlot
+        {...{ box, spanS, range, ticks, lines }}
+        times={
+          hasTimes
+            ? [
+                [spanS[0], "start"],
+                [spanS[1], "end"],
+              ]
+            : []
+        }
+      >
+        {(scales) => (
+          <>
+            {limit && <Limit {...props} {...{ limit, scales }} />}
+            {props.children?.(scales)}
+          </>
+        )}
+      </LightPlot>
     </g>
   );
-}
-
-/** The largest of 1, 2 and 5 times a power of ten that is at most `value`. */
-export function roundBelow(value: number): number {
-  const unit = 10 ** Math.floor(Math.log10(value));
-  return unit * ([5, 2].find((factor) => factor * unit <= value) ?? 1);
 }

@@ -2,11 +2,12 @@
 
 import type { ReactNode } from "react";
 import type { Board, Row } from "../../../host/assigns/board.ts";
+import { pathOf } from "../../../web/charts/light-plot.tsx";
 import { TimeAxis } from "../../../web/picture/axes.tsx";
 import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 import { Picture } from "../../../web/picture/picture.tsx";
 import { Label } from "../../../web/picture/shapes.tsx";
-import { scaleOf, shareOf } from "../../shared/ui/rows/geometry.ts";
+import { fitsMargin, scaleOf, shareOf } from "../../shared/ui/rows/geometry.ts";
 import { figureText, isOverLimit, momentText } from "../../shared/ui/rows/readings.ts";
 
 const ROW_HEIGHT = 92;
@@ -30,12 +31,13 @@ function RowPlot(props: { readonly board: Board; readonly row: Row; readonly wid
     ...board.timeS.map((atS, index) => ({ atS, value: lines[0]?.values[index] ?? null })),
     ...(variable?.changes ?? []),
   ].sort((a, b) => a.atS - b.atS);
-  const path = points.map(({ atS, value }, index) => {
-    if (value === null) return "";
-    const [x, y] = [PLOT.left + (right - PLOT.left) * shareOf(board.span, atS), yOf(value)];
-    if (points[index - 1]?.value == null) return `M${x} ${y}`;
-    return variable ? `H${x}V${y}` : `L${x} ${y}`;
-  });
+  const xOf = (atS: number): number => PLOT.left + (right - PLOT.left) * shareOf(board.span, atS);
+  const path = pathOf(
+    points.map(({ atS, value }) => [atS, value]),
+    { xOf, yOf },
+    Infinity,
+    variable !== undefined,
+  );
   const tone = isOverLimit(row, board.timeS.length - 1) ? "bad" : "accent";
   return (
     <>
@@ -48,13 +50,18 @@ function RowPlot(props: { readonly board: Board; readonly row: Row; readonly wid
       {ticks.map((value) => (
         <g key={value}>
           <path d={`M${PLOT.left} ${yOf(value)}H${right}`} stroke="var(--line)" />
-          <Label at={{ x: PLOT.left - 6, y: yOf(value) }} anchor="end" tone="quiet">
+          <Label
+            {...(fitsMargin(figureText(row, value))
+              ? { at: { x: PLOT.left - 6, y: yOf(value) }, anchor: "end" }
+              : { at: { x: 2, y: yOf(value) - 8 }, anchor: "start" })}
+            tone="quiet"
+          >
             {figureText(row, value)}
           </Label>
         </g>
       ))}
       {limit?.label && <LimitLine d={`M${PLOT.left} ${yOf(limit.value)}H${right}`} />}
-      <path d={path.join("")} data-tone={tone} fill="none" stroke="var(--tone)" strokeWidth={2} />
+      <path d={path} data-tone={tone} fill="none" stroke="var(--tone)" strokeWidth={2} />
     </>
   );
 }

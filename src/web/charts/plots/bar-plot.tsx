@@ -3,8 +3,8 @@ import { memo, type ReactNode } from "react";
 import { Bar, BarChart, CartesianGrid, Tooltip, XAxis, YAxis } from "recharts";
 import { formatNumber } from "../../widgets/format.ts";
 import type { BarDatum } from "../chart-types.ts";
-import { CHART, GRID, LABEL, TOOLTIP, X_AXIS, Y_AXIS } from "./style.ts";
-import { tickText } from "./ticks.ts";
+import { roundTicks, tickText } from "../ticks.ts";
+import { CHART, fitAxisWidth, GRID, LABEL, TOOLTIP, X_AXIS, Y_AXIS } from "./style.ts";
 
 interface BarPlotProps {
   readonly bars: readonly BarDatum[];
@@ -22,11 +22,18 @@ const SLANTED = { interval: 0, height: 58, angle: -35, textAnchor: "end" } as co
 export const BarPlot = memo(function BarPlot({ bars, unit, width, height }: BarPlotProps): ReactNode {
   const labelWidth = CHARACTER_PX * Math.max(...bars.map(({ label }) => label.length));
   const isCrowded = bars.length <= LABELLED_MAX && labelWidth > (0.8 * width) / bars.length;
+  const ticks = roundTicks([0, ...bars.map(({ value }) => value ?? 0)]);
   return (
     <BarChart {...CHART} {...{ width, height }} data={bars}>
       <CartesianGrid {...GRID} />
       <XAxis {...X_AXIS} dataKey="label" {...(isCrowded && SLANTED)} />
-      <YAxis {...Y_AXIS} niceTicks="snap125" tickFormatter={tickText} />
+      <YAxis
+        {...Y_AXIS}
+        domain={[ticks[0] ?? 0, ticks.at(-1) ?? 1]}
+        ticks={ticks}
+        tickFormatter={tickText}
+        width={fitAxisWidth(ticks.map(tickText))}
+      />
       <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
         {unit}
       </text>

@@ -5,7 +5,8 @@ import type { ReactNode } from "react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { type ChartData, LINEAR_FROM_ZERO, type XyData } from "../chart-types.ts";
 import { createChartCursor } from "../cursor.ts";
-import { BarPlot, RowPlot, RowSketch, TimePlot, TimeSketch, XyPlot } from "./index.ts";
+import { fitAxis } from "../fit-axis.ts";
+import { BarPlot, LightRowPlot, LightTimePlot, RowPlot, TimePlot, XyPlot } from "./index.ts";
 
 afterEach(cleanup);
 
@@ -31,6 +32,15 @@ async function draw(plot: ReactNode) {
   };
 }
 
+/** The coordinates of a path's corners, with -1 before each stretch. */
+function cornersOf(path: string): number[] {
+  let [x, y] = [0, 0];
+  return [...path.matchAll(/([MLHV])([\d.]+)(?:[ ,]([\d.]+))?/g)].flatMap(([, command, a, b]) => {
+    [x, y] = command === "H" ? [+a, y] : command === "V" ? [x, +a] : [+a, +b];
+    return command === "M" ? [-1, x, y] : [x, y];
+  });
+}
+
 function drawTime(over: Partial<ChartData>, cursor = createChartCursor("test")) {
   return draw(<TimePlot {...SIZE} data={{ ...DATA, ...over }} unit="ms" cursor={cursor} isPointed={false} />);
 }
@@ -47,26 +57,28 @@ test.each<Partial<ChartData>>([
     lines: [{ id: "a", label: "a", values: [93, 97, 91, 95, 96] }],
     scale: { ...LINEAR_FROM_ZERO, zeroBased: false },
   },
-])("a sketch has the line and the texts of its plot (%#)", async (over) => {
+])("the light renderer has the line and the texts of its plot (%#)", async (over) => {
   const plot = await drawTime(over);
-  const sketch = await draw(<TimeSketch {...SIZE} data={{ ...DATA, ...over }} unit="ms" />);
-  const numbersOf = (path: string) => path.match(/[\d.]+/g).map(Number);
-  const line = numbersOf(sketch.all("path[fill=none]")[0].getAttribute("d"));
-  expect(line).toEqual(numbersOf(plot.lines()[0]).map((value) => expect.closeTo(value, 0)));
+  const sketch = await draw(<LightTimePlot {...SIZE} data={{ ...DATA, ...over }} unit="ms" />);
+  const line = cornersOf(sketch.all(".plot-line")[0].getAttribute("d"));
+  expect(line).toEqual(cornersOf(plot.lines()[0]).map((value) => expect.closeTo(value, 0)));
   expect(sketch.texts("svg").sort()).toEqual(plot.texts("svg").sort());
 });
 
-test.each([false, true])("a row's sketch has the line of its plot (stepped: %s)", async (isStepped) => {
-  const points = [0, 0.5, null, 1, 0.5].map((y, index) => ({ x: index / 4, y }));
-  const props = {
-    ...SIZE,
-    isStepped,
-    lines: [{ name: "a", colour: "red", dash: "none", isFilled: true, points }],
-  };
-  const [plot] = (await draw(<RowPlot {...props} />)).all(".recharts-area-curve");
-  const [sketch] = (await draw(<RowSketch {...props} />)).all("path[fill=none]");
-  expect(sketch.getAttribute("d")).toBe(plot.getAttribute("d"));
-});
+test.each([false, true])(
+  "the light renderer has the line of a row's plot (stepped: %s)",
+  async (isStepped) => {
+    const points = [0, 0.5, null, 1, 0.5].map((y, index) => ({ x: index / 4, y }));
+    const props = {
+      ...SIZE,
+      isStepped,
+      lines: [{ name: "a", colour: "red", dash: "none", isFilled: true, points }],
+    };
+    const [plot] = (await draw(<RowPlot {...props} />)).all(".recharts-area-curve");
+    const [sketch] = (await draw(<LightRowPlot {...props} />)).all("path[fill=none]");
+    expect(cornersOf(sketch.getAttribute("d"))).toEqual(cornersOf(plot.getAttribute("d")));
+  },
+);
 
 describe("TimePlot", () => {
   test("draws a line through its samples from zero, with a gap where one is missing", async () => {
@@ -133,4 +145,40 @@ test("XyPlot places dots and lines on the same axes, and reports a clicked dot",
   ]);
   fireEvent.click(dot);
   expect(onPick).toHaveBeenCalledWith(7);
+});
+
+describe("XyPlot's y axis", () => {
+  const drawDots = (values: number[], y: XyData["y"]) => {
+    const dots = values.map((value, id) => ({
+      id,
+      x: id,
+      y: value,
+      label: "",
+      colour: "red",
+      radiusPx: 3,
+      fillOpacity: 1,
+    }));
+    return draw(
+      <XyPlot
+        {...SIZE}
+        data={{ x: { domain: [0, values.length] }, y, series: [], dots }}
+        onPick={undefined}
+      />,
+    );
+  };
+
+  test("has ticks between values below 1", async () => {
+    const { texts } = await drawDots([0.93, 0.96], { domain: [0.93, 0.97] });
+    expect(texts(".recharts-yAxis-tick-labels")).toEqual(["0.93", "0.94", "0.95", "0.96", "0.97"]);
+    expect(texts(".recharts-xAxis-tick-labels")).toEqual(["0", "1", "2"]);
+  });
+
+  test("gives outliers one row, and the other values the rest", async () => {
+    const values = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 700, 900];
+    const { all, texts } = await drawDots(values, fitAxis(values));
+    expect(all("[data-dot]").map((dot) => Math.round(Number(dot.getAttribute("cy"))))).toEqual([
+      140, 120, 100, 80, 60, 40, 20, 20,
+    ]);
+    expect(texts(".recharts-yAxis-tick-labels").at(-1)).toBe(">\u00a00.6");
+  });
 });

@@ -1,7 +1,7 @@
 /** Lines that fill their whole box, for rows whose time axis, labels and cursor are drawn once around them. */
 import { memo, type ReactNode } from "react";
 import { Area, ComposedChart, XAxis, YAxis } from "recharts";
-import { pathOf, runsOf } from "./paths.ts";
+import { FILL_OPACITY, LightPlot } from "../light-plot.tsx";
 import { LINE } from "./style.ts";
 
 /** A solid line is the row's figure, and a dashed one its context. */
@@ -24,7 +24,6 @@ interface RowPlotProps {
   readonly height: number;
 }
 
-const FILL_OPACITY = 0.12;
 const NO_MARGIN = { top: 0, right: 0, bottom: 0, left: 0 };
 const AXIS = { type: "number", hide: true, domain: [0, 1], allowDataOverflow: true } as const;
 
@@ -52,34 +51,22 @@ export const RowPlot = memo(function RowPlot({ lines, isStepped, width, height }
   );
 });
 
-/** A `RowPlot` as plain SVG, which stands in during a drag and at full speed. */
-export function RowSketch({ lines, isStepped, width, height }: RowPlotProps): ReactNode {
+/** The same lines by the light renderer. */
+export function LightRowPlot({ lines, isStepped, width, height }: RowPlotProps): ReactNode {
   return (
     <svg className="chart-sketch" {...{ width, height }} aria-hidden="true">
-      {lines.map(({ name, colour, dash, isFilled, points }) => {
-        const runs = runsOf(
-          points.map(({ x, y }) => (y === null ? null : [x * width, (1 - y) * height])),
-          isStepped,
-        );
-        return (
-          <g key={name}>
-            {isFilled && (
-              <path
-                d={runs.map((run) => `${pathOf([run])}V${height}H${run[0]?.[0]}`).join("")}
-                fill={colour}
-                fillOpacity={FILL_OPACITY}
-              />
-            )}
-            <path
-              d={pathOf(runs)}
-              fill="none"
-              stroke={colour}
-              strokeWidth={findStrokeWidth(dash)}
-              strokeDasharray={dash}
-            />
-          </g>
-        );
-      })}
+      <LightPlot
+        box={{ left: 0, top: 0, right: width, bottom: height }}
+        spanS={AXIS.domain}
+        range={AXIS.domain}
+        isStepped={isStepped}
+        lines={lines.map(({ name, points, ...style }) => ({
+          ...style,
+          label: name,
+          width: findStrokeWidth(style.dash),
+          points: points.map(({ x, y }) => [x, y]),
+        }))}
+      />
     </svg>
   );
 }

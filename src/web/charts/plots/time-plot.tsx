@@ -2,6 +2,7 @@
  * Lines, bands and marks over virtual time. Recharts tracks the pointer and mirrors it in the charts of the same
  * `syncId`; the values are shown by the readout above the plot, where they cover no data.
  */
+
 import { type ComponentProps, memo, type ReactNode, useEffect, useMemo } from "react";
 import {
   Area,
@@ -14,18 +15,18 @@ import {
   useActiveTooltipLabel,
   XAxis,
   YAxis,
-  type YAxisProps,
 } from "recharts";
 import { useStore } from "zustand";
 import type { ChartData } from "../chart-types.ts";
 import { type ChartCursorStore, holdingIndex, nearestIndex } from "../cursor.ts";
 import { OTHERS_ID } from "../fold-lines.ts";
+import { fillTo, LightPlot, type PlotPoint, pathOf, type Scales } from "../light-plot.tsx";
 import { GHOST_STYLE, seriesStyle } from "../series-style.ts";
 import { CHART, GRID, LABEL, LINE, X_AXIS, Y_AXIS } from "./style.ts";
 import { thinData } from "./thin.ts";
-import { CHAR_WIDTH_PX, decadeTicks, labelledMarks, tickText, timeTicks } from "./ticks.ts";
+import { FAULT_BAND, layOut, type MarksProps, placeMarks, type Row, rowsOf } from "./time-layout.ts";
 
-export interface TimePlotProps {
+interface TimePlotProps {
   readonly data: ChartData;
   readonly unit: string;
   readonly width: number;
@@ -35,22 +36,8 @@ export interface TimePlotProps {
   readonly isPointed: boolean;
 }
 
-/** `values` holds the lines, then the ghosts. */
-export interface Row {
-  readonly timeS: number;
-  readonly values: readonly (number | null)[];
-  readonly bands: readonly (readonly [number, number] | null)[];
-}
-
-const TICK_DISTANCE_PX = 90;
 const CURSOR = { stroke: "var(--accent)" };
 const ACTIVE_DOT = { r: 3.5, stroke: "var(--surface)", strokeWidth: 1 };
-const MARK = { line: { stroke: "var(--text-hint)", strokeDasharray: "2 3" }, label: {} };
-const FAULT = {
-  line: { stroke: "var(--danger)", strokeWidth: 1.5 },
-  label: { fill: "var(--danger)", fontWeight: 700 },
-};
-export const FAULT_BAND = { fill: "var(--danger)", fillOpacity: 0.08 };
 const noContent = () => null;
 const secondsTick = (timeS: number): string => `${timeS}\u00a0s`;
 
@@ -71,7 +58,7 @@ const SYNC_HOLDING = syncBy(holdingIndex);
 export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode {
   const { data, unit, width, height, cursor, isPointed } = props;
   const rows = useMemo(() => rowsOf(thinData(data)), [data]);
-  const { fromS, toS, axisWidth, plotWidth, ticksS, tickCount } = layOut(data, width, height);
+  const { fromS, toS, axis, axisWidth, plotWidth, ticksS } = layOut(data, rows, width, height);
   return (
     <ComposedChart
       {...CHART}
@@ -90,7 +77,14 @@ export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode 
         interval={0}
         tickFormatter={secondsTick}
       />
-      <YAxis {...Y_AXIS} {...valueAxis(data, rows)} width={axisWidth} tickCount={tickCount} />
+      <YAxis
+        {...Y_AXIS}
+        domain={axis.range}
+        ticks={axis.ticks}
+        scale={axis.isLog ? "log" : "linear"}
+        tickFormatter={axis.textOf}
+        width={axisWidth}
+      />
       <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
         {unit}
       </text>
@@ -101,44 +95,6 @@ export const TimePlot = memo(function TimePlot(props: TimePlotProps): ReactNode 
     </ComposedChart>
   );
 });
-
-export function layOut(data: ChartData, width: number, height: number) {
-  const [fromS, lastS] = data.spanS ?? [data.timeS[0] ?? 0, endOf(data)];
-  const toS = lastS > fromS ? lastS : fromS + 1;
-  const chars = Math.max(data.axisCharsMin, ...(data.scale.categories ?? []).map((name) => name.length));
-  const axisWidth = Math.min(120, Math.max(Y_AXIS.width, chars * CHAR_WIDTH_PX + 16));
-  const plotWidth = width - axisWidth - CHART.margin.right;
-  const ticksS = timeTicks(fromS, toS, Math.max(2, Math.floor(plotWidth / TICK_DISTANCE_PX)));
-  return { fromS, toS, axisWidth, plotWidth, ticksS, tickCount: height < 120 ? 3 : 5 };
-}
-
-/** The axis ends at the last sample, or at a fault that the next sample has yet to follow. */
-function endOf({ timeS, marks }: ChartData): number {
-  const lastS = timeS.at(-1) ?? 0;
-  const faults = marks.filter(({ atS, faultUntilS }) => faultUntilS !== undefined && atS <= lastS + 1);
-  return Math.max(lastS, ...faults.map(({ atS }) => atS));
-}
-
-interface MarksProps extends Pick<ChartData, "marks"> {
-  readonly fromS: number;
-  readonly toS: number;
-  readonly plotWidth: number;
-}
-
-/** The marks within the axis. `dx` shifts a label, and is null where there is no room for one. */
-export function placeMarks({ marks, fromS, toS, plotWidth }: MarksProps) {
-  const lines = marks.filter(({ atS }) => atS >= fromS && atS <= toS);
-  const pxPerS = plotWidth / (toS - fromS);
-  const shifts = labelledMarks(lines, pxPerS, toS + CHART.margin.right / pxPerS);
-  return lines.map((mark) => {
-    const shift = shifts.get(mark.id);
-    return {
-      ...mark,
-      style: mark.faultUntilS === undefined ? MARK : FAULT,
-      dx: shift === undefined ? null : -shift,
-    };
-  });
-}
 
 function Marks(props: MarksProps): ReactNode {
   const { marks, fromS, toS } = props;
@@ -171,8 +127,7 @@ function Series({ data, rows }: { readonly data: ChartData; readonly rows: reado
           type={type}
           dataKey={`bands[${index}]`}
           stroke="none"
-          fill={id === OTHERS_ID ? "var(--text-hint)" : "var(--series-1)"}
-          fillOpacity={0.15}
+          {...bandStyle(id)}
           activeDot={false}
         />
       ))}
@@ -215,53 +170,86 @@ function Cursor({ cursor, isPointed, stepped }: CursorProps): ReactNode {
   return drawnS === null ? null : <ReferenceLine {...CURSOR} x={drawnS} />;
 }
 
-export function rowsOf({ timeS, lines, ghosts = [], bands }: ChartData): Row[] {
-  const finite = (value: number | null | undefined) => (Number.isFinite(value) ? (value as number) : null);
-  return timeS.map((atS, index) => ({
-    timeS: atS,
-    values: [...lines, ...ghosts].map(({ values }) => finite(values[index])),
-    bands: bands.map((band) => {
-      const [low, high] = [finite(band.low[index]), finite(band.high[index])];
-      return low === null || high === null ? null : [low, high];
-    }),
-  }));
-}
+const bandStyle = (id: string) => ({
+  fill: id === OTHERS_ID ? "var(--text-hint)" : "var(--series-1)",
+  fillOpacity: 0.15,
+});
 
 function isLoneSample(rows: readonly Row[], index: number): boolean {
   return rows.filter(({ values }) => values[index] !== null).length === 1;
 }
 
-export function valueRange(rows: readonly Row[]): readonly [low: number, high: number] {
-  let [low, high] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
-  const add = (value: number | null): void => {
-    low = Math.min(low, value ?? low);
-    high = Math.max(high, value ?? high);
-  };
-  for (const { values, bands } of rows) {
-    values.forEach(add);
-    for (const band of bands) band?.forEach(add);
-  }
-  return [low, high];
-}
+/** The same chart by the light renderer, without its cursor. */
+export const LightTimePlot = memo(function LightTimePlot(
+  props: Omit<TimePlotProps, "cursor" | "isPointed">,
+): ReactNode {
+  const { data, unit, width, height } = props;
+  const rows = rowsOf(thinData(data));
+  const { fromS, toS, axis, axisWidth, plotWidth, ticksS } = layOut(data, rows, width, height);
+  const [top, bottom] = [CHART.margin.top, height - X_AXIS.height];
+  const lines = [...data.lines, ...(data.ghosts ?? [])].map(({ id }, index) => ({
+    ...(index < data.lines.length ? seriesStyle(data.lines, index) : GHOST_STYLE),
+    label: `${index} ${id}`,
+    width: LINE.strokeWidth,
+    points: rows.map(({ timeS, values }): PlotPoint => [timeS, values[index] ?? null]),
+  }));
+  return (
+    <svg className="chart-sketch" {...{ width, height }} aria-hidden="true">
+      <text {...LABEL} y={10} fill="var(--text-hint)">
+        {unit}
+      </text>
+      <LightPlot
+        box={{ left: axisWidth, right: axisWidth + plotWidth, top, bottom }}
+        spanS={[fromS, toS]}
+        range={axis.range}
+        isLog={axis.isLog}
+        isStepped={data.stepped}
+        ticks={axis.ticks.map((value) => [value, axis.textOf(value)])}
+        times={ticksS.map((atS) => [atS, "middle"])}
+        lines={lines}
+      >
+        {({ xOf, yOf }) => (
+          <>
+            {data.bands.map(({ id }, index) => (
+              <path
+                key={id}
+                {...bandStyle(id)}
+                fillRule="evenodd"
+                d={traceBand(rows, index, { xOf, yOf }, data.stepped)}
+              />
+            ))}
+            {data.marks.map(({ id, atS, faultUntilS = atS }) => (
+              <path
+                key={id}
+                {...FAULT_BAND}
+                d={`M${xOf(atS)} ${top}H${xOf(faultUntilS)}V${bottom}H${xOf(atS)}`}
+              />
+            ))}
+            {placeMarks({ marks: data.marks, fromS, toS, plotWidth }).map(({ id, atS, label, style, dx }) => (
+              <g key={id}>
+                <path {...style.line} d={`M${xOf(atS)} ${top}V${bottom}`} />
+                {dx !== null && (
+                  <text {...LABEL} {...style.label} x={xOf(atS) + dx} y={top - 5} textAnchor="middle">
+                    {label}
+                  </text>
+                )}
+              </g>
+            ))}
+          </>
+        )}
+      </LightPlot>
+    </svg>
+  );
+});
 
-export function valueAxis({ scale }: ChartData, rows: readonly Row[]): YAxisProps {
-  const { categories } = scale;
-  if (categories !== null) {
-    const ticks = categories.map((_, index) => index);
-    return {
-      domain: [-0.5, categories.length - 0.5],
-      ticks,
-      tickFormatter: (index) => categories[index] ?? "",
-    };
-  }
-  const [low, high] = valueRange(rows);
-  if (scale.kind === "log" && low > 0) {
-    const ticks = decadeTicks(low, high);
-    return { scale: "log", domain: [ticks[0] ?? low, ticks.at(-1) ?? high], ticks, tickFormatter: tickText };
-  }
-  return {
-    domain: scale.zeroBased ? [low < 0 ? "auto" : 0, high < 0 ? 0 : "auto"] : ["auto", "auto"],
-    niceTicks: "snap125",
-    tickFormatter: tickText,
-  };
+/** The areas above both edges of a band. The even-odd rule fills what only one of them covers, which is the band. */
+function traceBand(rows: readonly Row[], index: number, scales: Scales, isStepped: boolean): string {
+  const traceEdge = (side: number): string =>
+    pathOf(
+      rows.map(({ timeS, bands }) => [timeS, bands[index]?.[side] ?? null]),
+      scales,
+      Infinity,
+      isStepped,
+    );
+  return fillTo(0, traceEdge(0) + traceEdge(1));
 }

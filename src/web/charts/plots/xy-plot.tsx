@@ -1,5 +1,5 @@
 /** Lines and dots on two numeric axes. With dots the tooltip names the dot; without, it lists the labelled series. */
-import { memo, type ReactNode } from "react";
+import { memo, type ReactNode, useMemo } from "react";
 import {
   CartesianGrid,
   ComposedChart,
@@ -14,9 +14,11 @@ import {
   XAxis,
   YAxis,
 } from "recharts";
-import type { XyAxis, XyData, XyDot, XySeries } from "../chart-types.ts";
-import { CHART, GRID, LABEL, LINE, TOOLTIP, X_AXIS, Y_AXIS } from "./style.ts";
-import { tickText } from "./ticks.ts";
+import { formatNumber } from "../../widgets/format.ts";
+import type { XyAxis, XyData, XyDot, XyRule, XySeries } from "../chart-types.ts";
+import { labelTick, placeOnAxis } from "../fit-axis.ts";
+import { listTicks } from "../ticks.ts";
+import { CHART, fitAxisWidth, GRID, LABEL, LINE, TOOLTIP, X_AXIS, Y_AXIS } from "./style.ts";
 
 interface XyPlotProps {
   readonly data: XyData;
@@ -25,11 +27,24 @@ interface XyPlotProps {
   readonly onPick: ((id: number) => void) | undefined;
 }
 
+const TICK_DISTANCE_PX = { x: 90, y: 36 } as const;
 const ABOVE = { allowEscapeViewBox: { y: true }, reverseDirection: { y: true } } as const;
 const RULE_LABELS = { x: { position: "top", offset: 8 }, y: { position: "insideBottomRight" } } as const;
 
 export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPlotProps): ReactNode {
-  const { x, y, series, dots, band, columns = [], rules = [], hasTooltipAbove: isAbove } = data;
+  const { x, y, band, columns = [], rules = [], hasTooltipAbove: isAbove } = data;
+  const { series, dots } = useMemo(() => placeOutliers(data), [data]);
+  const points = [...(dots ?? []), ...series.flatMap((one) => one.points)];
+  const xAxis = axisProps(
+    x,
+    points.map((point) => point.x),
+    width / TICK_DISTANCE_PX.x,
+  );
+  const yAxis = axisProps(
+    y,
+    points.map((point) => point.y),
+    height / TICK_DISTANCE_PX.y,
+  );
   const Root = dots === undefined ? ComposedChart : ScatterChart;
   // Without data, recharts draws an axis only if it may keep the given domain.
   const isEmpty = dots?.length === 0;
@@ -38,7 +53,7 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
       <CartesianGrid {...GRID} />
       <XAxis
         {...X_AXIS}
-        {...axisProps(x)}
+        {...xAxis}
         dataKey="x"
         allowDataOverflow={isEmpty}
         allowDuplicatedCategory={false}
@@ -46,14 +61,20 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
           ? {}
           : { height: 38, label: { ...LABEL, value: x.title, position: "insideBottom", offset: 2 } })}
       />
-      <YAxis {...Y_AXIS} {...axisProps(y)} dataKey="y" allowDataOverflow={isEmpty} />
+      <YAxis
+        {...Y_AXIS}
+        {...yAxis}
+        width={fitAxisWidth(yAxis.ticks.map(yAxis.tickFormatter))}
+        dataKey="y"
+        allowDataOverflow={isEmpty}
+      />
       <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
         {y.title}
       </text>
       {band && (
         <ReferenceArea
-          y1={band.from}
-          y2={band.to}
+          y1={placeOnAxis(y, band.from)}
+          y2={placeOnAxis(y, band.to)}
           fill={band.colour}
           fillOpacity={0.25}
           stroke={band.colour}
@@ -66,15 +87,7 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
       {series.map((one) => (
         <Series key={one.id} series={one} />
       ))}
-      {rules.map(({ axis, at, label, dashed }) => (
-        <ReferenceLine
-          key={axis + label}
-          {...{ [axis]: at }}
-          stroke="var(--text)"
-          strokeDasharray={dashed ? "4 3" : "none"}
-          label={{ ...LABEL, ...RULE_LABELS[axis], value: label }}
-        />
-      ))}
+      <Rules rules={rules} />
       {dots === undefined ? null : (
         <>
           <Scatter
@@ -91,21 +104,42 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
         <Tooltip
           {...TOOLTIP}
           cursor={{ stroke: "var(--accent)" }}
-          formatter={(value) => (y.format ?? tickText)(Number(value))}
-          labelFormatter={(value) => `${x.title ?? ""} ${(x.format ?? tickText)(Number(value))}`}
+          formatter={(value) => labelTick({ format: formatNumber, ...y }, Number(value))}
+          labelFormatter={(value) => `${x.title ?? ""} ${(x.format ?? formatNumber)(Number(value))}`}
         />
       ) : null}
     </Root>
   );
 });
 
-function axisProps({ domain, log, ticks, format = tickText }: XyAxis) {
+function Rules({ rules }: { readonly rules: readonly XyRule[] }): ReactNode {
+  return rules.map(({ axis, at, label, dashed }) => (
+    <ReferenceLine
+      key={axis + label}
+      {...{ [axis]: at }}
+      stroke="var(--text)"
+      strokeDasharray={dashed ? "4 3" : "none"}
+      label={{ ...LABEL, ...RULE_LABELS[axis], value: label }}
+    />
+  ));
+}
+
+function placeOutliers({ y: axis, series, dots }: XyData) {
+  const place = <P extends { readonly y: number | null }>(point: P): P =>
+    point.y === null ? point : { ...point, y: placeOnAxis(axis, point.y) };
+  return { series: series.map((one) => ({ ...one, points: one.points.map(place) })), dots: dots?.map(place) };
+}
+
+/** An axis of whole numbers, such as a count of trials, has whole ticks. */
+function axisProps(axis: XyAxis, values: readonly (number | null)[], steps: number) {
+  const { domain, log } = axis;
+  const isWhole = [...domain, ...values].every((value) => value === null || Number.isInteger(value));
   return {
     type: "number",
     domain,
     scale: log === true ? "log" : "linear",
-    tickFormatter: (value: number) => format(value),
-    ...(ticks === undefined ? { allowDecimals: false, niceTicks: "snap125" as const } : { ticks }),
+    ticks: axis.ticks ?? listTicks(...domain, Math.max(5, steps), isWhole),
+    tickFormatter: (value: number) => labelTick(axis, value),
   } as const;
 }
 

@@ -17,9 +17,9 @@ import { listed } from "../../../engine/base/index.ts";
 import { median } from "../../../engine/numeric/index.ts";
 import { hasOneValue, type VariableRange } from "../../../platform/tuning/model/index.ts";
 import type { XyAxis, XyData, XyDot, XySeries } from "../../charts/chart-types.ts";
+import { roundTicks } from "../../charts/ticks.ts";
 import { fitted, textWidth, withoutOverlap } from "../../picture/search/scales.ts";
 import { writeSeconds } from "../../state/virtual-time.ts";
-import { roundTicks } from "../sweep/plot-data.ts";
 
 /** The figures by which trials are ranked. */
 export type Figure = "bad" | "tuned";
@@ -228,7 +228,7 @@ function roundValues({ isLog, isWhole }: SearchVariable, min: number, max: numbe
   const powers = isLog ? decadesOf(min, max) : [];
   const values = isLog
     ? [1, 2, 5].flatMap((digit) => powers.map((power) => Number(`${digit}e${power}`)))
-    : roundTicks([min, max], false);
+    : roundTicks([min, max], 5);
   return values.filter((value) => value > min && value < max && (!isWhole || Number.isInteger(value)));
 }
 
@@ -252,7 +252,7 @@ function figureScale(
   // On the logarithmic axis of a count, zero takes the place of one.
   const ticks = isLog
     ? powers.map((power) => (isCount && power === 0 ? 0 : 10 ** power))
-    : roundTicks(values, isCount);
+    : roundTicks(isCount ? [0, ...values] : values, 5);
   const [first = 0, second = 1] = ticks;
   const scaled = (value: number): number =>
     isLog ? Math.log10(isCount ? value + 1 : value) - (powers[0] ?? 0) : (value - first) / (second - first);

@@ -11,6 +11,7 @@ import { limitText, pointText, resultText } from "../../../analysis/experiments/
 import { variableTitle, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
 import { median } from "../../../engine/numeric/index.ts";
 import type { XyData, XyDot } from "../../charts/chart-types.ts";
+import { fitAxis } from "../../charts/fit-axis.ts";
 
 export interface PlottedRun {
   readonly point: AnsweredPoint;
@@ -31,7 +32,6 @@ export const DOT_COLOURS = {
 } as const;
 /** How the dots of a column's seeds are spread: at most over this share of its width, and at most this many pixels apart. */
 const SPREAD = { share: 0.6, px: 14 } as const;
-const Y_STEPS = 4;
 
 /** All finished runs, in the order of the plot's columns. An index in this list is the id of a dot. */
 export function plottedRuns(answer: SweepAnswer): readonly PlottedRun[] {
@@ -68,11 +68,12 @@ export function plotOf(
   const { points, agents, seeds, result, factors } = answer;
   const columns = [...points, ...agents];
   const limit = result?.limit?.atLeast ?? result?.limit?.atMost;
-  const ticks = roundTicks(
-    [...plotted.flatMap(({ run }) => run.value ?? []), ...(limit === undefined ? [] : [limit])],
-    result?.kind === "total",
-  );
-  const [low = 0, high = 1] = [ticks[0], ticks.at(-1)];
+  const valuesOf = (runs: readonly PlottedRun[]): number[] => runs.flatMap(({ run }) => run.value ?? []);
+  const y = fitAxis(valuesOf(plotted), [
+    ...valuesOf(plotted.filter(({ point }) => point.isBest)),
+    ...(limit === undefined ? [] : [limit]),
+    ...(result?.kind === "total" ? [0] : []),
+  ]);
   const gap = Math.min((SPREAD.px * columns.length) / widthPx, SPREAD.share / seeds.length);
   const dots = plotted.map(({ point, run, caption }, id): XyDot => {
     const isMarked = run.marks.length > 0;
@@ -80,7 +81,7 @@ export function plotOf(
     return {
       ...{ id, label: caption, colour: DOT_COLOURS[kind], radiusPx: seeds.length > 5 ? 4 : 6 },
       x: columns.indexOf(point) + gap * (seeds.indexOf(run.seed) - (seeds.length - 1) / 2),
-      y: run.value ?? high,
+      y: run.value ?? y.domain[1],
       fillOpacity: run.missed.length > 0 ? 0 : 1,
       isCross: isMarked,
       isSelected: id === selected,
@@ -99,7 +100,7 @@ export function plotOf(
       format: (at) => String(columns[at]?.values[0] ?? "agents"),
       title: factor === undefined ? "" : `${variableTitle(factor)}${factor.unit ? ` (${factor.unit})` : ""}`,
     },
-    y: { domain: [low, high], ticks, title: result?.unit ?? "" },
+    y: { ...y, title: result?.unit ?? "" },
     // Choices have no order, so no line joins them.
     series: factor?.choices
       ? []
@@ -110,17 +111,4 @@ export function plotOf(
       band: { from: Math.min(...ofAgents), to: Math.max(...ofAgents), colour: DOT_COLOURS.agents },
     }),
   };
-}
-
-/** Round numbers that enclose the values. A total is drawn from zero, and whole numbers get whole ticks. */
-export function roundTicks(values: readonly number[], isFromZero: boolean): readonly number[] {
-  const all = isFromZero || values.length === 0 ? [0, ...values] : values;
-  const [low, high] = [Math.min(...all), Math.max(...all)];
-  const wanted = (high - low || Math.abs(high) || 1) / Y_STEPS;
-  const decade = 10 ** Math.floor(Math.log10(wanted));
-  const round = decade * ([1, 2, 2.5, 5].find((factor) => factor * decade >= wanted) ?? 10);
-  const step = values.every(Number.isInteger) ? Math.ceil(round) : round;
-  const first = Math.floor(low / step);
-  const count = Math.max(1, Math.ceil(high / step) - first);
-  return Array.from({ length: count + 1 }, (_, i) => Number(((first + i) * step).toPrecision(12)));
 }

@@ -1,6 +1,7 @@
 /** Where values stand in the pictures of a search: a variable along its axis, and a measured figure along the other. */
 
 import type { VariableSpec, VariableValue } from "../../../platform/mabeam/variables/index.ts";
+import { listMultiples, roundAbove } from "../../charts/ticks.ts";
 import { valueText } from "../../variables/variable-values.ts";
 
 export interface VariableAxis {
@@ -92,15 +93,7 @@ export function figureAxis(
   const yOf = (figure: number): number =>
     bottom - (bottom - top) * Math.max(0, Math.min(1, (scaled(figure) - low) / (high - low)));
   const leastStep = (high - low) / Math.max(2, Math.min(4, (bottom - top) / TICK_GAP));
-  const unit = 10 ** Math.floor(Math.log10(leastStep));
-  const step = isLog
-    ? Math.ceil(leastStep - 0.3) || 1
-    : unit * ([1, 2, 5].find((one) => one * unit >= leastStep) ?? 10);
-  const first = Math.ceil(low / step);
-  const ticks = Array.from(
-    { length: Math.max(0, Math.floor(high / step) - first + 1) },
-    (_, at) => (first + at) * step,
-  );
+  const ticks = listMultiples(low, high, isLog ? Math.ceil(leastStep - 0.3) || 1 : roundAbove(leastStep));
   return { yOf, ticks: isLog ? ticks.map((one) => 10 ** one) : ticks };
 }
 

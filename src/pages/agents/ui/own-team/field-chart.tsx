@@ -2,9 +2,10 @@
 
 import { memo, type ReactNode } from "react";
 import { labelAgent, SECOND_US } from "../../../../engine/base/index.ts";
+import { pathOf, type Scales } from "../../../../web/charts/light-plot.tsx";
 import { fitted, textWidth } from "../../../../web/picture/search/scales.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
-import { LinePlot, type PlotLine, pathOf, type Scales } from "../../../shared/ui/line-plot.tsx";
+import { LinePlot, type PlotLine } from "../../../shared/ui/line-plot.tsx";
 import type { ChosenField, FieldLine, OwnTeamData } from "../../view/own-team/assigns.ts";
 import { createColourer } from "./field-colours.ts";
 import { valueText } from "./team-words.ts";

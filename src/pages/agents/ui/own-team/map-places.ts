@@ -1,7 +1,6 @@
 /** Where the agents of the Map stand on its canvas, and how large they are. */
 
 import type { Path, Point } from "../../../../web/picture/geometry.ts";
-import { roundBelow } from "../../../shared/ui/line-plot.tsx";
 import type { MapSpace, OwnRow } from "../../view/own-team/assigns.ts";
 
 interface Size {
@@ -119,15 +118,6 @@ export function frameSpace({ x, y, isBoard }: MapSpace, { width, height }: Size)
       y: box.y + box.height - yUnit * (atY - y[0] + extra / 2),
     });
   return { box, locate, unit };
-}
-
-/** Three to eight round numbers along an axis. */
-export function listTicks([low, high]: MapSpace["x"]): readonly number[] {
-  const step = roundBelow((high - low) / 3 || 1);
-  const first = Math.ceil(low / step);
-  return Array.from({ length: Math.floor(high / step) - first + 1 }, (_, at) =>
-    Number(((first + at) * step).toPrecision(12)),
-  );
 }
 
 /** Agents without a position stand in a column at the left. Those that share a position are moved apart a little, so that each shows. */

@@ -2,6 +2,7 @@
 
 import { memo, type ReactNode, useMemo } from "react";
 import { listedUpTo, pluralize } from "../../../../engine/base/index.ts";
+import { listTicks } from "../../../../web/charts/ticks.ts";
 import { type Path, type Point, pathData, pointOn } from "../../../../web/picture/geometry.ts";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import { textWidth } from "../../../../web/picture/search/scales.ts";
@@ -14,7 +15,6 @@ import { layOutGraph } from "./graph-layout.ts";
 import {
   fitGraph,
   frameSpace,
-  listTicks,
   type MapPlaces,
   placeInSpace,
   routeAround,
@@ -175,8 +175,8 @@ function Axes({
   readonly space: MapSpace;
   readonly frame: SpaceFrame;
 }): ReactNode {
-  const xs = listTicks(space.x).map((value) => ({ value, x: locate(value, 0).x }));
-  const ys = listTicks(space.y).map((value) => ({ value, y: locate(0, value).y }));
+  const xs = listTicks(...space.x, 7).map((value) => ({ value, x: locate(value, 0).x }));
+  const ys = listTicks(...space.y, 7).map((value) => ({ value, y: locate(0, value).y }));
   const grid = [
     ...xs.map(({ x }) => `M${x} ${box.y}v${box.height}`),
     ...ys.map(({ y }) => `M${box.x} ${y}h${box.width}`),

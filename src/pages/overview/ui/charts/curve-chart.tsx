@@ -5,13 +5,8 @@ import { figureText } from "../../../../analysis/tuning/wording.ts";
 import type { UntunedCurves } from "../../../../host/compare-protocol.ts";
 import type { CurvePoint, Quantity } from "../../../../platform/cluster/index.ts";
 import type { TableBaselines } from "../../../../platform/mabeam/scoring/index.ts";
-import {
-  LinePlot,
-  type PlotLimit,
-  type PlotLine,
-  roundBelow,
-  type SpanS,
-} from "../../../shared/ui/line-plot.tsx";
+import { roundTicks } from "../../../../web/charts/ticks.ts";
+import { LinePlot, type PlotLimit, type PlotLine, type SpanS } from "../../../shared/ui/line-plot.tsx";
 import { capitalisedName, METRICS } from "../../../shared/view/messages.ts";
 import type { ChartSubject } from "../../view/overview-chart.ts";
 import type { TuningData } from "../../view/tuning-data.ts";
@@ -132,8 +127,8 @@ export function CurveChart({ curves, spanS }: { readonly curves: Curves; readonl
   const facts = [...lines.map(({ label, figure }) => `${label} ${figure}`), ...(limit ? [limit.label] : [])];
   const [least, most] = values.length === 0 ? [0, 1] : [Math.min(...values), Math.max(...values)];
   const low = Math.min(least, most - RANGE_MIN * (Math.abs(most) || 1));
-  const step = roundBelow((most - low) / 3);
-  const range = [step * Math.floor(low / step), step * Math.ceil(most / step)] as const;
+  const round = roundTicks([low, most], 7);
+  const range = [round[0] ?? low, round.at(-1) ?? most] as const;
   return (
     <LinePlot
       label={`${title} over time`}

@@ -3,6 +3,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { PictureWidth } from "../../../../web/picture/picture.tsx";
+import { segmentsCross } from "../../../../web/picture/segments.ts";
 import { keepBeyond } from "../../../shared/ui/line-plot.tsx";
 import { TrafficChart } from "./traffic-chart.tsx";
 
@@ -45,6 +46,20 @@ test("a dip that a trial causes is named by that trial", () => {
   expect(draw(dip, trials)).toMatch(/line-plot-trial.*>trial of 1</);
   expect(draw(dip, [...trials, { value: 4, span: [1.5, 3.5] }])).toContain(">trial<");
   expect(draw([{}, { capacity: 390 }, {}], trials)).not.toContain("trial");
+});
+
+test("no line crosses the label of a trial, wherever the capacity goes beside it", () => {
+  for (const capacity of [200, 420, 440, 470, 900]) {
+    const beside = { capacity, agreedCapacity: capacity };
+    const markup = draw([beside, beside, { capacity: 190 }, beside, beside, beside]);
+    const [x, y] = /<text x="([\d.]+)" y="([\d.]+)"[^>]*>trial</.exec(markup).slice(1).map(Number);
+    for (const [, path] of markup.matchAll(/data-line="[^"]*" d="([^"]*)/g)) {
+      const corners = [...path.matchAll(/([\d.]+) ([\d.]+)/g)].map(([, a, b]) => ({ x: +a, y: +b }));
+      const diagonals = [-6, 6].map((dy) => ({ a: { x, y: y + dy }, b: { x: x + 26, y: y - dy } }));
+      for (const [at, b] of corners.slice(1).entries())
+        expect(diagonals.some((diagonal) => segmentsCross(diagonal, { a: corners[at], b }))).toBe(false);
+    }
+  }
 });
 
 test("only the part of a line beyond its limit is kept, and no crossing is invented in a gap", () => {

@@ -6,16 +6,11 @@ import { formatCount } from "../../../../analysis/figures/numbers.ts";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
 import { sumBy } from "../../../../engine/numeric/index.ts";
 import type { CurvePoint } from "../../../../platform/cluster/index.ts";
+import { pathOf, type Scales } from "../../../../web/charts/light-plot.tsx";
+import { CHAR_WIDTH_PX, roundBelow } from "../../../../web/charts/ticks.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../../web/picture/tone.ts";
-import {
-  LinePlot,
-  type PlotLine,
-  pathOf,
-  roundBelow,
-  type Scales,
-  type SpanS,
-} from "../../../shared/ui/line-plot.tsx";
+import { ClearLabel, LinePlot, type PlotLine, type SpanS } from "../../../shared/ui/line-plot.tsx";
 import type { TrialSpan } from "../../../shared/view/trial-spans.ts";
 
 type Seconds = readonly TrafficSecond[];
@@ -146,7 +141,7 @@ export const TrafficChart = memo(function TrafficChart(props: TrafficChartProps)
           {overloadedS > 0 && <Overload {...{ steps, scales }} />}
           {late > 0 && <path className="line-plot-late" d={barsPath({ steps, scales }, lateOrFailed)} />}
           {failed > 0 && <Failures {...{ steps, scales }} />}
-          <Dips {...{ steps, scales }} trials={props.trials ?? []} />
+          <Dips {...{ steps, scales, lines }} trials={props.trials ?? []} />
         </>
       )}
     </LinePlot>
@@ -204,9 +199,11 @@ function Overload({ steps, scales }: LayerProps): ReactNode {
 /** What the capacity lost to trials, hanging from its line. The newest dip is named by the value that was tried. */
 function Dips({
   steps,
-  scales: { xOf, yOf },
+  scales,
+  lines,
   trials,
-}: LayerProps & { readonly trials: readonly TrialSpan[] }): ReactNode {
+}: LayerProps & { readonly lines: readonly PlotLine[]; readonly trials: readonly TrialSpan[] }): ReactNode {
+  const { xOf, yOf } = scales;
   const dips = steps.flatMap(({ atS, capacity, dip }) =>
     capacity === null || dip === null ? [] : { atS, capacity, dip },
   );
@@ -217,7 +214,11 @@ function Dips({
     only && more.length === 0 && typeof only.value === "number"
       ? `trial of ${figureText(only.value, "")}`
       : "trial";
-  const [x, y] = [xOf(newest.atS), yOf(newest.capacity)];
+  const [left, right, width] = [xOf(newest.atS - 1), xOf(newest.atS), CHAR_WIDTH_PX * text.length];
+  const [top, bottom] = [yOf(newest.capacity), yOf(newest.dip)];
+  const places = [top - 10, bottom + 10, (top + bottom) / 2].flatMap((y) =>
+    [right - width, left, left - width - 4, right + 4].map((x) => ({ x, y })),
+  );
   return (
     <>
       <path
@@ -229,13 +230,7 @@ function Dips({
           )
           .join("")}
       />
-      <Label
-        at={{ x, y: y < yOf(Infinity) + OVERLOAD_LABEL.height ? yOf(newest.dip) + 10 : y - 10 }}
-        anchor={x - xOf(0) < 2 * OVERLOAD_LABEL.width ? "middle" : "end"}
-        tone="vote"
-      >
-        {text}
-      </Label>
+      <ClearLabel tone="vote" {...{ text, places, lines, scales }} />
     </>
   );
 }

@@ -2,7 +2,7 @@
 
 import type { CSSProperties } from "react";
 import type { Happening, Row, Span } from "../../../../host/assigns/board.ts";
-import { CHAR_WIDTH_PX } from "../../../../web/charts/plots/ticks.ts";
+import { CHAR_WIDTH_PX, roundTicks } from "../../../../web/charts/ticks.ts";
 
 export function shareOf([fromS, toS]: Span, atS: number): number {
   return Math.min(1, Math.max(0, (atS - fromS) / (toS - fromS)));
@@ -16,11 +16,10 @@ export function boxOf(axis: Span, [fromS, toS]: Span): CSSProperties {
   return { left: percent(shareOf(axis, fromS)), width: percent(shareOf(axis, toS) - shareOf(axis, fromS)) };
 }
 
-function roundedUp(value: number): number {
-  if (value <= 0) return 0;
-  const decade = 10 ** Math.floor(Math.log10(value));
-  return decade * ([1, 1.2, 1.5, 2, 3, 4, 5, 6, 8].find((step) => step * decade >= value) ?? 10);
-}
+const roundedUp = (value: number): number => (value <= 0 ? 0 : (roundTicks([0, value], 15).at(-1) ?? value));
+
+/** The margin left of a row has room for seven characters. A longer tick label stands inside the plot. */
+export const fitsMargin = (label: string): boolean => label.length <= 7;
 
 /** A figure's axis includes zero and its limit. A variable's spans its values, with room above for the labels of trials. */
 export function scaleOf(
@@ -46,6 +45,9 @@ export function scaleOf(
   };
 }
 
+/** The labels of marks are bold. */
+const LABEL_CHAR_PX = CHAR_WIDTH_PX + 0.3;
+
 interface MarkLabel {
   readonly mark: Happening;
   readonly level: number;
@@ -54,7 +56,7 @@ interface MarkLabel {
   readonly toPx: number;
 }
 
-/** Puts each label beside its line on the lowest free level, actions first. One that fits nowhere is left out. */
+/** Puts each label beside its line on the lowest free level, actions first. One that fits nowhere is left out. Pixels are those of text of the usual size. */
 export function placeLabels(
   marks: readonly Happening[],
   axis: Span,
@@ -65,7 +67,7 @@ export function placeLabels(
   for (const mark of marks.toSorted((a, b) => Number(b.kind === "action") - Number(a.kind === "action"))) {
     const [atPx, lengthPx] = [
       widthPx * shareOf(axis, mark.atS),
-      CHAR_WIDTH_PX * (mark.label?.length ?? 0) + 10,
+      LABEL_CHAR_PX * (mark.label?.length ?? 0) + 10,
     ];
     const before = { isBefore: true, fromPx: atPx - lengthPx, toPx: atPx };
     const after = { isBefore: false, fromPx: atPx, toPx: atPx + lengthPx };

@@ -6,12 +6,13 @@ import type { Board, Line, Row, Span } from "../../../../host/assigns/board.ts";
 import type { RunCurves } from "../../../../host/compare-protocol.ts";
 import { useGhost } from "../../../../web/charts/ghost.ts";
 import { LazyPlot } from "../../../../web/charts/lazy-plot.tsx";
-import { pathOf, runsOf } from "../../../../web/charts/plots/paths.ts";
+import { fillTo, pathOf } from "../../../../web/charts/light-plot.tsx";
 import type { RowPlotLine } from "../../../../web/charts/plots/row-plot.tsx";
-import { CHAR_WIDTH_PX } from "../../../../web/charts/plots/ticks.ts";
 import { GHOST_STYLE, type SeriesStyle, seriesStyle } from "../../../../web/charts/series-style.ts";
+import { CHAR_WIDTH_PX } from "../../../../web/charts/ticks.ts";
+import { useTextScale } from "../../../../web/charts/use-width.ts";
 import { useContainerSize } from "../../../../web/widgets/use-container-size.ts";
-import { boxOf, percent, scaleOf, shareOf } from "./geometry.ts";
+import { boxOf, fitsMargin, percent, scaleOf, shareOf } from "./geometry.ts";
 import { covers, figureText, isWorking, ROLE_WORDS } from "./readings.ts";
 
 interface PlotProps {
@@ -57,6 +58,7 @@ export const LinePlot = memo(function LinePlot({
 }: LinePlotProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const size = useContainerSize(box, true);
+  const textScale = useTextScale(box, size?.width ?? 0);
   const ghost = useGhost(useCallback((curves: RunCurves) => ghostOf(curves, row), [row]));
   const { ticks, heightOf } = useMemo(() => scaleOf(row, ghost?.lines[0]?.values ?? []), [row, ghost]);
   const lines = useMemo((): readonly RowPlotLine[] => {
@@ -86,7 +88,7 @@ export const LinePlot = memo(function LinePlot({
     <div className="board-plot" ref={box}>
       {ticks.map((value) => (
         <div key={value} className="board-tick" style={at(value)} aria-hidden="true">
-          <span>{figureText(row, value)}</span>
+          <span data-inside={!fitsMargin(figureText(row, value))}>{figureText(row, value)}</span>
         </div>
       ))}
       {size && (
@@ -94,8 +96,8 @@ export const LinePlot = memo(function LinePlot({
           height={size.height}
           isDrawnOffScreen
           isPlottedLive
-          sketch={({ RowSketch }, width) => (
-            <RowSketch {...{ lines, width }} height={size.height} isStepped={row.variable !== undefined} />
+          sketch={({ LightRowPlot }, width) => (
+            <LightRowPlot {...{ lines, width }} height={size.height} isStepped={row.variable !== undefined} />
           )}
         >
           {({ RowPlot }, width) => (
@@ -109,7 +111,7 @@ export const LinePlot = memo(function LinePlot({
       {row.limit?.label && <div className="board-limit" style={at(row.limit.value)} />}
       {ghost && <span className="board-note">dashed: run B</span>}
       {size && <Dots {...{ row, span, heightOf }} {...size} />}
-      {size && <Trials {...{ row, span, heightOf, labelsEachTrial }} {...size} />}
+      {size && <Trials {...{ row, span, heightOf, labelsEachTrial, textScale }} {...size} />}
     </div>
   );
 });
@@ -117,9 +119,9 @@ export const LinePlot = memo(function LinePlot({
 /** Colours the area between a line and its upper limit. */
 function Excess({ points, limit }: Pick<RowPlotLine, "points"> & { readonly limit: number }): ReactNode {
   if (!points.some(({ y }) => y !== null && y > limit)) return null;
-  const runs = runsOf(
-    points.map(({ x, y }) => (y === null ? null : [1_000 * x, 1_000 * (1 - y)])),
-    false,
+  const line = pathOf(
+    points.map(({ x, y }) => [x, y]),
+    { xOf: (x) => 1_000 * x, yOf: (y) => 1_000 * (1 - y) },
   );
   const visible = 1 - limit;
   return (
@@ -130,7 +132,7 @@ function Excess({ points, limit }: Pick<RowPlotLine, "points"> & { readonly limi
       style={{ height: percent(visible) }}
       aria-hidden="true"
     >
-      <path d={runs.map((run) => `${pathOf([run])}V1000H${run[0]?.[0]}`).join("")} />
+      <path d={fillTo(1_000, line)} />
     </svg>
   );
 }
@@ -170,7 +172,8 @@ function Trials({
   width,
   height,
   labelsEachTrial,
-}: TrialsProps & { readonly labelsEachTrial: boolean | undefined }): ReactNode {
+  textScale,
+}: TrialsProps & { readonly labelsEachTrial: boolean | undefined; readonly textScale: number }): ReactNode {
   const taken: { readonly xPx: number; readonly yPx: number; readonly halfPx: number }[] = [];
   return row.variable?.trials
     .toSorted((a, b) => b.value - a.value)
@@ -181,14 +184,21 @@ function Trials({
       const places = values.map((value) => height * heightOf(value));
       const isApart =
         labelsEachTrial &&
-        places.every((place, at) => place - (places[at - 1] ?? -Infinity) > 1.4 * LABEL_HEIGHT_PX);
+        places.every(
+          (place, at) => place - (places[at - 1] ?? -Infinity) > 1.4 * textScale * LABEL_HEIGHT_PX,
+        );
       const text = (isApart ? [trial.value] : values).map((value) => figureText(row, value)).join(", ");
       const xPx = width * shareOf(span, (trial.span[0] + trial.span[1]) / 2);
-      const [yPx, halfPx] = [height * heightOf(trial.value), (text.length * CHAR_WIDTH_PX) / 2 + 2];
+      const [yPx, halfPx] = [
+        height * heightOf(trial.value),
+        (textScale * text.length * CHAR_WIDTH_PX) / 2 + 2,
+      ];
       const fits =
         (isApart || together.every(({ value }) => value <= trial.value)) &&
         taken.every(
-          (other) => Math.abs(other.xPx - xPx) > other.halfPx + halfPx || other.yPx - yPx > LABEL_HEIGHT_PX,
+          (other) =>
+            Math.abs(other.xPx - xPx) > other.halfPx + halfPx ||
+            other.yPx - yPx > textScale * LABEL_HEIGHT_PX,
         );
       taken.push({ xPx, yPx, halfPx });
       return (

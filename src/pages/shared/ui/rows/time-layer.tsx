@@ -3,8 +3,8 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useState } from "react";
 import type { Board, Span } from "../../../../host/assigns/board.ts";
 import { rangeAround } from "../../../../host/board/params.ts";
-import { timeTicks } from "../../../../web/charts/plots/ticks.ts";
-import { useWidth } from "../../../../web/charts/use-width.ts";
+import { timeTicks } from "../../../../web/charts/ticks.ts";
+import { useTextScale, useWidth } from "../../../../web/charts/use-width.ts";
 import { boxOf, percent, placeLabels, shareOf } from "./geometry.ts";
 import { OWN_EFFECT_S, timeText } from "./readings.ts";
 
@@ -87,6 +87,7 @@ export function TimeLayer(props: TimeLayerProps): ReactNode {
   const { board, cursorS, valueText } = props;
   const { span, nowS, latestS } = board;
   const { ref, width } = useWidth<HTMLDivElement>();
+  const textScale = useTextScale(ref, width);
   const { handlers, selected } = usePointer(props);
   // A forced value has the mark of its action.
   const isEcho = ({ atS, isUnvoted }: Board["happenings"][number]): boolean =>
@@ -100,7 +101,8 @@ export function TimeLayer(props: TimeLayerProps): ReactNode {
     ).values(),
   ];
   const isAtCursor = (atS: number): boolean =>
-    cursorS !== null && width * Math.abs(shareOf(span, atS) - shareOf(span, cursorS)) < CURSOR_CLEARANCE_PX;
+    cursorS !== null &&
+    width * Math.abs(shareOf(span, atS) - shareOf(span, cursorS)) < textScale * CURSOR_CLEARANCE_PX;
   const at = (atS: number) => ({ left: percent(shareOf(span, atS)) });
   return (
     <div
@@ -125,7 +127,7 @@ export function TimeLayer(props: TimeLayerProps): ReactNode {
       {marks.map(({ atS, kind, label }) => (
         <div key={`${atS} ${label}`} className="board-mark" data-kind={kind} style={at(atS)} />
       ))}
-      {placeLabels(marks, span, width, width < NARROW_PX ? [0, 1, 2] : [0, 1]).map(
+      {placeLabels(marks, span, width / textScale, width < NARROW_PX ? [0, 1, 2] : [0, 1]).map(
         ({ mark: { atS, kind, label }, level, isBefore }) => (
           <span
             key={`${atS} ${label}`}

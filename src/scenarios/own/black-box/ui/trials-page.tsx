@@ -4,6 +4,7 @@ import { type ReactNode, useMemo } from "react";
 import type { StudyData, TrialData } from "../../../../analysis/tuning/study-data.ts";
 import { ChartFigure } from "../../../../web/charts/chart-figure.tsx";
 import type { XyData } from "../../../../web/charts/chart-types.ts";
+import { fitAxis } from "../../../../web/charts/fit-axis.ts";
 import { XyChart } from "../../../../web/charts/xy-chart.tsx";
 import type { PageProps } from "../../../../web/page.ts";
 import { Card, Page } from "../../../../web/parts/page.tsx";
@@ -126,17 +127,15 @@ function columnsOf(parameters: readonly string[]): readonly Column<TrialData>[] 
 function historyOf({ trials, trialsMax, direction }: StudyData): XyData {
   const results = trials.flatMap(({ number, value }) => (value === null ? [] : [{ x: number, y: value }]));
   const values = results.length === 0 ? [0] : results.map(({ y }) => y);
-  const [low, high] = [Math.min(...values), Math.max(...values)];
   const better = direction === "minimize" ? Math.min : Math.max;
   let best = values[0] as number;
   const points = results.map(({ x, y }) => {
     best = better(best, y);
     return { x, y: best };
   });
-  const unit = 10 ** Math.floor(Math.log10(high - low || 1));
   return {
     x: { title: "trial", domain: [0, trialsMax] },
-    y: { title: "value", domain: [Math.floor(low / unit) * unit, (Math.floor(high / unit) + 1) * unit] },
+    y: { title: "value", ...fitAxis(values, [best]) },
     series: [
       { id: "best", label: "Best so far", kind: "step", points, colour: "var(--series-1)", widthPx: 2 },
     ],

@@ -1,6 +1,7 @@
 /** Chooses the time range of a lab's history, and places the labels that fit. */
 
 import type { LabAssigns } from "../../../../host/assigns/lab.ts";
+import { listMultiples, roundAbove } from "../../../../web/charts/ticks.ts";
 import type { Entry } from "./entries.ts";
 
 export interface Range {
@@ -81,10 +82,7 @@ export function scaleOf({ fromUs, toUs }: Range, left: number, right: number): S
 /** Round milliseconds, at least 90 pixels apart. */
 export function ticksOf({ fromUs, toUs }: Range, { left, right }: Scale): readonly number[] {
   const leastUs = Math.max(1_000, (90 * (toUs - fromUs)) / (right - left));
-  const power = 10 ** Math.floor(Math.log10(leastUs));
-  const stepUs = power * ([1, 2, 5].find((factor) => factor * power >= leastUs) ?? 10);
-  const first = Math.ceil(fromUs / stepUs);
-  return Array.from({ length: Math.floor(toUs / stepUs) - first + 1 }, (_, i) => (first + i) * stepUs);
+  return listMultiples(fromUs, toUs, roundAbove(leastUs));
 }
 
 /** Centres a text on `anchor` as far as the plot allows. A long one loses its middle, since a result is at the end. */

@@ -1,5 +1,6 @@
 /** The geometry of the conflict's picture: its size, its axes, and room for its texts. */
 
+import { listMultiples, roundAbove } from "../../../../../web/charts/ticks.ts";
 import type { Point } from "../../../../../web/picture/geometry.ts";
 import { textWidth } from "../../../../../web/picture/search/scales.ts";
 
@@ -66,13 +67,12 @@ export interface Axis {
 export function axisFor(levels: readonly number[], from: number, to: number): Axis {
   const [least, most] = [1.25 * Math.min(0, ...levels), 1.25 * Math.max(0, ...levels)];
   const span = most - least || 1;
-  const unit = 10 ** Math.floor(Math.log10(span / 5));
-  const gap = unit * ([1, 2, 5].find((one) => 5 * one * unit >= span) ?? 10);
+  const gap = roundAbove(span / 5);
   const [first, last] = [Math.floor(least / gap), Math.ceil((least + span) / gap)];
   const [min, max, step] = [first * gap, last * gap, gap / 10];
   return {
     ...{ min, max, step },
-    ticks: Array.from({ length: last - first + 1 }, (_, at) => (first + at) * gap),
+    ticks: listMultiples(min, max, gap),
     placeOf: (level) => from + ((to - from) * (level - min)) / (max - min),
     levelAt(place) {
       const level = min + (max - min) * Math.max(0, Math.min(1, (place - from) / (to - from)));
