@@ -18,7 +18,7 @@ async function compareLearningRate(page: Page, value: string): Promise<void> {
   await expect(panel.getByLabel("Change in B")).toContainText("The quorum is one server too small");
   await panel.getByLabel("Value in B").fill(value);
   await panel.getByRole("button", { name: "Compare", exact: true }).click();
-  await expect(panel.getByText("Both runs have reached the current time.")).toBeVisible();
+  await expect(panel.getByText(/^Compared up to /)).toBeVisible();
 }
 
 test("another learning rate: the table differs, the first difference is jumped to, ghost lines stay", {

@@ -75,7 +75,7 @@ test("a link has the hash of the command line, also in a new worker, in Measure 
   const compare = page.getByRole("main", { name: "Compare" });
   await compare.getByLabel("Change in B").selectOption("feature federated");
   await compare.getByRole("button", { name: "Compare", exact: true }).click();
-  await expect(compare.getByText("Both runs have reached the current time.")).toBeVisible();
+  await expect(compare.getByText(/^Compared up to /)).toBeVisible();
   await expect(compare.getByRole("row", { name: "Features federated+serving serving" })).toBeVisible();
   await page.keyboard.press("Escape");
 

@@ -84,7 +84,7 @@ test("a comparison is there after a reload and in a second tab, until it is stop
   await panel(page).getByLabel("Value in B").fill("77");
   await panel(page).getByRole("button", { name: "Compare", exact: true }).click();
   const expectComparison = async (tab: Page): Promise<void> => {
-    await expect(panel(tab).getByText("Both runs have reached the current time.")).toBeVisible();
+    await expect(panel(tab).getByText(/^Compared up to /)).toBeVisible();
     await expect(panel(tab).getByRole("row", { name: /Seed 1 77/i })).toBeVisible();
     await expect(panel(tab).getByLabel("Value in B")).toHaveValue("77");
   };

@@ -24,6 +24,7 @@ import {
   compareUntuned,
   comparisonLines,
   type UntunedComparison,
+  whyNoBestFixed,
   whyNotComparable,
 } from "./compare-untuned.ts";
 import { printLog } from "./elixir-log.ts";
@@ -64,6 +65,9 @@ ${PLAN_USAGE}
                     and the levels are goals: { tuned, untuned }, each a list of { name, unit, limit, level, breaches }.
                     A team of your own beside a service is also compared with the built-in tuner, as lateOrFailed:
                     { team, builtIn, untuned }, or else by the service's counters: [{ id, title, tuned, untuned }]
+  --best-fixed      as --compare-untuned, and also search for the fixed value of the live variable that loses the fewest
+                    requests. Of several live variables it takes the service's main one. It repeats the run 10 to 20 times.
+                    With --json it is bestFixed: { variable, value, unit, lost: { tuned, untuned, fixed }, breaksConstraint, tried }
   --verbose         list every invariant, and all output of an Elixir application
   --json            print one JSON object (docs/reference/formats.md#run-result)
 
@@ -72,7 +76,7 @@ usage error or ExUnit tests that had not finished at the end.`;
 
 const OPTIONS = planOptions({
   values: [],
-  flags: ["json", "summary", "details", "compare-untuned", "verbose", "no-checks"],
+  flags: ["json", "summary", "details", "compare-untuned", "best-fixed", "verbose", "no-checks"],
 });
 
 export const runCommand: CommandBody = {
@@ -84,7 +88,8 @@ export const runCommand: CommandBody = {
     if (!parsed.ok) return fail(parsed.error);
     const plan = await planOf(parsed.value);
     if (!plan.ok) return fail(plan.error);
-    const { flags } = parsed.value;
+    const flags = new Set(parsed.value.flags);
+    if (flags.has("best-fixed")) flags.add("compare-untuned");
     const { id, summarize } = plan.value.scenario;
     if (asksForSummary(flags) && summarize === undefined)
       return fail(`--summary: the scenario ${id} has no summary`);
@@ -116,11 +121,18 @@ function hasElixirLog({ scenario, parameters }: Plan): boolean {
   return printsWhileRunning && isElixirFile(fileNameOf(codeIn(parameters) ?? ""));
 }
 
+function whyRefused(run: Run, plan: Plan, flags: ReadonlySet<string>): string | undefined {
+  if (!flags.has("compare-untuned")) return undefined;
+  const seeksBest = flags.has("best-fixed");
+  const problem = whyNotComparable(run) ?? (seeksBest ? whyNoBestFixed(plan) : undefined);
+  return problem && `--${seeksBest ? "best-fixed" : "compare-untuned"}: ${problem}`;
+}
+
 async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> {
   const isSampled = plan.scenario.features !== undefined && asksForSummary(flags) && !flags.has("json");
   const run = openPlan(plan, { checks: !flags.has("no-checks"), isLean: true, isSampled });
-  const problem = flags.has("compare-untuned") ? whyNotComparable(run) : undefined;
-  if (problem !== undefined) return fail(`--compare-untuned: ${problem}`);
+  const problem = whyRefused(run, plan, flags);
+  if (problem !== undefined) return fail(problem);
   const stream = flags.has("json") ? process.stderr : process.stdout;
   const endLog = hasElixirLog(plan)
     ? await printLog(run, (line) => stream.write(line), flags.has("verbose"))
@@ -143,7 +155,9 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
     !flags.has("json") &&
     world.scenario.trainedModel !== undefined &&
     Boolean(plan.parameters["data" satisfies keyof PlatformParameters]);
-  const comparison = flags.has("compare-untuned") ? compareUntuned(run, plan) : undefined;
+  const comparison = flags.has("compare-untuned")
+    ? compareUntuned(run, plan, flags.has("best-fixed"))
+    : undefined;
   const read = tryReading(world, () => {
     const summary = hasSummary || hasScore ? world.scenario.summarize?.(world.nodes, world) : undefined;
     if (summary === undefined || flags.has("json")) return { summary };
@@ -185,8 +199,14 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   return text.isUnfinished ? 2 : 0;
 }
 
-function comparisonFields({ costs, goals, lateOrFailed, counters }: UntunedComparison): object {
-  return { comparison: costs, goals, lateOrFailed, counters: counters.length > 0 ? counters : undefined };
+function comparisonFields({ costs, goals, lateOrFailed, counters, bestFixed }: UntunedComparison): object {
+  return {
+    comparison: costs,
+    goals,
+    lateOrFailed,
+    counters: counters.length > 0 ? counters : undefined,
+    bestFixed,
+  };
 }
 
 function comparedLines(run: Run, comparison: UntunedComparison, { searchCommand }: Plan): string[] {

@@ -20,11 +20,16 @@ export function recordBandRun(
   return { seconds, ...(problem !== undefined && { problem }) };
 }
 
-export function computeBandRecords(source: RunSource, question: BandQuestion): BandRecords {
+export function computeBandRecords(
+  source: RunSource,
+  question: BandQuestion,
+  onStart?: (run: BandRun) => void,
+): BandRecords {
   const records: Record<string, VariantRecord> = {};
   for (;;) {
     const [next] = planBand(question, records).pending;
     if (next === undefined) return records;
+    onStart?.(next);
     records[next.id] = recordBandRun(source, question, next);
   }
 }

@@ -1,9 +1,10 @@
 /** One row of the comparison: the user's run, repeated under one protocol. */
 
 import type { JobHost } from "../../analysis/experiments/feature-job.ts";
-import { runOptionsOf } from "../../analysis/experiments/open-order.ts";
 import type { RunOrder } from "../../analysis/experiments/order.ts";
-import { Run } from "../../analysis/run/run.ts";
+import type { Run } from "../../analysis/run/run.ts";
+import { runVariant } from "../../analysis/variants/run-variant.ts";
+import { varyRun } from "../../analysis/variants/variation.ts";
 import { assert, SECOND_US } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import {
@@ -45,23 +46,22 @@ export function runComparisonJob(
   job: ComparisonJob,
   { scenario = platform, resources }: JobHost,
 ): ComparisonRow {
-  const { protocol, inputs, seconds } = job;
-  const options = runOptionsOf(scenario, { ...job, parameters: { ...job.parameters, protocol } }, resources);
-  assert(options.ok, options.ok ? "" : options.error);
-  const run = new Run({ ...options.value, inputs, isLean: true });
-  run.goOn();
+  const { protocol, seconds } = job;
   // Read every second, because nodes trace only their newest sessions, and forget them in a crash.
   const sessions = new Map<number, SessionReading>();
   let missedS = 0;
-  for (let second = 1; second <= seconds; second++) {
-    run.advance(second * SECOND_US, Number.POSITIVE_INFINITY);
-    if (readObjectives(run.world.nodes).some(({ status }) => status === "missed")) missedS++;
-    for (const session of readSessions(run.world.nodes)) {
+  const onSecond = ({ world }: Run): void => {
+    if (readObjectives(world.nodes).some(({ status }) => status === "missed")) missedS++;
+    for (const session of readSessions(world.nodes)) {
       const known = sessions.get(session.number);
       const isForgotten = known?.isDecided === true && known.messages.length > session.messages.length;
       if (!isForgotten) sessions.set(session.number, session);
     }
-  }
+  };
+  const variant = varyRun(job, { kind: "parameter", name: "protocol", value: protocol });
+  const ended = runVariant({ scenario, resources }, variant, seconds * SECOND_US, { checks: true, onSecond });
+  assert(ended.ok, ended.ok ? "" : ended.error);
+  const run = ended.value;
   const team = readTeam(run.world.nodes);
   const all = [...sessions.values()];
   return {

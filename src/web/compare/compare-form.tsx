@@ -24,7 +24,7 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
   const branches = useOtherBranches();
   const features = useRun((run) => run.features) ?? null;
   const groups = choiceGroups(a, choices, branches, features);
-  const shown = compared && choiceOf(compared, features);
+  const shown = compared && choiceOf(compared, features, a?.inputs ?? []);
   const [chosen, setChosen] = useFollowing(shown?.id ?? null);
   const [typed, setTyped] = useFollowing(shown?.value ?? null);
   const [problem, setProblem] = useState<string | null>(null);
@@ -35,7 +35,7 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
   const problemId = useId();
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const variation = variationOf(choice, value, branches, features);
+    const variation = variationOf(choice, value, branches, features, a?.inputs);
     if (typeof variation === "string") return setProblem(variation);
     setProblem(null);
     // The default choice changes when the parameters arrive; the form keeps showing what is being compared.

@@ -12,7 +12,7 @@ import { SECOND_US } from "../../engine/base/index.ts";
 import type { CompareFacts, DivergenceFacts } from "../../host/compare-protocol.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { useSession } from "../shell/session-context.tsx";
-import { specDifferences } from "../state/compare-messages.ts";
+import { inputTitle, specDifferences } from "../state/compare-messages.ts";
 import {
   type CompareStage,
   compareStore,
@@ -66,13 +66,14 @@ export function ComparePanel() {
 
 function CompareTools({ comparison }: { readonly comparison: ComparisonActions }) {
   const stage = useCompare((state) => state.stage);
+  const atUs = useCompare((state) => state.facts?.atUs ?? 0);
   const b = useCompare((state) => state.b);
   const areGhostsOn = useCompare((state) => state.areGhostsOn);
   const isSideBySide = useCompare((state) => state.isSideBySide);
   return (
     <div className="compare-tools">
       <p className="hint" role="status">
-        {stageText(stage)}
+        {stageText(stage, atUs)}
       </p>
       {b === null ? null : (
         <>
@@ -100,24 +101,27 @@ function CompareTools({ comparison }: { readonly comparison: ComparisonActions }
   );
 }
 
-function stageText(stage: CompareStage): string {
+function stageText(stage: CompareStage, atUs: number): string {
   switch (stage.kind) {
     case "idle":
       return "";
     case "running":
       return `Running both: ${stage.percent}%`;
     case "ready":
-      return "Both runs have reached the current time.";
+      return `Compared up to ${formatSeconds(atUs / SECOND_US)}.`;
     case "problem":
       return stage.text;
   }
 }
 
 /** What the clients got is the result of a comparison, so it comes first. It names its time, because both runs may still be catching up. */
-function FailedRequests({ facts, isOmitted }: { readonly facts: CompareFacts; readonly isOmitted: boolean }) {
+function FailedRequests({ facts }: { readonly facts: CompareFacts }) {
+  const variation = useCompare((state) => state.variation);
   const row = facts.rows.find(({ id }) => id === "clients.failed");
   if (row === undefined) return null;
-  const counts = `${formatCount(row.a)} in this run (A), and ${formatCount(row.b)} ${isOmitted ? "without that action" : "with the change"} (B)`;
+  const change =
+    variation?.kind === "without_input" ? `without “${inputTitle(variation.input)}”` : "with the change";
+  const counts = `${formatCount(row.a)} in this run (A), and ${formatCount(row.b)} ${change} (B)`;
   return (
     <p className="compare-result">{`${row.title}, up to ${formatSeconds(facts.atUs / SECOND_US)}: ${counts}.`}</p>
   );
@@ -139,7 +143,7 @@ function CompareBody({ comparison }: { readonly comparison: ComparisonActions })
       <div className="compare-empty">
         <EmptyState
           title="No comparison yet"
-          reason="Choose what to change in B and press Compare. Both runs are simulated in a background worker, up to the current time."
+          reason="Choose what to change in B and press Compare. Both runs are simulated in a background worker, as far as this one has been played."
         />
       </div>
     );
@@ -154,7 +158,7 @@ function CompareBody({ comparison }: { readonly comparison: ComparisonActions })
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
     <section className="compare-body" tabIndex={0} aria-label="Comparison">
       <div className="compare-facts">
-        {facts && <FailedRequests facts={facts} isOmitted={b.inputs.length < a.inputs.length} />}
+        {facts && <FailedRequests facts={facts} />}
         <SpecTable differences={differences} />
         {facts === null ? (
           <p className="hint compare-hint">Waiting for the first results.</p>

@@ -17,6 +17,7 @@ import { EMPTY_RUN } from "../state/run-store.ts";
 import { ComparePanel } from "./compare-panel.tsx";
 import { changeText, DifferenceTable, relativeText } from "./difference-table.tsx";
 import { DivergenceNote } from "./divergence-note.tsx";
+import { migrateVariation } from "./saved-comparison.ts";
 import { choiceGroups, otherBranches, suggestedValue, variationOf, wordsFor } from "./variation-choice.ts";
 
 afterEach(() => {
@@ -95,9 +96,18 @@ describe("what may be different in B", () => {
       name: "learningRate",
       value: 0.05,
     });
-    expect(variationOf("input 0", "")).toEqual({ kind: "without_input", index: 0 });
+    expect(variationOf("input 0", "", [], null, a.inputs)).toEqual({
+      kind: "without_input",
+      input: a.inputs[0],
+    });
     expect(variationOf("seed", "-1")).toMatch(/is not a seed/);
     expect(variationOf("parameter learningRate", "")).toMatch(/Enter a value/);
+  });
+
+  test("is migrated where 0.7.0 saved a left-out action by its place", () => {
+    const today = { kind: "without_input", input: a.inputs[0] } as const;
+    expect(migrateVariation({ kind: "without_input", index: 0 }, a.inputs)).toEqual(today);
+    expect(migrateVariation(today, [])).toBe(today);
   });
 });
 

@@ -4,12 +4,14 @@
  * Invariant: a tab has at most one saved comparison, which goes when the comparison is stopped.
  */
 
+import type { Variation } from "../../analysis/variants/variation.ts";
 import { isReference } from "../../engine/world/attachments.ts";
+import type { InputRecord } from "../../engine/world/input.ts";
 import type { Item } from "../saved/items.ts";
 import { followChosen, identifyRun } from "../saved/measurements.ts";
 import { deleteWork, findItemsUnder, listWork, loadSavedFile, saveItem } from "../saved/saved-work.ts";
 import { recall, remember, tabId } from "../saved/tab.ts";
-import { type CompareState, compareStore, type Variation } from "../state/compare-store.ts";
+import { type CompareState, compareStore } from "../state/compare-store.ts";
 import type { Comparison } from "../state/comparison.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
@@ -22,12 +24,23 @@ interface SavedComparison {
 
 const KEY = "comparison";
 
+/** Up to 0.7.0, a left-out action was stored as its place among the run's inputs. */
+export function migrateVariation(
+  stored: Variation | { readonly kind: "without_input"; readonly index: number },
+  inputs: readonly InputRecord[],
+): Variation | undefined {
+  if (!("index" in stored)) return stored;
+  const input = inputs[stored.index];
+  return input && { kind: "without_input", input };
+}
+
 export function keepComparison(session: Session, comparison: Comparison): void {
   // An embedded page has no list to delete it from.
   if (uiStore.getState().display.frame === "embed") return;
   const resume = async ({ files, data }: Item): Promise<void> => {
     await Promise.all(files.map(loadSavedFile));
-    await comparison.start((data as SavedComparison).variation);
+    const variation = migrateVariation((data as SavedComparison).variation, session.client.inputs());
+    if (variation !== undefined) await comparison.start(variation);
   };
   let hasStopped = false;
   const isWanted = (): boolean => {

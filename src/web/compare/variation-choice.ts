@@ -1,11 +1,11 @@
 /** The changes that the compare form offers for run B, and the parsing of a choice and its value. */
 
+import { isSameInput, type Variation } from "../../analysis/variants/variation.ts";
 import { hasOwnTeam } from "../../catalog/folders.ts";
 import { defaultsOf } from "../../engine/world/parameter-defaults.ts";
 import type { ActiveFeature, TimelineAssigns } from "../../host/assigns/views.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
 import { inputTitle } from "../state/compare-messages.ts";
-import type { Variation } from "../state/compare-store.ts";
 import { addedFeatures, featureChoices, toggled } from "../state/feature-choices.ts";
 import { parseSeed } from "../state/url-state.ts";
 
@@ -101,6 +101,7 @@ export function variationOf(
   value: string,
   branches: readonly OtherBranch[] = [],
   features: readonly ActiveFeature[] | null = null,
+  inputs: RunSpec["inputs"] = [],
 ): Variation | string {
   const [kind, name = ""] = id.split(" ");
   if (kind === "seed") {
@@ -110,7 +111,10 @@ export function variationOf(
   if (kind === "branch")
     return branches.find((branch) => branch.id === name) ?? "This branch no longer exists.";
   if (kind === "feature") return { kind: "features", features: toggled(addedFeatures(features ?? []), name) };
-  if (kind === "input") return { kind: "without_input", index: Number(name) };
+  if (kind === "input") {
+    const input = inputs[Number(name)];
+    return input ? { kind: "without_input", input } : "This run no longer has that action.";
+  }
   if (kind === "bug") return { kind: "bug", id: name };
   const text = value.trim();
   if (text === "") return "Enter a value for the parameter.";
@@ -122,6 +126,7 @@ export function variationOf(
 export function choiceOf(
   variation: Variation,
   features: readonly ActiveFeature[] | null,
+  inputs: RunSpec["inputs"],
 ): { readonly id: string; readonly value?: string } | undefined {
   switch (variation.kind) {
     case "parameter":
@@ -129,7 +134,7 @@ export function choiceOf(
     case "seed":
       return { id: "seed", value: String(variation.seed) };
     case "without_input":
-      return { id: `input ${variation.index}` };
+      return { id: `input ${inputs.findIndex((input) => isSameInput(input, variation.input))}` };
     case "bug":
     case "branch":
       return { id: `${variation.kind} ${variation.id}` };
@@ -138,7 +143,7 @@ export function choiceOf(
       const switched = [...inB, ...inA].find((id) => inA.includes(id) !== inB.includes(id));
       return switched === undefined ? undefined : { id: `feature ${switched}` };
     }
-    case "run":
+    default:
       return undefined;
   }
 }

@@ -250,17 +250,17 @@ function CompareButton({ bars }: Pick<Timeline, "bars">): ReactNode {
   const comparison = useComparison();
   const entryOf = ({ title, text, fromUs, action }: TimelineBar) => {
     const inputs = comparison.readRun()?.inputs ?? [];
-    const index = inputs.findIndex(
+    const input = inputs.find(
       (one) => one.atUs === fromUs && one.action.kind === action.kind && one.action.target === action.target,
     );
     return {
       title: `${title}, at ${formatSeconds(fromUs / SECOND_US)}`,
       description: text,
       // A scenario's own script is in both runs.
-      isDisabled: index < 0,
+      isDisabled: input === undefined,
       run: () => {
         compareStore.setState({ isOpen: true });
-        void comparison.start({ kind: "without_input", index });
+        if (input) void comparison.start({ kind: "without_input", input });
       },
     };
   };

@@ -9,30 +9,11 @@
 
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
+import type { Variation } from "../../analysis/variants/variation.ts";
 import type { AssignsByView } from "../../host/assigns/views.ts";
 import type { CompareFacts, RunSpec, Variations } from "../../host/compare-protocol.ts";
-import type { InputRecord } from "../../host/protocol.ts";
 import type { PageId } from "../navigation/index.ts";
 import { askBeforeLeaving } from "../saved/tab.ts";
-
-/** The one thing that is different in B. */
-export type Variation =
-  | { readonly kind: "parameter"; readonly name: string; readonly value: number | string | boolean }
-  /** These platform features in place of those that A adds to its scenario. */
-  | { readonly kind: "features"; readonly features: readonly string[] }
-  | { readonly kind: "seed"; readonly seed: number }
-  /** A without the intervention at this index. */
-  | { readonly kind: "without_input"; readonly index: number }
-  | { readonly kind: "bug"; readonly id: string }
-  /** The interventions of another branch of the same run. */
-  | {
-      readonly kind: "branch";
-      readonly id: string;
-      readonly name: string;
-      readonly inputs: readonly InputRecord[];
-    }
-  /** An explicit run: the former A, after A and B were swapped. */
-  | { readonly kind: "run"; readonly run: RunSpec };
 
 export type CompareStage =
   | { readonly kind: "idle" }
@@ -48,6 +29,7 @@ export interface CompareState {
   readonly isSideBySide: boolean;
   /** B's data for the open page; null until it arrives. */
   readonly sight: Viewport | null;
+  /** The one thing that is different in B. */
   readonly variation: Variation | null;
   readonly a: RunSpec | null;
   readonly b: RunSpec | null;
@@ -103,24 +85,4 @@ export function toggleGhosts(store: CompareStore): void {
 
 export function toggleSideBySide(store: CompareStore): void {
   store.setState({ isSideBySide: !store.getState().isSideBySide, sight: null });
-}
-
-/** The run that differs from `a` in this one thing. */
-export function runWith(a: RunSpec, variation: Variation): RunSpec {
-  switch (variation.kind) {
-    case "parameter":
-      return { ...a, parameters: { ...a.parameters, [variation.name]: variation.value } };
-    case "features":
-      return { ...a, parameters: { ...a.parameters, with: variation.features.toSorted().join("+") } };
-    case "seed":
-      return { ...a, seed: variation.seed };
-    case "without_input":
-      return { ...a, inputs: a.inputs.filter((_, index) => index !== variation.index) };
-    case "bug":
-      return { ...a, defects: [...(a.defects ?? []).filter((id) => id !== variation.id), variation.id] };
-    case "branch":
-      return { ...a, inputs: variation.inputs };
-    case "run":
-      return variation.run;
-  }
 }

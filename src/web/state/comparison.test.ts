@@ -1,9 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { varyRun } from "../../analysis/variants/variation.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import type { CompareClient } from "../../host/compare-client.ts";
 import type { CompareFacts, RunSpec } from "../../host/compare-protocol.ts";
 import { specDifferences } from "./compare-messages.ts";
-import { createCompareStore, runWith } from "./compare-store.ts";
+import { createCompareStore } from "./compare-store.ts";
 import { followViewport } from "./compare-viewport.ts";
 import { createComparison } from "./comparison.ts";
 import { createRunStore } from "./run-store.ts";
@@ -69,7 +70,7 @@ describe("a comparison", () => {
 
   test("starts anew with the same variation when the run is another, and ends with its scenario", async () => {
     const { store, calls, comparison, setRun, setA } = comparisonOf();
-    await comparison.start({ kind: "without_input", index: 0 });
+    await comparison.start({ kind: "without_input", input: A.inputs[0] });
     setA({ ...A, seed: 7 });
     setRun({ nowUs: 1_000, seed: 7, events: 1 });
     await vi.advanceTimersByTimeAsync(1_000);
@@ -82,6 +83,31 @@ describe("a comparison", () => {
     await vi.advanceTimersByTimeAsync(1_000);
     expect(store.getState()).toMatchObject({ variation: null, facts: null, stage: { kind: "idle" } });
     expect(calls.at(-1)).toEqual(["end"]);
+  });
+
+  test("keeps leaving out the same action when an earlier one is added, and ends when that action is gone", async () => {
+    const { store, comparison, setRun, setA } = comparisonOf();
+    const [crash, restart] = A.inputs;
+    const kill = { atUs: 1_500_000, action: { kind: "kill_process", target: "n2:agent_02" } };
+    const change = async (inputs: RunSpec["inputs"], events: number) => {
+      setA({ ...A, inputs });
+      setRun({ nowUs: 1_600_000, seed: 42, events });
+      await vi.advanceTimersByTimeAsync(1_000);
+    };
+    await comparison.start({ kind: "without_input", input: restart });
+    await change([crash, kill, restart], 50);
+    expect(store.getState().b.inputs).toEqual([crash, kill]);
+    await change([crash, kill], 40);
+    expect(store.getState()).toMatchObject({ variation: null, b: null, facts: null });
+    expect(store.getState().stage.text).toMatch(/no longer has the action .*restart node n1/);
+  });
+
+  test("ends when the open run has become B", async () => {
+    const { store, comparison, setRun, setA } = comparisonOf();
+    await comparison.start({ kind: "seed", seed: 7 });
+    setA({ ...A, seed: 7 });
+    setRun({ nowUs: 1_000, seed: 7, events: 1 });
+    expect(store.getState()).toMatchObject({ b: null, stage: { text: expect.stringMatching(/same as B/) } });
   });
 
   test("says a refusal as it is, and lets go of its worker", async () => {
@@ -138,14 +164,14 @@ describe("what differs, in words", () => {
     defects: [{ id: "vote_counted_twice", description: "A vote is counted twice." }],
   };
   test("is one line per difference, with the scenario's own value where none was given", () => {
-    const b = runWith(A, { kind: "parameter", name: "learningRate", value: 0.02 });
+    const b = varyRun(A, { kind: "parameter", name: "learningRate", value: 0.02 });
     expect(specDifferences(A, b, choices)).toEqual([
       { title: "Learning rate at the start", a: "0.002", b: "0.02" },
     ]);
   });
   test("names interventions and seeded bugs", () => {
-    const without = runWith(A, { kind: "without_input", index: 0 });
-    const withBug = runWith(without, { kind: "bug", id: "vote_counted_twice" });
+    const without = varyRun(A, { kind: "without_input", input: A.inputs[0] });
+    const withBug = varyRun(without, { kind: "bug", id: "vote_counted_twice" });
     expect(specDifferences(A, withBug, choices).map(({ title, b }) => `${title} ${b}`)).toEqual([
       "t 1 s: crash node n1 omitted",
       "Seeded bug: A vote is counted twice. present",

@@ -5,14 +5,17 @@
  * - Each start invalidates the replies to the previous one.
  * - While the run plays, the comparison catches up a few times a second; while it is paused, nothing is requested.
  * - Changing the scenario or features ends it; changing the seed, branch or interventions restarts it with the same variation.
+ * - It never changes its subject: it ends when the variation no longer makes a difference to the open run.
  */
 
+import { type Variation, varyRun } from "../../analysis/variants/variation.ts";
 import type { CompareClient } from "../../host/compare-client.ts";
 import type { Look, LookRequest, RunSpec } from "../../host/compare-protocol.ts";
 import { explained, LoadError, naming } from "../../host/load-code.ts";
 import type { Reply } from "../../host/protocol.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
-import { type CompareStore, NO_COMPARISON, runWith, type Variation } from "./compare-store.ts";
+import { inputTitle } from "./compare-messages.ts";
+import { type CompareStore, NO_COMPARISON } from "./compare-store.ts";
 import type { RunState, RunStore } from "./run-store.ts";
 
 export interface ComparisonOptions {
@@ -99,7 +102,7 @@ async function open(options: ComparisonOptions, memory: Memory, variation: Varia
   if (a === null) return;
   memory.generation++;
   const mine = memory.generation;
-  const b = runWith(a, variation);
+  const b = varyRun(a, variation);
   options.store.setState({
     variation,
     a,
@@ -169,7 +172,9 @@ function onRun(options: ComparisonOptions, memory: Memory, { state, before }: Ru
   if (isOtherRun(state, before)) {
     const now = options.readRun();
     if (now !== null && JSON.stringify(now) !== JSON.stringify(a)) {
-      void open(options, memory, variation);
+      if (JSON.stringify(varyRun(now, variation)) !== JSON.stringify(now))
+        void open(options, memory, variation);
+      else stop(options, memory, { kind: "problem", text: describeEnd(variation) });
       return;
     }
   }
@@ -185,10 +190,23 @@ function fail(options: ComparisonOptions, memory: Memory, text: string): void {
   endWorker(memory);
 }
 
-function stop({ store }: ComparisonOptions, memory: Memory): void {
+function stop({ store }: ComparisonOptions, memory: Memory, stage = NO_COMPARISON.stage): void {
   endWorker(memory);
-  const { isOpen, areGhostsOn } = store.getState();
-  store.setState({ ...NO_COMPARISON, isOpen, areGhostsOn });
+  const { isOpen, areGhostsOn, choices } = store.getState();
+  // After a problem the scenario is the same, so the form can still offer its parameters.
+  store.setState({
+    ...NO_COMPARISON,
+    isOpen,
+    areGhostsOn,
+    stage,
+    ...(stage.kind === "problem" && { choices }),
+  });
+}
+
+function describeEnd(variation: Variation): string {
+  return variation.kind === "without_input"
+    ? `The comparison has ended, because this run no longer has the action that B left out (${inputTitle(variation.input)}).`
+    : "The comparison has ended, because this run is now the same as B.";
 }
 
 function endWorker(memory: Memory): void {

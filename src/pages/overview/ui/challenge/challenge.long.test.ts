@@ -59,10 +59,18 @@ test("a player who prepares wins at a price, one who is slow loses, and the link
     loadResource: async (name) => readResource(name),
   });
   const specs = [...rivalsOf(linked, rules), linked, reacting];
-  const early = await host.measureTraffic(specs, 3e6);
-  expect(scoreOf(early.value.runs[0], ROUND.endS)).toBeUndefined();
-  const { value } = await host.measureTraffic(specs, END_US);
-  const [agents, untuned, replayed, slow] = value.runs.map((seconds) => scoreOf(seconds, ROUND.endS));
+  const scoreUntil = async (at: number, untilS: number) => {
+    const request = { id: String(at), variant: specs[at], fromS: 0, untilS, hasDetails: true };
+    const { seconds } = (await host.advanceVariant(request)).value;
+    return scoreOf(
+      seconds.map(({ details }) => details.traffic),
+      ROUND.endS,
+    );
+  };
+  expect(await scoreUntil(0, 3)).toBeUndefined();
+  const [agents, untuned, replayed, slow] = await Promise.all(
+    specs.map((_, at) => scoreUntil(at, ROUND.endS)),
+  );
   expect(replayed).toEqual(you);
   expect(untuned.lost).toBeGreaterThan(3 * agents.lost);
   expect(verdictOf({ you, agents, untuned })).toMatchObject({

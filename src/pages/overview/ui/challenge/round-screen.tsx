@@ -1,7 +1,6 @@
 /** "Tune it yourself": the three scores, the player's cluster, traffic against capacity, and the slider. */
 
 import { type ReactNode, type RefObject, useEffect, useMemo, useRef } from "react";
-import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
 import { startSweepOf } from "../../../../web/measure/open-sweep.ts";
 import { copyResultLink } from "../../../../web/menus/copy-link.ts";
@@ -30,7 +29,7 @@ import {
   returnToOwnRun,
   watchAgents,
 } from "./commands.ts";
-import { useRivals } from "./use-rivals.ts";
+import { type RivalSeconds, useRivals } from "./use-rivals.ts";
 import { BROKEN_ROUND, type Scores, scoreCard, statusAt } from "./words.ts";
 import "./round-screen.css";
 
@@ -43,21 +42,26 @@ interface RoundScreenProps extends PageProps<"overview"> {
 }
 
 const SPAN_S = [ROUND.startS, ROUND.endS] as const;
-const NO_SECONDS: readonly TrafficSecond[] = [];
+const NO_SECONDS: RivalSeconds = [];
 
 export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactNode {
   const session = useSession();
   const { seconds, value, isIntact } = round;
   const rivals = useRivals(rules);
-  const [agents = NO_SECONDS, untuned = NO_SECONDS] = rivals.runs;
+  const [ofAgents = NO_SECONDS, untuned = NO_SECONDS] = rivals.runs;
+  const agents = useMemo(() => ofAgents.map(({ traffic }) => traffic), [ofAgents]);
   const atS = seconds.at(-1)?.atS ?? ROUND.startS;
   const isOver = atS >= ROUND.endS || !isIntact;
-  const rivalScore = (index: number, all: readonly TrafficSecond[]): Score | undefined =>
-    scoreOf(all, atS, rivals.goals[index]?.[all.findIndex((second) => second.atS === atS)]);
+  const rivalScore = (all: RivalSeconds): Score | undefined =>
+    scoreOf(
+      all.map(({ traffic }) => traffic),
+      atS,
+      all[atS - 1]?.goals,
+    );
   const scores = {
     you: scoreOf(seconds, atS, round.goals),
-    agents: rivalScore(0, agents),
-    untuned: rivalScore(1, untuned),
+    agents: rivalScore(ofAgents),
+    untuned: rivalScore(untuned),
   };
   const status = isIntact ? statusAt(atS, page.playing, rules, scores) : BROKEN_ROUND;
   const others = useMemo(

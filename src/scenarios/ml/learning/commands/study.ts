@@ -4,10 +4,12 @@
  * accuracy is higher than with the start value on the same seed.
  */
 
-import { Run } from "../../../../analysis/run/run.ts";
-import { pluralize } from "../../../../engine/base/index.ts";
+import type { Run } from "../../../../analysis/run/run.ts";
+import { runVariant } from "../../../../analysis/variants/run-variant.ts";
+import { type Variation, varyRun } from "../../../../analysis/variants/variation.ts";
+import { assert, pluralize } from "../../../../engine/base/index.ts";
 import { SEED_MAX } from "../../../../engine/world/journal.ts";
-import { type Parameters, resolveParameters } from "../../../../engine/world/scenario.ts";
+import { resolveParameters } from "../../../../engine/world/scenario.ts";
 import type { FeatureCommandBody } from "../../../../host/node/feature-command.ts";
 import { startProgress } from "../../../../host/node/progress.ts";
 import { readResources } from "../../../../host/node/resources.ts";
@@ -40,7 +42,7 @@ const OPTIONS = {
   lists: ["with", "set"],
   flags: ["preset", "json"],
 };
-const NO_TRIALS: Parameters = { trialEveryTasks: 0 };
+const NO_TRIALS = { kind: "parameter", name: "trialEveryTasks", value: 0 } as const;
 
 export const studyCommand: FeatureCommandBody = {
   usage: USAGE,
@@ -54,7 +56,7 @@ export const studyCommand: FeatureCommandBody = {
     if (!found.ok) return fail(found.error);
     const configured = await cli.configure(found.value, parsed.value);
     if (!configured.ok) return fail(configured.error);
-    if (!resolveParameters(found.value, NO_TRIALS).ok)
+    if (!resolveParameters(found.value, { [NO_TRIALS.name]: NO_TRIALS.value }).ok)
       return fail(`${found.value.id} has no agents that tune a learning rate; try learning-cluster`);
     const until = durationOption(values, "until", "60s", 1);
     if (!until.ok) return fail(until.error);
@@ -115,8 +117,8 @@ function study(configured: Configured, plan: Plan): number {
 }
 
 function studySeed(configured: Configured, seed: number, plan: Plan): SeedResult {
-  const agreed = finish(configured, seed, {}, plan.untilUs);
-  const fixed = finish(configured, seed, NO_TRIALS, plan.untilUs);
+  const agreed = finish(configured, seed, plan.untilUs);
+  const fixed = finish(configured, seed, plan.untilUs, NO_TRIALS);
   const variable = variableOf(readVariables(agreed.world.nodes), "learning_rate");
   const startValue = Number(variable?.spec.initial);
   const agreedValue = Number(variable?.value);
@@ -134,16 +136,16 @@ function studySeed(configured: Configured, seed: number, plan: Plan): SeedResult
   };
 }
 
-function finish({ scenario, parameters }: Configured, seed: number, given: Parameters, untilUs: number): Run {
-  const run = new Run({
-    scenario,
-    seed,
-    parameters: { ...parameters, ...given },
-    resources: readResources(scenario, parameters),
-    checks: false,
-  });
-  run.advance(untilUs, Number.POSITIVE_INFINITY);
-  return run;
+function finish(
+  { scenario, parameters }: Configured,
+  seed: number,
+  untilUs: number,
+  ...changes: Variation[]
+): Run {
+  const variant = varyRun({ scenario: scenario.id, seed, parameters, inputs: [] }, ...changes);
+  const run = runVariant({ scenario, resources: readResources(scenario, parameters) }, variant, untilUs);
+  assert(run.ok, "the parameters were validated");
+  return run.value;
 }
 
 function lineOf(result: SeedResult): string {
