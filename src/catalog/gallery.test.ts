@@ -20,9 +20,9 @@ test("every listed scenario has a question, except the two whose pages have an i
   expect(without).toEqual(["platform", "learning-together"]);
 });
 
-test("ten duplicates are left out of the chapters, and the filter still finds each by its title", () => {
+test("eleven duplicates are left out of the chapters, and the filter still finds each by its title", () => {
   const unlisted = SUMMARIES.filter((scenario) => !LISTED.includes(scenario));
-  expect(unlisted).toHaveLength(10);
+  expect(unlisted).toHaveLength(11);
   for (const scenario of unlisted) expect(findScenarios(scenario.title)).toContain(scenario);
 });
 

@@ -30,6 +30,7 @@ export const manifest = {
       id: "tuning-day",
       title: "A day of tuning",
       variantOf: "platform",
+      listedOnlyIn: "variants-menu",
       summary:
         "Traffic peaks twice, and the machines slow down in between. The agents tune the batch size as the conditions change.",
       question: "Would a fixed batch size do as well as the agents?",

@@ -35,7 +35,7 @@ export function CompareForm({ comparison }: { readonly comparison: ComparisonAct
   const problemId = useId();
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const variation = variationOf(choice, value, branches, features, a?.inputs);
+    const variation = variationOf(choice, value, { branches, features, inputs: a?.inputs });
     if (typeof variation === "string") return setProblem(variation);
     setProblem(null);
     // The default choice changes when the parameters arrive; the form keeps showing what is being compared.

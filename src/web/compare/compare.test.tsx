@@ -74,8 +74,8 @@ describe("what may be different in B", () => {
     const branches = otherBranches(timeline);
     const group = choiceGroups(a, null, branches).find(({ title }) => title === "Another branch of this run");
     expect(group?.entries).toEqual([{ id: "branch main", text: "main" }]);
-    expect(variationOf("branch main", "", branches)).toMatchObject({ kind: "branch", inputs: a.inputs });
-    expect(variationOf("branch b9", "", branches)).toContain("no longer exists");
+    expect(variationOf("branch main", "", { branches })).toMatchObject({ kind: "branch", inputs: a.inputs });
+    expect(variationOf("branch b9", "", { branches })).toContain("no longer exists");
   });
 
   test("begins with a value that is allowed and another one than the run has", () => {
@@ -96,7 +96,7 @@ describe("what may be different in B", () => {
       name: "learningRate",
       value: 0.05,
     });
-    expect(variationOf("input 0", "", [], null, a.inputs)).toEqual({
+    expect(variationOf("input 0", "", a)).toEqual({
       kind: "without_input",
       input: a.inputs[0],
     });

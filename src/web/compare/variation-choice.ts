@@ -95,13 +95,17 @@ export function wordsFor(id: string, choices: Variations | null): readonly strin
   return choices?.parameters.find((parameter) => parameter.name === name)?.choices ?? [];
 }
 
+interface OpenRunParts {
+  readonly branches?: readonly OtherBranch[];
+  readonly features?: readonly ActiveFeature[] | null;
+  readonly inputs?: RunSpec["inputs"] | undefined;
+}
+
 /** The variation, or a sentence that says what is wrong with the value. */
 export function variationOf(
   id: string,
   value: string,
-  branches: readonly OtherBranch[] = [],
-  features: readonly ActiveFeature[] | null = null,
-  inputs: RunSpec["inputs"] = [],
+  { branches = [], features = null, inputs = [] }: OpenRunParts = {},
 ): Variation | string {
   const [kind, name = ""] = id.split(" ");
   if (kind === "seed") {

@@ -1,0 +1,64 @@
+// The rules of a band, on made-up records.
+
+import { expect, test } from "vitest";
+import { readBand } from "./band.ts";
+import { countSharedSeconds } from "./band-runs.ts";
+import { planBand } from "./band-search.ts";
+import { listPeriods } from "./periods.ts";
+
+const factor = { kind: "variable", name: "size", setting: "app.size", current: 1, choices: [1, 2, 3] };
+const subject = {
+  ...{ factors: [factor], unit: "requests", targets: [0.95], goals: [], ruleVariable: null },
+  ...{ littleTraining: { examplesPerTask: 16 }, isSteady: true, scriptUs: [] },
+};
+const runWith = (...timesS: number[]) => ({
+  ...{ scenario: "platform", seed: 1 },
+  inputs: timesS.map((atS) => ({ atUs: atS * 1_000_000, action: { kind: "crash_node", target: "n1" } })),
+});
+const question = { subject, run: runWith(), variable: "size", chosen: null, untilS: 4 };
+const losing = (...bySecond: number[]) => ({
+  seconds: bySecond.map((lost) => ({ sent: 100, lost, outcomes: [[100 - lost, lost]], levels: [], breached: [] })),
+});
+const steadily = (lost: number) => losing(lost, lost, lost, lost);
+const pendingIn = (records) => planBand(question, records).pending.map(({ id }) => id);
+
+test("a run with little training paints the band, but gives no total", () => {
+  expect(pendingIn({})).toEqual(["untuned", "quick size=2", "quick size=3"]);
+  const records = { untuned: steadily(50), "quick size=2": steadily(2), "quick size=3": steadily(9) };
+  expect(pendingIn(records)).toEqual(["size=2"]);
+  expect(readBand(question, records)).toMatchObject({
+    rows: [{ works: [false] }, { works: [true] }, { works: [false] }],
+    best: { value: 2, lost: null },
+    isComplete: false,
+  });
+  expect(readBand(question, { ...records, "size=2": steadily(3) })).toMatchObject({
+    best: { value: 2, lost: 12 },
+    isComplete: true,
+  });
+});
+
+test("a service that turns out to depend on the training is run with all of it", () => {
+  const quick = { "quick size=2": steadily(2), "quick size=3": steadily(9) };
+  const records = { ...quick, untuned: steadily(50), "size=2": steadily(40) };
+  expect(pendingIn(records)).toEqual(["size=3"]);
+  expect(readBand(question, records).rows.map(({ value }) => value)).toEqual([1, 2]);
+});
+
+test("a period's first second is not judged, and one that a run has not finished stays blank", () => {
+  const records = { untuned: losing(90, 0, 90, 0), "size=2": losing(0, 9, 0) };
+  expect(readBand({ ...question, run: runWith(2.3) }, records).rows).toEqual([
+    { value: 1, works: [true, true] },
+    { value: 2, works: [false, null] },
+  ]);
+});
+
+test("periods end at inputs, and every five seconds where the conditions can change by themselves", () => {
+  const ends = (isSteady: boolean) =>
+    listPeriods({ ...subject, isSteady, scriptUs: [4e6] }, runWith(16.5), 27).map(({ toS }) => toS);
+  expect([ends(true), ends(false)]).toEqual([[4, 16, 27], [4, 10, 16, 20, 25, 27]]);
+});
+
+test("two runs share the seconds that end before their inputs differ", () => {
+  const shared = [runWith(2, 7), runWith(2, 7.5, 9), runWith(2), { ...runWith(2, 9), seed: 2 }, runWith(2, 9)];
+  expect(shared.map((other) => countSharedSeconds(runWith(2, 9), other))).toEqual([6, 7, 8, 0, Infinity]);
+});

@@ -1,0 +1,32 @@
+// `run --best-fixed` names a value and its losses, which an ordinary run with that value must confirm.
+
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { runCommand } from "../dev/testkit/released.ts";
+
+const RUN = "run examples/request-service.ts --set nodes=3,agentsPerNode=1 --no-checks --json --until 8.5s";
+const run = (words: string) => runCommand(process.cwd(), words.split(" "));
+
+test("the best fixed value loses what a run with that value does, and no more than no tuning", async () => {
+  const plan = join(mkdtempSync(join(tmpdir(), "best-fixed-")), "plan.txt");
+  writeFileSync(plan, "at 3 s: configure app.traffic = 5\n");
+  const { bestFixed } = JSON.parse((await run(`${RUN} --faults ${plan} --best-fixed`)).stdout);
+  expect(bestFixed).toMatchObject({ variable: "workers", unit: "requests", breaksConstraint: false });
+  expect(bestFixed.tried).toEqual(expect.arrayContaining([1, 2, 4, 8, 16, bestFixed.value]));
+  expect(bestFixed.lost.fixed).toBeLessThan(bestFixed.lost.untuned);
+
+  writeFileSync(plan, `at 1 s: configure app.workers = ${bestFixed.value}\n${readFileSync(plan, "utf8")}`);
+  const { summary } = JSON.parse((await run(`${RUN} --faults ${plan} --set tuning=off --summary`)).stdout);
+  expect(summary.objectives.find(({ id }) => id === "in_time").total.bad).toBe(bestFixed.lost.fixed);
+}, 600_000);
+
+test.each([
+  ["platform", "this run has no live variable"],
+  ["tuning-day --until 2s", "the run must last at least 3 s"],
+  ["tuning-day --set tuning=off", "tuning is already off"],
+])("it refuses %s", async (words, reason) => {
+  const result = await run(`run ${words} --best-fixed`);
+  expect(result).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(`--best-fixed: ${reason}`) });
+});
