@@ -17,7 +17,13 @@ const runWith = (...timesS: number[]) => ({
 });
 const question = { subject, run: runWith(), variable: "size", chosen: null, untilS: 4 };
 const losing = (...bySecond: number[]) => ({
-  seconds: bySecond.map((lost) => ({ sent: 100, lost, outcomes: [[100 - lost, lost]], levels: [], breached: [] })),
+  seconds: bySecond.map((lost) => ({
+    sent: 100,
+    lost,
+    outcomes: [[100 - lost, lost]],
+    levels: [],
+    breached: [],
+  })),
 });
 const steadily = (lost: number) => losing(lost, lost, lost, lost);
 const pendingIn = (records) => planBand(question, records).pending.map(({ id }) => id);
@@ -55,10 +61,19 @@ test("a period's first second is not judged, and one that a run has not finished
 test("periods end at inputs, and every five seconds where the conditions can change by themselves", () => {
   const ends = (isSteady: boolean) =>
     listPeriods({ ...subject, isSteady, scriptUs: [4e6] }, runWith(16.5), 27).map(({ toS }) => toS);
-  expect([ends(true), ends(false)]).toEqual([[4, 16, 27], [4, 10, 16, 20, 25, 27]]);
+  expect([ends(true), ends(false)]).toEqual([
+    [4, 16, 27],
+    [4, 10, 16, 20, 25, 27],
+  ]);
 });
 
 test("two runs share the seconds that end before their inputs differ", () => {
-  const shared = [runWith(2, 7), runWith(2, 7.5, 9), runWith(2), { ...runWith(2, 9), seed: 2 }, runWith(2, 9)];
+  const shared = [
+    runWith(2, 7),
+    runWith(2, 7.5, 9),
+    runWith(2),
+    { ...runWith(2, 9), seed: 2 },
+    runWith(2, 9),
+  ];
   expect(shared.map((other) => countSharedSeconds(runWith(2, 9), other))).toEqual([6, 7, 8, 0, Infinity]);
 });

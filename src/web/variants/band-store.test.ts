@@ -122,7 +122,10 @@ test("it finds the band's edges, follows a fault and a rewind, and its totals ar
   ask(surge, 25, { chosen: 7 });
   expect(read().chosen.lost).toBeNull();
   const both = await settle();
-  expect([workingAt(both, 10), workingAt(both, 25)]).toEqual([[3, 4, 5], [11, 12, 13]]);
+  expect([workingAt(both, 10), workingAt(both, 25)]).toEqual([
+    [3, 4, 5],
+    [11, 12, 13],
+  ]);
   expect(calls.opened - opened).toBeLessThan(both.rows.length);
   expect([11, 12, 13]).toContain(both.best.value);
   const fixedAt = (size: number) => specWith(configure(1, "app.size", size), ...surge.inputs);
@@ -169,7 +172,9 @@ test("a training variable gets no rows, a closed page no work, and a playing run
   ask(run, 4, { isPlaying: true });
   await settle();
   const seen = new Set();
-  runner.store.subscribe(() => seen.add(JSON.stringify([read().untilS, read().best.lost, read().isComplete])));
+  runner.store.subscribe(() =>
+    seen.add(JSON.stringify([read().untilS, read().best.lost, read().isComplete])),
+  );
   ask(run, 5, { isPlaying: true });
   await settle();
   expect([...seen]).toEqual(["[4,0,true]", "[5,0,true]"]);
