@@ -29,7 +29,7 @@ import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
 import { flawedCopy } from "./flaws.ts";
 import { parseLabelled } from "./labelled.ts";
 import { type Flaw, MODEL_REGISTRY } from "./names.ts";
-import type { Command, Registry, RegistryEvent } from "./registry.ts";
+import { type Command, dueEndOfBake, type Registry, type RegistryEvent } from "./registry.ts";
 import { dueRescoring } from "./rescoring.ts";
 
 export const REGISTRY_ROW = "registry";
@@ -61,15 +61,16 @@ export function submitCommand(ctx: Context, sequence: number, command: Command):
   });
 }
 
-/** A user's request is a `Command`, `["deploy_flawed", Flaw]` or `["label_request", JSON, label]`; an agent sends `["command", Command]`. */
+/** A user's request is a `Command`, `["promote"]`, `["deploy_flawed", Flaw]` or `["label_request", JSON, label]`; an agent sends `["command", Command]`. */
 export function createRegistryServer(shape: ModelShape): Module {
   const tick = (ctx: Context, state: RegistryServer): RegistryServer => {
     const timer = ctx.startTimer(TICK_US, ctx.self, "tick");
     const next = onLog(ctx, { ...state, timer }, tickLog(ctx, state.log, preparing(ctx, shape)));
-    const due = next.log.isLeader ? dueRescoring(ctx, () => localRegistry(ctx)) : undefined;
+    if (!next.log.isLeader) return next;
+    const due = dueEndOfBake(localRegistry(ctx), ctx.now()) ?? dueRescoring(ctx, () => localRegistry(ctx));
     return due === undefined
       ? next
-      : { ...next, log: submitOnce(ctx, next.log, [MODEL_REGISTRY, due], "rescore") };
+      : { ...next, log: submitOnce(ctx, next.log, [MODEL_REGISTRY, due], due[0]) };
   };
   return defineServer<RegistryServer>(MODEL_REGISTRY, {
     init(ctx) {
@@ -99,6 +100,7 @@ function preparing(ctx: Context, shape: ModelShape): Prepare {
         ? { command: [MODEL_REGISTRY, ["label", example.value]] }
         : { refusal: example.error };
     }
+    if (isTagged(message, "promote")) return { command: [MODEL_REGISTRY, ["promote", ctx.now()]] };
     if (!isTagged(message, "deploy_flawed")) return { command: [MODEL_REGISTRY, message] };
     const stable = localRegistry(ctx)?.stable;
     if (stable == null) return { refusal: "no version is live yet, so there is none to copy" };

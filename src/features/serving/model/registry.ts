@@ -3,6 +3,7 @@
  * reaches the same verdict on a canary, and a change of leader loses none.
  */
 
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { type DeclaredEvents, type EventName, isTagged, type Term } from "../../../engine/kernel/index.ts";
 import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
@@ -38,6 +39,8 @@ export type ModelVersion = Candidate & {
   readonly isScoredOnDrift?: boolean;
   /** Its first score, once it has been scored again. */
   readonly releasedScore?: number;
+  /** Set while it is in its bake time; see `BAKE_S`. */
+  readonly bakesUntilUs?: number;
 };
 
 export type VersionRecord = Pick<ModelVersion, "version" | "source" | "score"> & {
@@ -46,6 +49,8 @@ export type VersionRecord = Pick<ModelVersion, "version" | "source" | "score"> &
   readonly reason: string | null;
   /** What an automatic verdict rested on. */
   readonly measured: Tallies | null;
+  /** The shares of the requests that it was given as the canary after its first, in percent. */
+  readonly laterPercents?: readonly number[];
 };
 
 export type Registry = {
@@ -68,7 +73,9 @@ export type Command =
   | readonly ["publish" | "deploy", Candidate]
   | readonly ["report", canary: number, Tallies]
   | readonly ["rescore", stable: number, Rescored]
-  | readonly ["promote" | "roll_back"]
+  | readonly ["promote", atUs: number]
+  | readonly ["end_bake", stable: number]
+  | readonly ["roll_back"]
   | readonly ["label", Labelled]
   | readonly ["split", percent: number];
 
@@ -99,6 +106,13 @@ const SCORE_GAIN_MIN = 0.005;
 const SCORE_LOSS_MAX = 0.03;
 /** A fault can make a good canary look bad, so an offer gets further chances. */
 const ATTEMPTS_MAX = 3;
+/**
+ * A flawed version that the user promotes has a bake time of about {@value BAKE_S} s, during which no agent or feature starts a
+ * canary. It has no validation score, so any model would be taken for better at once.
+ *
+ * @reference parameters Serving: releases
+ */
+const BAKE_S = 5;
 export const BY_USER = "requested by the user";
 
 /** The registry after a command, or why the command was refused. */
@@ -143,6 +157,7 @@ export function wantsScore({ stable, canary }: Registry, score: number): boolean
 export function whyNotWanted(registry: Registry, candidate: Candidate): string | undefined {
   const { stable, canary, history } = registry;
   const score = candidate.score ?? 0;
+  if (stable?.bakesUntilUs !== undefined) return "the version that the user promoted is in its bake time";
   if ("weights" in candidate) {
     const isForLabels =
       canary === null && stable !== null && candidate.fitsLabelsBetterThan === stable.version;
@@ -176,7 +191,9 @@ function perform(registry: Registry, command: Command, config: Rules): Step {
     case "rescore":
       return rescore(registry, command[1], command[2]);
     case "promote":
-      return promote(registry, BY_USER, null);
+      return promote(startBake(registry, command[1]), BY_USER, null);
+    case "end_bake":
+      return endBake(registry, command[1]);
     case "roll_back":
       return registry.canary === null ? restorePrevious(registry) : dropCanary(registry, BY_USER, null);
     case "label":
@@ -185,7 +202,7 @@ function perform(registry: Registry, command: Command, config: Rules): Step {
         events: [["serving.labelled", { label: command[1].label }]],
       };
     case "split":
-      return { registry: { ...registry, canaryPercent: command[1] }, events: [] };
+      return split(registry, command[1]);
     default:
       return "unknown command";
   }
@@ -213,6 +230,32 @@ function register(before: Registry, candidate: Candidate, { shape, hasDefect }: 
     registry: { ...before, history, [status]: { ...candidate, version }, tallies: NO_TALLIES },
     events: [event],
   };
+}
+
+function split(before: Registry, canaryPercent: number): Step {
+  const { canary, history } = before;
+  const earlier = history.find(({ version }) => version === canary?.version)?.laterPercents ?? [];
+  const marked = withStatus(before, canary, { laterPercents: [...earlier, canaryPercent] });
+  return { registry: { ...before, canaryPercent, history: marked }, events: [] };
+}
+
+function startBake(before: Registry, nowUs: number): Registry {
+  const { canary } = before;
+  return canary?.score === null
+    ? { ...before, canary: { ...canary, bakesUntilUs: nowUs + BAKE_S * SECOND_US } }
+    : before;
+}
+
+/** The log has no clock, so the server beside the Raft leader says when the bake time is over. */
+export function dueEndOfBake(registry: Registry | undefined, nowUs: number): Command | undefined {
+  const { version = 0, bakesUntilUs = Number.POSITIVE_INFINITY } = registry?.stable ?? {};
+  return nowUs >= bakesUntilUs ? ["end_bake", version] : undefined;
+}
+
+function endBake(before: Registry, version: number): Step {
+  if (before.stable?.version !== version) return "that version is no longer the stable one";
+  const { bakesUntilUs: _, ...stable } = before.stable;
+  return { registry: { ...before, stable }, events: [] };
 }
 
 function rescore(before: Registry, version: number, rescored: Rescored): Step {

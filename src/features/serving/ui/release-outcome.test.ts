@@ -1,9 +1,12 @@
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { createServingView } from "../view/serving-view.ts";
 import { nextStep, releaseOutcome } from "./release-outcome.ts";
+import { ReleaseScene } from "./release-picture.tsx";
 
 function open(seed: number) {
   const run = new Run(optionsFor("serving", seed, {}));
@@ -11,8 +14,15 @@ function open(seed: number) {
   const after = (seconds: number, ...actions) => {
     for (const action of actions) giveInput(run.world, { target: "network", ...action });
     run.advance(run.world.nowUs + seconds * 1_000_000, Number.POSITIVE_INFINITY);
-    const { release } = view.render(run, {}, {}).data;
-    return { release, step: nextStep(release), ...releaseOutcome(release, 60) };
+    const { release, settings } = view.render(run, {}, {}).data;
+    const scene = createElement(ReleaseScene, {
+      ...settings,
+      release,
+      answersPerSecond: 60,
+      failedPerSecond: 0,
+    });
+    const drawn = renderToStaticMarkup(scene).replace(/(<[^>]*>)+/g, "|");
+    return { release, drawn, step: nextStep(release), ...releaseOutcome(release, 60) };
   };
   return { run, after };
 }
@@ -25,7 +35,7 @@ test.each([1, 2, 3])("a bad model that is deployed as early as possible is rolle
   const { release, tone, text, step } = after(6, BAD);
   expect({ tone, step }).toEqual({ tone: "good", step: "skip_canary" });
   expect(text).toMatch(/^The bad model v\d+ was rolled back after \d\.\d s: .* got only 25%/);
-  const half = { ...release, subject: { ...release.subject, percent: 50 } };
+  const half = { ...release, subject: { ...release.subject, percents: [50] } };
   expect(releaseOutcome(half, 60).text).toMatch(/It got 50% of the requests.$/);
   expect(release.subject.measured.canary.error).toBeGreaterThan(release.subject.measured.stable.error + 0.3);
   expect(release.peakError).toBeLessThan(0.65);
@@ -44,6 +54,39 @@ test("without a canary the same model reaches every user, and that is no good ou
   expect({ tone, step }).toEqual({ tone: "bad", step: "roll_back" });
   expect(text).toMatch(/^Without a canary analysis the bad model/);
   expect(release.peakError).toBeGreaterThan(withCanary + 0.25);
+});
+
+test.each([1, 42])(
+  "a bad model without a canary keeps all requests for its bake time, and later all tell its share (seed %i)",
+  (seed) => {
+    const { after } = open(seed);
+    after(4);
+    after(3, BAD);
+    let shown = after(0.5, BAD, { kind: "promote_model" });
+    for (let second = 0; second < 5; second++) {
+      expect([shown.release.canary, shown.release.subject.percents]).toEqual([null, [100]]);
+      expect(shown.text).toContain("gets the full traffic");
+      expect(shown.drawn).toMatch(/\|100% of requests\|.*\|bad model on 100%\|/);
+      shown = after(second < 4 ? 1 : 0.1);
+    }
+    for (let tries = 0; shown.release.canary === null && tries < 30; tries++) shown = after(0.1);
+    expect(shown.release.subject).toMatchObject({ status: "stable", percents: [100, 75] });
+    expect(shown.text).toMatch(/got the full traffic, .* It now gets 75%, beside the canary v\d+\.$/);
+    expect(shown.drawn).toMatch(/\|75% of requests\|.*\|bad model on 100%, then 75%\|/);
+    expect(after(6).release.subject).toMatchObject({ status: "archived", percents: [100, 75] });
+  },
+);
+
+test("a change of the split during a canary shows in the sentence, the picture and the chart", () => {
+  const { after } = open(4);
+  after(5);
+  after(0.1, { kind: "set_inference_load", requests: 0 });
+  after(0.5, BAD);
+  const { text, drawn } = after(0.5, { kind: "set_canary_split", percent: 40 });
+  expect(text).toContain("is the canary, with 40% of the requests");
+  expect(drawn).toMatch(/\|40% of requests\|.*\|bad model on 25%, then 40%\|/);
+  const { release } = after(1, { kind: "promote_model" });
+  expect(release.subject.percents).toEqual([25, 40, 100]);
 });
 
 test("with all nodes down, the versions are unknown, and the agents are not said to be training", () => {

@@ -23,16 +23,28 @@ export function livedText({ deployedS, endedS }: ReleasedVersion): string {
   return deployedS === null || endedS === null ? "" : ` after ${formatSeconds(endedS - deployedS)}`;
 }
 
-function ofPromoted(subject: ReleasedVersion, { peakError }: Release): TopicOutcome {
+/** The shares of the requests that a version has had: "25%", "100%, then 75%" or "25% to 100%". */
+export function describeShares({ percents }: ReleasedVersion): string {
+  return percents.length > 2
+    ? `${Math.min(...percents)}% to ${Math.max(...percents)}%`
+    : percents.map((percent) => `${percent}%`).join(", then ");
+}
+
+function ofPromoted(subject: ReleasedVersion, { peakError, canary }: Release): TopicOutcome {
   const cause = subject.isPromotedByUser ? "Without a canary analysis" : "The canary analysis missed it:";
   const harm =
     peakError === null || subject.flaw !== "bad"
       ? ""
       : `, and up to ${percentText(peakError)} of all answers were wrong`;
-  const verb = subject.status === "stable" ? "gets" : "got";
+  const isStable = subject.status === "stable";
+  const verb = isStable && canary === null ? "gets" : "got";
+  const now =
+    isStable && canary !== null
+      ? ` It now gets ${subject.percents.at(-1)}%, beside the canary v${canary.version}.`
+      : "";
   return {
     tone: "bad",
-    text: `${cause} ${subject.isPromotedByUser ? "the " : ""}${nameOf(subject)} ${verb} the full traffic${harm}.`,
+    text: `${cause} ${subject.isPromotedByUser ? "the " : ""}${nameOf(subject)} ${verb} the full traffic${harm}.${now}`,
   };
 }
 
@@ -67,13 +79,13 @@ function ofRelease(release: Release, requestsPerSecond: number): TopicOutcome {
         : `Model v${canary.version} is on trial as the canary, beside v${stable.version}.`;
     return { tone: "neutral", text };
   }
-  const { status, measured, percent } = subject;
+  const { status, measured, percents } = subject;
   if (status === "canary") {
     const until =
       requestsPerSecond === 0 ? "Without load there will be no verdict." : "The gateways count its mistakes.";
     return {
       tone: "pending",
-      text: `The ${nameOf(subject)} is the canary, with ${percent}% of the requests. ${until}`,
+      text: `The ${nameOf(subject)} is the canary, with ${percents.at(-1)}% of the requests. ${until}`,
     };
   }
   if (subject.promotedS !== null || status === "stable" || status === "archived")
@@ -84,7 +96,7 @@ function ofRelease(release: Release, requestsPerSecond: number): TopicOutcome {
   const figures = `${percentText(measured.canary[fault])} of its answers were ${FAULT_WORDS[fault]}, against ${percentText(measured.stable[fault])} of the stable version's`;
   return {
     tone: "good",
-    text: `The ${nameOf(subject)} was rolled back${livedText(subject)}: ${figures}. It got ${percent !== null && percent < 50 ? "only " : ""}${percent}% of the requests.`,
+    text: `The ${nameOf(subject)} was rolled back${livedText(subject)}: ${figures}. It got ${Math.max(...percents) < 50 ? "only " : ""}${describeShares(subject)} of the requests.`,
   };
 }
 

@@ -11,7 +11,7 @@ import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../web/picture/tone.ts";
 import type { Track } from "../model/names.ts";
 import type { Release, ReleasedVersion } from "../view/release.ts";
-import { FAULT_WORDS, faultOf, livedText, nameOf } from "./release-outcome.ts";
+import { describeShares, FAULT_WORDS, faultOf, livedText, nameOf } from "./release-outcome.ts";
 import { AnswersOverTime } from "./release-timeline.tsx";
 
 interface ReleasePictureProps {
@@ -241,7 +241,7 @@ function Ended({
   isNarrow,
 }: ReleasePictureProps & { readonly version: ReleasedVersion }): ReactNode {
   const { ended, endedBox } = isNarrow ? NARROW : WIDE;
-  const { measured, percent, promotedS } = version;
+  const { measured, percents, promotedS } = version;
   const fault = faultOf(version);
   const wasStable = promotedS !== null;
   const rows: readonly (readonly [string, number | null])[] = wasStable
@@ -249,7 +249,10 @@ function Ended({
     : measured === null
       ? []
       : [
-          [`v${version.version}, on ${percent}% of requests`, measured.canary[fault]],
+          [
+            `v${version.version}, on ${describeShares(version)}${percents.length === 1 ? " of requests" : ""}`,
+            measured.canary[fault],
+          ],
           ["stable, meanwhile", measured.stable[fault]],
         ];
   const verb =
@@ -263,7 +266,7 @@ function Ended({
       </Label>
       <Label at={{ x: 12, y: 40 }} anchor="start" tone="bad">
         {wasStable
-          ? `All traffic; ${verb.toLowerCase()}${livedText(version)}`
+          ? `Was stable; ${verb.toLowerCase()}${livedText(version)}`
           : `${verb}${livedText(version)}`}
       </Label>
       {rows.map(([name, share], row) => {

@@ -1,4 +1,5 @@
 /** One column for each second: the share of all answers that were wrong, with the times of the user's releases. */
+
 import type { ReactNode } from "react";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { percentText } from "../../../engine/base/index.ts";
@@ -6,6 +7,7 @@ import { type Point, translate } from "../../../web/picture/geometry.ts";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
 import { SECONDS_SHOWN } from "../model/names.ts";
 import type { Release, Second } from "../view/release.ts";
+import { describeShares } from "./release-outcome.ts";
 
 interface TimelineProps {
   readonly release: Release;
@@ -150,18 +152,20 @@ function Releases({
   plot,
   isNarrow,
 }: ReleasesProps): ReactNode {
-  return flawed.map(({ version, flaw, deployedS, endedS, promotedS, percent, status, wrong }, index) => {
+  return flawed.map((one, index) => {
+    const { version, flaw, deployedS, endedS, promotedS, percents, status, wrong } = one;
     if (deployedS === null) return null;
     const [left, right] = [x(deployedS), x(endedS ?? nowS)];
     const room = x(flawed[index + 1]?.deployedS ?? Number.POSITIVE_INFINITY) - left;
     const end = status === "rolled_back" && room > 250 ? ", rolled back" : "";
-    const text = promotedS === null ? `${flaw} model on ${percent}%${end}` : `${flaw} model on 100%`;
+    const text = `${flaw} model on ${describeShares(one)}${promotedS === null ? end : ""}`;
     const isLeft = left > 0.55 * width;
     // Only one label fits where two releases are close together.
     const isLabelled =
       version === subject?.version || (!isNarrow && room > 150 && x(subject?.deployedS ?? 0) - left > 350);
     // Above half of the traffic, the columns reach the count.
-    const isCounted = flaw === "bad" && promotedS === null && (percent ?? 100) <= 50 && right - left > 24;
+    const isCounted =
+      flaw === "bad" && promotedS === null && Math.max(...percents) <= 50 && right - left > 24;
     return (
       <g key={version}>
         <Box at={{ x: left, y: TOP }} width={right - left} height={plot} radius={0} tone="bad" fill="tint" />

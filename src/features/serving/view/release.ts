@@ -21,8 +21,8 @@ import type { ServingSample } from "../readings.ts";
 export interface ReleasedVersion extends Pick<VersionRecord, "version" | "status" | "source"> {
   /** Of a version that the user deployed. */
   readonly flaw: Flaw | null;
-  /** The share of the requests that it got as a canary. */
-  readonly percent: number | null;
+  /** The shares of the requests that it has had, in order. The last is the present one while it is live. */
+  readonly percents: readonly number[];
   readonly deployedS: number | null;
   readonly promotedS: number | null;
   /** When it was rolled back, or another version took its place. */
@@ -87,6 +87,33 @@ type Event = {
   readonly percent?: number;
 };
 
+/** A canary that is promoted this soon has had no share of its own to speak of. */
+const AT_ONCE_S = 0.25;
+
+function listCanaryPercents(
+  { version, laterPercents = [] }: VersionRecord,
+  events: readonly Event[],
+): readonly number[] {
+  const started = events.find((one) => one.name === "serving.canary_started" && one.version === version);
+  return started?.percent === undefined ? laterPercents : [started.percent, ...laterPercents];
+}
+
+/** A stable version gets what the canaries beside it leave, and all requests between them. */
+function listStablePercents(
+  { version }: VersionRecord,
+  { history }: Registry,
+  events: readonly Event[],
+): readonly number[] {
+  const percents = [100];
+  for (const later of history.filter((one) => one.version > version)) {
+    percents.push(...listCanaryPercents(later, events).map((percent) => 100 - percent));
+    const end = events.find((one) => one.name !== "serving.canary_started" && one.version === later.version);
+    if (end?.name === "serving.promoted") break;
+    if (end !== undefined) percents.push(100);
+  }
+  return percents;
+}
+
 function versionOf(record: VersionRecord, registry: Registry, events: readonly Event[]): ReleasedVersion {
   const { version, status, source } = record;
   const own = (name: EventName) => events.find((one) => one.name === name && one.version === version);
@@ -95,8 +122,18 @@ function versionOf(record: VersionRecord, registry: Registry, events: readonly E
   const ended =
     own("serving.rolled_back") ?? events.find((one) => one.name === successor && one.version > version);
   const tallies = status === "canary" ? registry.tallies : record.measured;
+  const isPromotedAtOnce = promoted !== undefined && promoted.atS - (started?.atS ?? 0) < AT_ONCE_S;
+  // Canaries that began after its end never ran beside it.
+  const meanwhile = status === "stable" ? events : events.filter(({ atS }) => atS <= (ended?.atS ?? atS));
+  const history = registry.history.filter((one) => meanwhile.some((event) => event.version === one.version));
+  const percents = [
+    ...(isPromotedAtOnce ? [] : listCanaryPercents(record, events)),
+    ...(promoted === undefined ? [] : listStablePercents(record, { ...registry, history }, meanwhile)),
+    ...(status === "stable" ? [100 - (registry.canary === null ? 0 : registry.canaryPercent)] : []),
+  ];
   return {
-    ...{ version, status, source, flaw: flawOf(record), percent: started?.percent ?? null },
+    ...{ version, status, source, flaw: flawOf(record) },
+    percents: percents.filter((percent, index) => percent !== percents[index - 1]),
     deployedS: started?.atS ?? null,
     promotedS: promoted?.atS ?? null,
     endedS: status === "stable" || status === "canary" ? null : (ended?.atS ?? null),
