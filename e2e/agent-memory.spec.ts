@@ -26,11 +26,11 @@ test("a memory is exported and imported, and a bad file leaves the run alone", a
   const buffer = readFileSync(await (await download).path());
   const file = { name: "team.json", mimeType: "application/json" };
   await page.getByLabel("Memory file").setInputFiles({ ...file, buffer: buffer.subarray(0, 99) });
-  await expect(page.getByRole("alert").filter({ hasText: "team.json" })).toContainText("not valid JSON");
+  await expect(page.getByRole("status").filter({ hasText: "team.json" })).toContainText("not valid JSON");
   await page.getByLabel("Memory file").setInputFiles({ ...file, buffer });
   await waitForRun(page, (run) => run.nowUs < 1_000_000);
   await advanceUntil(page.getByText("started from team.json"));
 
   await pressToPlay(page.getByRole("button", { name: "Restart without memory" }));
-  await advanceUntil(page.getByText("Previous run: with imported memory").first());
+  await advanceUntil(page.getByText("The agents of this run have no memory."));
 });

@@ -1,10 +1,10 @@
-// The Pools page by keyboard: the strategies are compared, agents are found by capability, and a restart policy holds.
+// The Pools page by keyboard: the strategies are compared, agents are listed with their capabilities, and a restart policy holds.
 
 import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails } from "./page.ts";
 import { test } from "./test.ts";
-import { tryTopic } from "./topic.ts";
+import { giveAction, tryTopic } from "./topic.ts";
 import { advance, advanceUntil, openPaused } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -19,7 +19,7 @@ test("a user compares the strategies, and crashes an agent that must be started 
     "#/run/agent-pools?seed=1&t=1&set=poolSize:3;trialEveryTasks:0;restartPolicy:manual",
   );
   await openDetails(page, "strategies");
-  await page.getByRole("slider", { name: "Load" }).fill("12");
+  await giveAction(page, "Job rate", { Jobs: "12" });
   await expect(page).toHaveURL(/set_job_rate/);
   await advanceUntil(page.locator(".topic-outcome"), { text: "At 12 jobs a second", stepSeconds: 2 });
   await openDetails(page, "quotas");
@@ -28,12 +28,10 @@ test("a user compares the strategies, and crashes an agent that must be started 
   await advanceUntil(comparison.getByText("performance weighted"), { stepSeconds: 4 });
 
   const directory = page.getByRole("region", { name: "Agent directory" });
-  await page.getByLabel("Capabilities").selectOption("training and evaluation");
-  await page.getByRole("button", { name: "Find", exact: true }).press("Enter");
-  await advanceUntil(directory.getByText("3 of 9 agents"));
-  await page.getByRole("button", { name: "Crash", exact: true }).press("Enter");
+  await expect(directory.getByText("training, evaluation")).toHaveCount(3);
+  await directory.getByRole("button", { name: /^Crash agent_/ }).press("Enter");
   await advanceUntil(directory.getByText("crashed"));
-  await page.getByRole("button", { name: "Start", exact: true }).press("Enter");
+  await directory.getByRole("button", { name: /^Start agent_/ }).press("Enter");
   await advance(page, 2);
   await expect(directory.getByText("crashed")).toBeHidden();
   expect(await axeFindings(page)).toEqual([]);

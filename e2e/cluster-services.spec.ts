@@ -12,7 +12,7 @@ async function openAt(page: Page, seconds: number, more = ""): Promise<void> {
   await openDetails(page, "What each node believes");
 }
 
-const standing = (page: Page) => page.getByRole("list", { name: "Cluster status" });
+const standing = (page: Page) => page.getByRole("region", { name: "Leader and membership" });
 
 test("the story: all well, then a cut that makes two opinions and moves the jobs", async ({ page }) => {
   await openAt(page, 3);
@@ -23,18 +23,16 @@ test("the story: all well, then a cut that makes two opinions and moves the jobs
   await page.keyboard.press("1");
   await expect(page.getByRole("region", { name: "Cluster", exact: true })).toBeHidden();
   await page.keyboard.press("w");
-  await page.getByRole("button", { name: "n4", exact: true }).press("Enter");
+  await standing(page).getByRole("grid").focus();
+  for (const key of ["End", "ArrowUp", "Enter"]) await page.keyboard.press(key);
   await expect.poll(() => page.url()).toMatch(/sel=n4/);
 });
 
-test("axe finds nothing, and on a phone all nodes fit, in both themes", async ({ page }) => {
+test("axe finds nothing, and on a phone all nodes are listed, in both themes", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, 12, "&lens=cluster");
   await expect(standing(page)).toBeVisible();
-  const isWider = await page.evaluate(() => {
-    const table = document.querySelector(".cluster-scroll");
-    return table === null || table.scrollWidth > table.clientWidth;
-  });
-  expect(isWider).toBe(false);
+  await expect(standing(page).getByRole("row", { name: /^n\d/ })).toHaveCount(5);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
 });

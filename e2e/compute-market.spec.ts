@@ -4,7 +4,7 @@ import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { goTo, openDetails } from "./page.ts";
 import { test } from "./test.ts";
-import { tryTopic } from "./topic.ts";
+import { giveAction, tryTopic } from "./topic.ts";
 import { advanceUntil, pressToPlay } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -15,9 +15,7 @@ test("an overbidder loses, the cheat is penalised, and cheating loses against al
   await tryTopic(page, "compute-market");
   await advanceUntil(page.locator(".topic-outcome"), { text: /less surplus than with truthful bids/ });
   await openDetails(page, "Bidders");
-  const bid = page.getByLabel("Bid of agent_01 (% of value)");
-  await bid.fill("400");
-  await bid.press("Enter");
+  await giveAction(page, "Change an agent's bids", { "Target agent": "agent_01", Bid: "400" });
   await advanceUntil(page.getByRole("row", { name: /agent_01.*400%.*−\d/ }), { stepSeconds: 2 });
   expect(await axeFindings(page, "main")).toEqual([]);
 

@@ -18,14 +18,12 @@ test("a device catches up after an outage, and cannot train with too little memo
   // The agent has to notice the outage, or there is nothing to catch up on.
   await advanceUntil(page.getByRole("figure"), { text: /has [1-9]\d* tasks? to upload/ });
   await page.getByRole("button", { name: "Restore the link of n4" }).press("Enter");
-  await openDetails(page, "accuracy and battery");
+  await openDetails(page, "Agents and their budgets");
   await advanceUntil(page.getByRole("row").filter({ hasText: "agent_04" }), {
-    text: /at \d+\ss, took/,
+    text: /took \d/,
     stepSeconds: 2,
   });
-  await openDetails(page, "Budgets");
-  await page.getByLabel("Memory (kB)", { exact: true }).fill("20");
-  await pressToPlay(page.getByRole("button", { name: "Apply and restart" }));
+  await openPaused(page, "#/run/edge?set=nodes:4;outages:0;memoryKilobytes:20");
   await advanceUntil(outcome, { text: "n4 has too little memory to train" });
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -10,14 +10,13 @@ test("those who ask turn people away, those who do not sell seats twice", async 
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 20_000_000 && !playing);
   await expect(page.locator(".topic-outcome")).toContainText(/^With n4 and n5 cut off, .* oversold/);
   await openDetails(page, "All five protocols: sales, latency and messages");
-  const protocols = page.getByRole("region", { name: "Protocols" });
-  const figure = (protocol: string, name: string) =>
-    protocols
-      .getByRole("listitem")
-      .filter({ has: page.getByRole("heading", { name: protocol }) })
-      .locator("dl > div")
-      .filter({ hasText: name })
-      .locator("dd");
+  const columns = { oversold: 2, "timed out": 3 };
+  const figure = (protocol: string, name: keyof typeof columns) =>
+    page
+      .getByRole("grid", { name: "Sales" })
+      .getByRole("row", { name: protocol })
+      .locator("td")
+      .nth(columns[name]);
   for (const strict of ["Two-phase commit", "Paxos", "Raft"])
     await expect(figure(strict, "oversold")).toHaveText("0");
   await expect(figure("Last write wins", "oversold")).not.toHaveText("0");

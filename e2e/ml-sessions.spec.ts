@@ -11,8 +11,7 @@ test.use({ viewport: { width: 1440, height: 900 } });
 
 async function startToolWorkflow(page: Page): Promise<void> {
   await openDetails(page, "All sessions");
-  await page.getByLabel("Kind of session").selectOption("Tool workflow");
-  await page.getByRole("button", { name: "Start", exact: true }).press("Enter");
+  await page.getByRole("button", { name: "Tool workflow", exact: true }).press("Enter");
 }
 
 test("a user starts a tool workflow, a tournament and an ensemble", async ({ page }) => {

@@ -4,7 +4,7 @@ import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { openDetails } from "./page.ts";
 import { test } from "./test.ts";
-import { tryTopic } from "./topic.ts";
+import { giveAction, tryTopic } from "./topic.ts";
 import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -15,8 +15,8 @@ test("a silent primary is replaced, and three colluders of seven break agreement
   await openPaused(page, "#/run/pbft?seed=1&set=faulty:0");
   const picture = page.getByRole("figure", { name: "Quorums" });
   await advanceUntil(picture.getByText(/7 of 7, 5 needed/), { stepSeconds: 0.5 });
-  for (const title of ["Messages of one request", "Other sizes", "Figures"]) await openDetails(page, title);
-  await page.getByRole("button", { name: "Apply" }).press("Enter");
+  for (const title of ["Messages of one request", "Figures"]) await openDetails(page, title);
+  await giveAction(page, "Change a replica's behaviour", { "Target node": "n1", Behaviour: "silent" });
   await advanceUntil(page.getByText("view 1, primary n2"));
   expect(await axeFindings(page)).toEqual([]);
   await pressToPlay(page.getByRole("button", { name: "Corrupt 2 more replicas" }));

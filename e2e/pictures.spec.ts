@@ -3,7 +3,7 @@
 import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 
-const PLATFORM = ["platform", "hierarchical-consensus", "primitives", "boosting"];
+const PLATFORM = ["platform", "hierarchical-consensus", "boosting"];
 const FUNDAMENTALS = [
   "supervision-basics",
   "overload",

@@ -22,11 +22,9 @@ test("forged votes count only with signatures off, and an edited audit log is de
   await pressToPlay(page.getByRole("button", { name: "Switch signatures off and forge" }));
   await advanceUntil(outcome, { text: "the proposal passed" });
   await openDetails(page, "The audit log and its hash chain");
-  await page
-    .getByRole("button", { name: /^Edit entry/ })
-    .first()
-    .press("Enter");
-  await expect(page.getByText(/was edited, so the chain breaks: (\w{4}) ≠ (?!\1)/)).toBeVisible();
+  await page.getByRole("grid", { name: "Audit log" }).focus();
+  for (const key of ["Home", "Enter"]) await page.keyboard.press(key);
+  await expect(page.getByText(/was edited, so the chain breaks: (\w{8}) ≠ (?!\1)/)).toBeVisible();
 
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download", exact: true }).press("Enter");
@@ -47,11 +45,14 @@ test("edited ballots and forged updates are denied beside federated learning", a
   await openPaused(page, `#/run/security?seed=1&t=2&set=${set}`);
   await openDetails(page, "All attacks");
   await page.getByRole("button", { name: "Forge updates", exact: true }).press("Enter");
-  const rounds = page.getByLabel("Attacked rounds");
+  const rounds = page.getByRole("grid", { name: "Forged updates" });
   await advanceUntil(rounds.getByText("0 counted, 3 denied", { exact: true }));
   await page.getByRole("button", { name: "Tamper with votes", exact: true }).press("Enter");
-  await advanceUntil(page.getByLabel("Forged proposals").getByRole("row").filter({ hasText: "batch_size" }), {
-    text: /0 counted, [1-9] denied/,
-  });
+  await advanceUntil(
+    page.getByRole("grid", { name: "Forged votes" }).getByRole("row").filter({ hasText: "batch_size" }),
+    {
+      text: /0 counted, [1-9] denied/,
+    },
+  );
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -53,3 +53,22 @@ export async function tryTopic(page: Page, id: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.setViewportSize(viewport);
 }
+
+/** Unfolds an action's form in a panel, fills it in, and applies it. */
+export async function giveAction(
+  page: Page,
+  button: string,
+  fields: Readonly<Record<string, string>>,
+): Promise<void> {
+  await page
+    .getByRole("main")
+    .getByRole("button", { name: `${button}…` })
+    .press("Enter");
+  const form = page.locator(".panel-action");
+  for (const [label, value] of Object.entries(fields)) {
+    const field = form.getByLabel(label).first();
+    if (await field.evaluate(({ tagName }) => tagName === "SELECT")) await field.selectOption(value);
+    else await field.fill(value);
+  }
+  await form.getByRole("button", { name: "Apply" }).press("Enter");
+}

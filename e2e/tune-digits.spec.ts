@@ -13,19 +13,18 @@ test("trials are ranked and picked, and the trial of a killed agent is tried aga
   await expect(region.getByRole("figure", { name: "Learning curves" })).toContainText(/\d+ steps trained/);
   await openDetails(page, "Trials, history");
   await expect(region).toContainText("Sampler: TPE");
-  await expect(region).toContainText(/failed\s*0/);
+  await expect(region).toContainText(/ 0 failed/);
   expect(await axeFindings(page)).toEqual([]);
 
-  await region.getByRole("slider", { name: "Trials, best first" }).focus();
-  await page.keyboard.press("Home");
-  const agent = region.getByRole("button", { name: /^agent_\d$/ });
-  await expect(agent).toBeVisible();
-  const name = await agent.innerText();
+  await region.getByRole("grid", { name: "Trials, best first" }).focus();
+  for (const key of ["Home", "Enter"]) await page.keyboard.press(key);
+  const agent = region.getByRole("button", { name: /^Inspect agent_\d$/ });
+  const name = (await agent.innerText()).replace("Inspect ", "");
   await agent.click();
   const inspector = page.getByRole("complementary").filter({ hasText: name });
   await inspector.getByRole("button", { name: /^Kill/ }).click();
 
   await runUntil(page, "10");
   await waitForRun(page, ({ nowUs, playing }) => nowUs === 10_000_000 && !playing);
-  await expect(region).toContainText(/failed\s*1/);
+  await expect(region).toContainText(/ 1 failed/);
 });

@@ -10,6 +10,8 @@ export const RETIRED_PAGES: ReadonlyMap<string, string> = new Map([
   ["spacetime", "sequence"],
   // The process map.
   ["density", "processes"],
+  // The feature still runs, and Events and Telemetry tell what it does.
+  ["primitives", "overview"],
 ]);
 
 /** Returns the id of today's page for a stored id. An unknown id is returned as it is, so that its reader can refuse it. */

@@ -62,6 +62,8 @@ function facadeFor(actions: ActionSet) {
     faults,
     shapes: SHAPES as Readonly<Record<string, (nodes: readonly string[]) => readonly string[]>>,
     find: (id: string) => faults.find((fault) => fault.id === id),
+    /** Also of an action that is no fault. */
+    findAction: (id: string) => faultsOf(actions, () => true).find((action) => action.id === id),
     make: (fault: FaultFacts, target: string, values?: Readonly<Record<string, unknown>>) =>
       makeFault(actions, fault, target, values),
     compile: (plan: FaultPlan) => compilePlan(plan, actions),

@@ -45,12 +45,3 @@ export const FIGURES = {
     format: (share: number | null): string => percentText(share, 1),
   },
 } as const satisfies Record<string, NamedFigure>;
-
-/** The label, value and tooltip of a figure's tile. */
-export function namedStat(
-  id: keyof typeof FIGURES,
-  value: number | null,
-): { readonly label: string; readonly value: string; readonly hint: string } {
-  const { name, hint, format } = FIGURES[id];
-  return { label: name, value: format(value), hint };
-}

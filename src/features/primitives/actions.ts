@@ -30,6 +30,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     target: "world",
     title: "Switch a safeguard",
     what: "Switches the fencing check, the barrier, the merging of clocks or the budget's escrow off or on.",
+    keywords: ["fencing", "barrier", "vector clocks", "escrow"],
     fields: [
       choiceField("safeguard", "Safeguard", Object.keys(MACHINE_OF)),
       choiceField("state", "State", ["off", "on"]),
@@ -47,6 +48,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     target: "world",
     title: "Pause the lock holder",
     what: "Pauses the node of the agent that is about to publish, if there is one within a second.",
+    keywords: ["lock", "stall", "fencing token"],
     fields: [numberField("ms", "Pause", [1, 6_000, 60_000], { unit: "ms" })],
     samples: [],
     phrases: [{ words: "stall the lock holder by {ms} ms" }],

@@ -22,17 +22,9 @@ export const manifest = {
       keywords: ["fencing token", "escrow", "CRDT", "straggler", "causality", "coordination primitives"],
       position: 18,
       defaultSpeed: 1,
-      opensWith: "primitives",
+      opensWith: "overview",
       provides: ["dashboard"],
       preset: { tasksPerMinute: 90 },
-    },
-  ],
-  pages: [
-    {
-      id: "primitives",
-      title: "Primitives",
-      hint: "The agents' lock, barrier, vector clocks and budget counter",
-      icon: "M5 9h10v8H5zM7 9V6a3 3 0 0 1 6 0v3",
     },
   ],
 } as const satisfies FeatureManifest;

@@ -16,7 +16,7 @@ import type { Budget } from "./model/budget-machine.ts";
 import { TASKS_SPENT } from "./model/budget-server.ts";
 import type { ModelEvent } from "./model/causality.ts";
 import { FACTS, type Fact } from "./model/facts.ts";
-import type { ModelStore, Write } from "./model/model-store.ts";
+import type { ModelStore } from "./model/model-store.ts";
 import { BUDGET, MODEL_STORE, ROUNDS } from "./model/names.ts";
 import { BARRIER_TIMEOUT_US, ROUND_US } from "./model/protocol.ts";
 import type { Rounds } from "./model/rounds-machine.ts";
@@ -54,26 +54,13 @@ export interface PartyReading {
 
 export interface RoundReading {
   readonly round: number;
-  readonly openedUs: number;
   /** A round whose host has gone counts as abandoned. */
   readonly state: "open" | "averaged" | "mixed" | "abandoned";
   readonly parties: readonly PartyReading[];
 }
 
-export interface HoldReading {
-  readonly node: string;
-  readonly agent: string;
-  readonly round: number;
-  readonly token: number;
-  readonly fromUs: number;
-  /** When it sent its write; null until then, and for ever if it died before. */
-  readonly writtenUs: number | null;
-  readonly write: Write | null;
-}
-
 export interface History {
   readonly rounds: readonly RoundReading[];
-  readonly holds: readonly HoldReading[];
   readonly events: readonly ModelEvent[];
 }
 
@@ -88,7 +75,6 @@ export function readHistory(nodes: readonly Node[], machines: Machines): History
   );
   return {
     rounds: all.flatMap(({ round, facts }) => roundOf(round, facts, round === newest) ?? []),
-    holds: all.flatMap(({ round, facts }) => holdOf(round, facts, machines[MODEL_STORE]) ?? []),
     events: all.flatMap(({ facts }) => facts.flatMap((fact) => (fact.kind === "event" ? [fact.event] : []))),
   };
 }
@@ -112,15 +98,7 @@ function roundOf(round: number, facts: readonly Fact[], isNewest: boolean): Roun
   const isOpen = isNewest && facts.every(({ kind }) => kind !== "abandoned");
   const isWhole = parties.every(({ inputRound }) => inputRound === round);
   const state = inputs ? (isWhole ? "averaged" : "mixed") : isOpen ? "open" : "abandoned";
-  return { round, openedUs: opened.atUs, state, parties };
-}
-
-function holdOf(round: number, facts: readonly Fact[], { writes }: ModelStore): HoldReading | undefined {
-  const [locked, written] = facts.filter((fact) => "token" in fact);
-  if (locked === undefined) return undefined;
-  const { node, agent, token, atUs: fromUs } = locked;
-  const write = writes.find((one) => one.round === round) ?? null;
-  return { node, agent, round, token, fromUs, writtenUs: written?.atUs ?? null, write };
+  return { round, state, parties };
 }
 
 export interface Waits {

@@ -137,11 +137,7 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
     atS: 4,
     takesS: 1,
   },
-  primitives: {
-    label: /^Pause the lock holder$/,
-    effect: ({ run }) => expect(run.world.nodes.filter(({ paused }) => paused)).toHaveLength(1),
-    atS: 2,
-  },
+  primitives: { label: /^Crash the leader$/, effect: logs(/^raft.leader_elected/), atS: 3, takesS: 2 },
   federated: {
     label: /^Poison 2 clients$/,
     effect: () => expect(sentence()).toMatch(/rejected 2 poisoned updates/),

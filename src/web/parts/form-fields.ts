@@ -24,7 +24,13 @@ interface ChoiceField extends FieldBase {
   readonly titles?: readonly string[];
 }
 
-export type Field = NumberField | (FieldBase & { readonly type: "text" | "boolean" }) | ChoiceField;
+interface TextField extends FieldBase {
+  readonly type: "text";
+  /** With it, the field is a text area of this height. */
+  readonly lines?: number;
+}
+
+export type Field = NumberField | TextField | (FieldBase & { readonly type: "boolean" }) | ChoiceField;
 
 export type Parsed = { readonly value: FieldValue } | { readonly error: string };
 

@@ -44,9 +44,9 @@ export function Form(props: FormProps): ReactNode {
     setErrors(invalid);
     const firstInvalid = groups.flatMap(fieldsIn).findIndex(({ name }) => name in invalid);
     if (firstInvalid >= 0) {
-      const control = event.currentTarget.querySelectorAll<HTMLElement>(".part-field > :is(input, select)")[
-        firstInvalid
-      ];
+      const control = event.currentTarget.querySelectorAll<HTMLElement>(
+        ".part-field > :is(input, select, textarea)",
+      )[firstInvalid];
       control?.closest("details")?.setAttribute("open", "");
       control?.focus();
       return;
@@ -104,7 +104,8 @@ function FieldRow({ field, text, error, onEdit }: FieldRowProps): ReactNode {
     "aria-invalid": error !== undefined,
     "aria-describedby": `${id}-note`,
   };
-  const onChange = (event: ChangeEvent<HTMLInputElement | HTMLSelectElement>) => onEdit(event.target.value);
+  const onChange = (event: ChangeEvent<HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement>) =>
+    onEdit(event.target.value);
   return (
     <div className="part-field">
       <label htmlFor={id}>{field.label}</label>
@@ -116,6 +117,15 @@ function FieldRow({ field, text, error, onEdit }: FieldRowProps): ReactNode {
             </option>
           ))}
         </select>
+      ) : field.type === "text" && field.lines !== undefined ? (
+        <textarea
+          {...common}
+          className="data"
+          rows={field.lines}
+          spellCheck={false}
+          value={text}
+          onChange={onChange}
+        />
       ) : field.type === "boolean" ? (
         <input
           {...common}

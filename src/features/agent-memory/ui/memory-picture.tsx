@@ -12,8 +12,8 @@ import { RADIUS } from "../model/vector-store.ts";
 import type { MemoryData } from "../view/memory-view.ts";
 import { hasGained } from "../view/trial-points.ts";
 import { type Comparison, nextArms } from "./comparison.ts";
+import { changeOf } from "./details.ts";
 import { type Lookup, outcomeOf } from "./outcome.ts";
-import { changeOf } from "./retrievals.tsx";
 import { QUERY, TrialMark, TrialRows } from "./trial-rows.tsx";
 
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs"> {

@@ -1,12 +1,9 @@
-/** The Memory page: the team's remembered trials, its counters over time, and the newest retrievals. */
+/** The Memory page: the team's remembered trials, its counters, and the newest retrievals. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample, VALIDATION_SET } from "../../../platform/cluster/index.ts";
-import { getDataset } from "../../../platform/mabeam/agents/index.ts";
+import { readMetric } from "../../../platform/cluster/index.ts";
 import type { AgentMemoryParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import type { Retrieval } from "../model/memory.ts";
@@ -28,10 +25,6 @@ export interface MemoryData {
   readonly isRegression: boolean;
   /** Votes, then trials; newest first. */
   readonly retrievals: readonly RetrievalRow[];
-  readonly timeS: readonly number[];
-  readonly trials: readonly number[];
-  /** Mean of the agents: in percent, or R². */
-  readonly accuracy: readonly (number | null)[];
 }
 
 declare module "../../../host/assigns/views.ts" {
@@ -39,10 +32,6 @@ declare module "../../../host/assigns/views.ts" {
     /** Null in a run without this feature. */
     readonly "agent-memory": { readonly data: MemoryData | null };
   }
-}
-
-interface MemorySample {
-  readonly accuracy: { readonly mean: number } | null;
 }
 
 const FEATURE_ID = manifest.platformFeature.id;
@@ -60,10 +49,7 @@ export function createMemoryView(): LiveView<"agent-memory"> {
   };
 }
 
-function readPage({ world: { nodes, parameters }, samples }: Run): MemoryData {
-  const isRegression = getDataset(nodes[0] as Node, VALIDATION_SET).targets !== undefined;
-  const shown = shownSamples(samples);
-  const history = shown.map(({ custom }) => custom as MemorySample);
+function readPage({ world: { nodes, parameters } }: Run): MemoryData {
   const memories = readMemories(nodes);
   const all = [...memories]
     .flatMap(([agent, { retrievals }]) => retrievals.map((one) => ({ ...one, agent })))
@@ -76,14 +62,9 @@ function readPage({ world: { nodes, parameters }, samples }: Run): MemoryData {
     summary: summarizeMemory(nodes),
     usesMemory: (parameters as AgentMemoryParameters).useMemory === true,
     imported: fileNameOf(String((parameters as AgentMemoryParameters).memory)),
-    isRegression,
+    isRegression: readMetric(nodes) === "r2",
     retrievals: ["vote", "trial"].flatMap((kind) =>
       all.filter((one) => one.kind === kind).slice(0, RETRIEVALS_SHOWN),
-    ),
-    timeS: timeOf(shown),
-    trials: history.map((custom) => featureSample<MemorySummary>(custom, FEATURE_ID).trialsRun),
-    accuracy: history.map(
-      ({ accuracy }) => accuracy && Math.round(1_000 * accuracy.mean) / (isRegression ? 1_000 : 10),
     ),
   };
 }

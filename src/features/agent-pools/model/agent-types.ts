@@ -1,6 +1,6 @@
 /** The types of agent. The agents of one type form a pool. */
 
-export const CAPABILITIES = ["training", "evaluation"] as const;
+const CAPABILITIES = ["training", "evaluation"] as const;
 export type Capability = (typeof CAPABILITIES)[number];
 
 /** The generalist comes first, so that a team of one can run every job. */

@@ -9,8 +9,7 @@ const SILENCE_US = 3 * REPORT_EVERY_US;
 /** An agent holds at most this many jobs. With that many it counts as overloaded. */
 export const JOBS_MAX = 6;
 
-export const HEALTH_STATES = ["healthy", "degraded", "unhealthy"] as const;
-export type Health = (typeof HEALTH_STATES)[number];
+export type Health = "healthy" | "degraded" | "unhealthy";
 
 export type Report = {
   readonly agent: string;

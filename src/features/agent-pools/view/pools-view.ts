@@ -1,13 +1,11 @@
 /** Reads the workload into what the Pools page shows. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
+import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import { featureSample, memberNodes } from "../../../platform/cluster/index.ts";
 import { manifest } from "../manifest.ts";
-import { AGENT_TYPES, CAPABILITIES } from "../model/agent-types.ts";
-import { type AgentQuery, HEALTH_STATES, matches } from "../model/directory.ts";
-import { AUTO } from "../model/names.ts";
+import { AGENT_TYPES } from "../model/agent-types.ts";
 import type { BatchResult, Settings } from "../model/workload-state.ts";
 import {
   readBalancers,
@@ -37,11 +35,10 @@ export interface Pools {
   readonly loadChangedS: number | null;
   readonly history: History;
   readonly settings: Settings;
-  /** What the user has pinned, or `auto`; a pool size of 0 is auto-scaling. */
-  readonly pinned: { readonly strategy: string; readonly topology: string; readonly poolSize: number };
+  /** The pool size that the user has pinned; 0 is auto-scaling. */
+  readonly pinned: { readonly poolSize: number };
   readonly variables: readonly VariableReading[];
   readonly agents: number;
-  /** Those that match the page's query. */
   readonly workers: readonly WorkerReading[];
   readonly isComparing: boolean;
   readonly compared: readonly BatchResult[];
@@ -61,21 +58,11 @@ function readHistory(run: Run): History {
     timeS: timeOf(shown),
     rates: {
       Arrived: samples.map((one) => one.arrivedPerSecond),
-      Completed: samples.map((one) => one.completedPerSecond),
     },
     pools: Object.fromEntries(
       AGENT_TYPES.map((pool) => [`${pool}s`, samples.map(({ inService }) => inService[pool])]),
     ),
-    latency: { p50: samples.map(({ p50Ms }) => p50Ms), p95: samples.map(({ p95Ms }) => p95Ms) },
-  };
-}
-
-function queryOf(params: ViewParams): AgentQuery {
-  const health = HEALTH_STATES.find((one) => one === params["health"]);
-  return {
-    capabilities: CAPABILITIES.filter((one) => textParam(params, "capabilities").includes(one)),
-    type: AGENT_TYPES.find((one) => one === params["type"]),
-    health: health && [health],
+    latency: { p95: samples.map(({ p95Ms }) => p95Ms) },
   };
 }
 
@@ -83,15 +70,14 @@ export function createPoolsView(): LiveView<"pools"> {
   let cached: { readonly newest: unknown; readonly history: History } | undefined;
   return {
     name: "pools",
-    render(run, _driving, params) {
+    render(run) {
       const nodes = memberNodes(run.world.nodes);
       const copy = readCopy(nodes);
       if (copy === undefined) return { data: null };
       const newest = run.samples.at(-1);
       if (cached === undefined || cached.newest !== newest) cached = { newest, history: readHistory(run) };
       const { settings, variables, comparison, compared } = copy.state;
-      const { strategy, topology, pool_size: size } = variables;
-      const query = queryOf(params);
+      const size = variables.pool_size;
       const change = run.notes.findLast(({ record }) => record.action.kind === "set_job_rate");
       const data: Pools = {
         traffic: readTraffic(nodes),
@@ -100,13 +86,11 @@ export function createPoolsView(): LiveView<"pools"> {
         history: cached.history,
         settings,
         pinned: {
-          strategy: strategy.isPinned ? strategy.value : AUTO,
-          topology: topology.isPinned ? topology.value : AUTO,
           poolSize: size.isPinned ? size.value.generalist : 0,
         },
         variables: readVariables(nodes, copy),
         agents: copy.members.length,
-        workers: readWorkers(nodes, copy).filter(({ type, health }) => matches(type, health, query)),
+        workers: readWorkers(nodes, copy),
         isComparing: comparison !== null,
         compared:
           comparison === null

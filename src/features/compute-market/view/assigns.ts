@@ -34,7 +34,6 @@ export interface ComputeMarketData {
   readonly orders: readonly OrderRow[];
   readonly timeS: readonly number[];
   readonly accuracy: Lines;
-  readonly prices: Lines;
 }
 
 export interface TenderRow extends Tender {

@@ -82,7 +82,7 @@ function shownAuction({ economy, samples }: Reading): ShownAuction {
 
 export function createComputeMarketView(): LiveView<"compute-market"> {
   const render = createRender((reading) => {
-    const { run, economy, summary, progress, timeS, samples } = reading;
+    const { run, economy, summary, progress, timeS } = reading;
     const { orders, trades } = economy.session;
     const isRegression = readMetric(run.world.nodes) !== "accuracy";
     return {
@@ -96,10 +96,6 @@ export function createComputeMarketView(): LiveView<"compute-market"> {
         })
         .sort((a, b) => b.price - a.price),
       accuracy: linesOf(reading, "accuracy", isRegression ? 1 : 100),
-      prices: {
-        Auction: samples.map((sample) => sample?.auctionPrice ?? null),
-        Resale: samples.map((sample) => sample?.resalePrice ?? null),
-      },
     };
   });
   return { name: "compute-market", render };

@@ -1,26 +1,21 @@
-/** Reads the devices and the samples into what the Devices page shows. */
+/** Reads the devices into what the Devices page shows. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample, memberNodes, readMetric, readTeam } from "../../../platform/cluster/index.ts";
+import { memberNodes, readTeam } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import { variableOf, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import type { EdgeParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import { budgetOf } from "../model/budgets.ts";
-import { type DeviceReading, type EdgeSample, readDevices } from "../readings.ts";
+import { type DeviceReading, readDevices } from "../readings.ts";
 
 const START_UP_MAX_US = 2_500_000;
-
-type Lines = Readonly<Record<string, readonly (number | null)[]>>;
 
 export interface DeviceRow extends Omit<DeviceReading, "link"> {
   /** Follows the network, because the agent notices a change only some time later. */
   readonly link: DeviceReading["link"] | "reconnecting";
-  /** The second in which its last catch-up ended. */
-  readonly caughtUpAtS: number | null;
   /** What its links have carried, both ways, the platform's own traffic included. */
   readonly linkBytes: number;
 }
@@ -54,11 +49,6 @@ export interface DevicesData {
   /** The latest of each agent, oldest first. */
   readonly catchUps: readonly CatchUpRow[];
   readonly devices: readonly DeviceRow[];
-  readonly isRegression: boolean;
-  readonly timeS: readonly number[];
-  readonly battery: Lines;
-  readonly accuracy: Lines;
-  readonly team: Lines;
 }
 
 declare module "../../../host/assigns/views.ts" {
@@ -66,18 +56,6 @@ declare module "../../../host/assigns/views.ts" {
     /** Null in other scenarios. */
     readonly devices: { readonly data: DevicesData | null };
   }
-}
-
-type Custom = { readonly accuracy?: { readonly mean: number } | null };
-
-const devicesIn = (custom: unknown): EdgeSample => featureSample(custom, manifest.platformFeature.id);
-
-function caughtUpAtS(samples: Run["samples"], { agent, catchUps }: DeviceReading): number | null {
-  if (catchUps === 0) return null;
-  const before = samples.findLast(
-    ({ custom }) => (devicesIn(custom)[agent]?.catchUps ?? catchUps) < catchUps,
-  );
-  return (before?.atUs ?? 0) / 1_000_000;
 }
 
 function readNetwork({ world }: Run): Pick<DevicesData, "cloud" | "isCloudUp" | "links"> {
@@ -113,10 +91,7 @@ function withCatchUps(known: readonly CatchUpRow[], events: readonly DomainEvent
 }
 
 function readPage(run: Run, catchUps: readonly CatchUpRow[]): DevicesData {
-  const {
-    world: { nodes, network, nowUs },
-    samples,
-  } = run;
+  const { nodes, network, nowUs } = run.world;
   const topology = readNetwork(run);
   const team = readTeam(nodes);
   const devices = readDevices(nodes).map((device): DeviceRow => {
@@ -126,20 +101,8 @@ function readPage(run: Run, catchUps: readonly CatchUpRow[]): DevicesData {
     const linkBytes = nodes.reduce((sum, { index }) => sum + bytesWith(index), 0);
     const isCut = topology.links.some((one) => one.node === device.node && one.isCut);
     const link = isCut ? "offline" : device.link === "offline" ? "reconnecting" : device.link;
-    return { ...device, linkBytes, link, caughtUpAtS: caughtUpAtS(samples, device) };
+    return { ...device, linkBytes, link };
   });
-  const shown = shownSamples(samples);
-  const isRegression = readMetric(nodes) === "r2";
-  const scale = isRegression ? 1 : 100;
-  const lineOf = (factor: number, pick: (custom: Custom) => number | null | undefined) =>
-    shown.map(({ custom }) => {
-      const value = pick(custom as Custom) ?? null;
-      return value === null ? null : value * factor;
-    });
-  const linesOf = (name: "battery" | "accuracy", factor: number): Lines =>
-    Object.fromEntries(
-      devices.map(({ agent }) => [agent, lineOf(factor, (custom) => devicesIn(custom)[agent]?.[name])]),
-    );
   return {
     ...topology,
     version: variablesOf(team).reduce((sum, { version }) => sum + version - 1, 1),
@@ -149,11 +112,6 @@ function readPage(run: Run, catchUps: readonly CatchUpRow[]): DevicesData {
       !topology.links.every(({ node }) => devices.some((row) => row.node === node && row.tasks > 0)),
     catchUps,
     devices,
-    isRegression,
-    timeS: timeOf(shown),
-    battery: linesOf("battery", 100),
-    accuracy: linesOf("accuracy", scale),
-    team: { "All agents": lineOf(scale, ({ accuracy }) => accuracy?.mean) },
   };
 }
 

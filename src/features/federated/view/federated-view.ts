@@ -42,8 +42,6 @@ export interface FederatedData {
   readonly warnings: readonly string[];
   /** The rule of the last round, and the step that it made; null before the first. */
   readonly last: { readonly rule: Aggregator; readonly step: Arrow } | null;
-  /** The settings behind the curves: the first, and the last if they were changed. */
-  readonly label: string;
   readonly clients: readonly ClientRow[];
   /** The samples, and then the present, so that a chart ends on the summary's figure. */
   readonly timeS: readonly number[];
@@ -85,15 +83,12 @@ function readPage({ world: { nodes, parameters, nowUs }, samples }: Run): Federa
     // The change lies between two samples; the earlier one does not show its effect yet.
     return { atS: timeS[i - 1] as number, label };
   });
-  const first = labelOf(history.find((one) => one !== null) ?? summary);
-  const last = markers.at(-1);
   return {
     summary,
     isRegression,
     teamSize: teamSizeOf(parameters),
     warnings: krumWarnings(nodes, parameters),
     last: rule && step ? { rule, step } : null,
-    label: last === undefined ? first : `${first} (from ${last.atS} s: ${last.label})`,
     clients: readClients(nodes),
     timeS,
     accuracy: history.map((one) => one?.accuracy ?? null),

@@ -1,12 +1,9 @@
-/** Reads the control plane and the samples into what the Pods page shows. */
+/** Reads the control plane into what the Pods page shows. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample } from "../../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import type { Cluster } from "../model/cluster.ts";
-import { KUBERNETES } from "../model/names.ts";
-import { quorumOf } from "../model/settings.ts";
 import { quorumTimeIn, readVoters, timelinesIn } from "../quorum.ts";
 import {
   type ClusterSample,
@@ -20,10 +17,6 @@ import {
   sampleOf,
 } from "../readings.ts";
 import type { Step } from "../timeline.ts";
-
-type Lines = Readonly<Record<string, readonly (number | null)[]>>;
-
-type Chart = { readonly timeS: readonly number[]; readonly lines: Lines; readonly baselines: Lines };
 
 export type OperationRow = OperationReading & {
   readonly durationUs: number;
@@ -42,8 +35,8 @@ export interface PodsData
   readonly isRollingOut: boolean;
   readonly draining: readonly number[];
   readonly pods: readonly PodRow[];
-  readonly availability: Chart;
-  readonly load: Chart;
+  /** The normal interval between training tasks. */
+  readonly taskEveryMs: number;
 }
 
 declare module "../../../host/assigns/views.ts" {
@@ -52,7 +45,7 @@ declare module "../../../host/assigns/views.ts" {
   }
 }
 
-function readPage({ world, samples }: Run): PodsData | null {
+function readPage({ world }: Run): PodsData | null {
   const cluster = readCluster(world.nodes);
   if (cluster === undefined) return null;
   const { settings, revision, cordoned, evictions } = cluster;
@@ -67,10 +60,6 @@ function readPage({ world, samples }: Run): PodsData | null {
   const reached = readVoters(world)?.members.filter((member) =>
     running.some(({ index }) => index === member),
   );
-  const shown = shownSamples(samples);
-  const line = (name: keyof ClusterSample) =>
-    shown.map(({ custom }) => featureSample<ClusterSample | undefined>(custom, KUBERNETES)?.[name] ?? null);
-  const timeS = timeOf(shown);
   return {
     ...sampleOf(world.nodes, cluster),
     ...{ settings, revision, cordoned, evictions, quorum, operations },
@@ -82,16 +71,7 @@ function readPage({ world, samples }: Run): PodsData | null {
       ...pod,
       isMemberRunning: running.some(({ name }) => name === pod.node),
     })),
-    availability: {
-      timeS,
-      lines: { "Ready pods": line("ready"), "Raft voters up": line("votersUp") },
-      baselines: { Quorum: shown.map(() => quorumOf(settings)) },
-    },
-    load: {
-      timeS,
-      lines: { "Mean per pod": line("tasksPerSecond") },
-      baselines: { Target: shown.map(() => settings.targetTasksPerSecond) },
-    },
+    taskEveryMs: Number((world.parameters as PlatformParameters).taskEveryMs),
   };
 }
 

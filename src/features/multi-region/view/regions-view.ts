@@ -4,13 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { perSecond, shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample, readAgents } from "../../../platform/cluster/index.ts";
-import {
-  type QuorumStatus,
-  readQuorumStatus,
-  readServer,
-} from "../../../platform/foundation/consensus/index.ts";
+import { type QuorumStatus, readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
 import {
   candidatePlacements,
   type Layout,
@@ -19,15 +13,13 @@ import {
   readLayout,
   type Site,
 } from "../layout.ts";
-import { MULTI_REGION, WRITE_CLIENT } from "../model/names.ts";
+import { WRITE_CLIENT } from "../model/names.ts";
 import { chooseNode } from "../model/write-client.ts";
-import { clientNode, type Figures, type RegionSample, readFigures, readWrites } from "../readings.ts";
+import { clientNode, type Figures, readFigures, readWrites } from "../readings.ts";
 import { readWriteHistory, type WriteHistory } from "./write-history.ts";
 
 /** While no Raft server runs, nobody can say who votes. */
 const VOTERS_AT_START = 5;
-
-type Lines = Readonly<Record<string, readonly (number | null)[]>>;
 
 export interface NodeRow extends Site {
   readonly node: string;
@@ -36,8 +28,6 @@ export interface NodeRow extends Site {
   readonly isVoter: boolean;
   /** In the largest group of voters that reach each other, if none has a quorum. */
   readonly isInQuorum: boolean;
-  readonly raftRole: string | null;
-  readonly agents: string;
 }
 
 interface Route {
@@ -55,13 +45,9 @@ export interface RegionsData extends Figures, WriteHistory {
   readonly clientRegion: string;
   readonly client: "writing" | "failing" | "down";
   readonly scenario: string;
-  readonly clientNode: string;
   readonly nodes: readonly NodeRow[];
   readonly placements: readonly Placement[];
   readonly inputs: readonly InputRecord[];
-  readonly timeS: readonly number[];
-  readonly latencyMs: Lines;
-  readonly writes: Lines;
 }
 
 declare module "../../../host/assigns/views.ts" {
@@ -75,12 +61,9 @@ function readNodes(
   { sites }: Layout,
   quorum: QuorumStatus | undefined,
 ): readonly NodeRow[] {
-  const agents = readAgents(nodes);
   return sites.flatMap((site, index) => {
     const node = nodes[index];
     if (node === undefined) return [];
-    const here = agents.filter((one) => one.node === index);
-    const names = here.map(({ agent, status }) => (status === "running" ? agent : `${agent} (${status})`));
     return {
       ...site,
       node: node.name,
@@ -88,8 +71,6 @@ function readNodes(
       isLeader: quorum?.leader === index,
       isVoter: quorum?.voters.includes(index) ?? index < VOTERS_AT_START,
       isInQuorum: quorum?.members.includes(index) ?? node.up,
-      raftRole: readServer(node)?.role ?? null,
-      agents: names.join(", "),
     };
   });
 }
@@ -126,13 +107,6 @@ function readRoutes(
 
 function readPage(run: Run, layout: Layout, history: WriteHistory): RegionsData {
   const { nodes, network } = run.world;
-  const shown = shownSamples(run.samples);
-  const rateOf = (name: keyof RegionSample) =>
-    perSecond(shown, ({ custom }: Sample) => featureSample<RegionSample>(custom, MULTI_REGION)[name]);
-  const acknowledged = rateOf("acknowledged");
-  const mean = rateOf("latencyUs").map((us, i) =>
-    us && acknowledged[i] ? us / acknowledged[i] / 1_000 : null,
-  );
   const isClientUp = clientNode(nodes)?.names.has(WRITE_CLIENT) === true;
   const status = readQuorumStatus(run.world);
   const rows = readNodes(run, layout, status);
@@ -150,13 +124,9 @@ function readPage(run: Run, layout: Layout, history: WriteHistory): RegionsData 
     clientRegion: layout.clientRegion,
     client: isClientUp ? (readWrites(nodes).isFailing ? "failing" : "writing") : "down",
     scenario: run.world.scenario.id,
-    clientNode: clientNode(nodes)?.name ?? "",
     nodes: rows,
     placements: candidatePlacements(layout),
     inputs: run.world.givenInputs(),
-    timeS: timeOf(shown),
-    latencyMs: { Mean: mean },
-    writes: { Acknowledged: acknowledged, "Timed out": rateOf("failed") },
   };
 }
 

@@ -1,4 +1,4 @@
-/** What the processes leave for the page and the summary, filed by round. It outlives a crashed node. */
+/** What the processes leave for the Event store tab and the summary, filed by round. It outlives a crashed node. */
 
 import type { Context, ObservationLog } from "../../../engine/kernel/index.ts";
 import type { EventRef, ModelEvent } from "./causality.ts";
@@ -10,14 +10,7 @@ export type Fact =
   | { readonly kind: "arrived" | "released"; readonly atUs: number; readonly agent: string }
   | { readonly kind: "averaged"; readonly inputs: readonly EventRef[] }
   | { readonly kind: "abandoned" }
-  | { readonly kind: "event"; readonly event: ModelEvent }
-  | {
-      readonly kind: "locked" | "written";
-      readonly atUs: number;
-      readonly node: string;
-      readonly agent: string;
-      readonly token: number;
-    };
+  | { readonly kind: "event"; readonly event: ModelEvent };
 
 export function note(ctx: Context, round: number, fact: Fact): void {
   ctx.observe(FACTS, round, fact);

@@ -79,14 +79,11 @@ function* publish(ctx: Context, { agent, round, weights, shape, heldOut }: Publi
     });
   const [status, publishedRound] = yield* ask(1, "read", token);
   if (status === "ok" && Number(publishedRound) < round) {
-    const holder = { node: ctx.nodeName, agent, token };
     ctx.setLabel(UPLOADER);
-    note(ctx, round, { kind: "locked", atUs: ctx.now(), ...holder });
     const velocity = new Float32Array(weights.length);
     const { accuracy: score } = evaluate({ shape, weights, velocity }, getDataset(ctx, heldOut));
     yield* sleep(UPLOAD_US);
     ctx.setLabel(`${agent}'s publisher`);
-    note(ctx, round, { kind: "written", atUs: ctx.now(), ...holder });
     yield* ask(2, "write", { agent, round, token, score, weights } satisfies PublishedModel);
   }
   yield* releaseLock(ctx, lock.value, REQUEST_TIMEOUT_US);

@@ -2,41 +2,42 @@
 
 import type { ReactNode } from "react";
 import { pluralize } from "../../../engine/base/index.ts";
-import type { ExtensionProps, PageProps } from "../../../web/page.ts";
-import { Card } from "../../../web/parts/page.tsx";
-import { Picture } from "../../../web/picture/picture.tsx";
+import type { ExtensionProps } from "../../../web/page.ts";
+import { type CardPanel, defineTable, flagCell, listActionForms } from "../../../web/parts/panel-types.ts";
+import { Panels } from "../../../web/parts/panels.tsx";
 import { EventStoreSlot } from "../../../web/slots/event-store-slot.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import type { CausalOrder } from "../view/causal-order.ts";
-import { ClocksPanel } from "./clocks-panel.tsx";
-import "./primitives.css";
 
 export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNode {
   const order = props.assigns.causalOrder;
+  const push = usePush(props);
   return (
-    <EventStoreSlot value={order ? <CausalOrderCard {...props} order={order} /> : null}>
+    <EventStoreSlot value={order ? <Panels of={[declareOrder(order, (event) => push({ event }))]} /> : null}>
       <Base {...props} />
     </EventStoreSlot>
   );
 }
 
-function CausalOrderCard(props: PageProps<"events"> & { readonly order: CausalOrder }): ReactNode {
-  const { order, playing, drawTimeUs } = props;
-  const push = usePush(props);
-  const counts = `${pluralize(order.ordered, "pair")} ordered, ${order.concurrent} concurrent, ${order.misjudged} contradicted by the messages`;
-  return (
-    <Card title="Causal order by vector clocks" hint={counts}>
-      <div className="causal-order">
-        <Picture
-          label="Stored events and their vector clocks"
-          description={`Of the last two rounds: ${counts}.`}
-          wide={{ width: 960, height: 240 }}
-          narrow={{ width: 340, height: 240 }}
-          {...{ playing, drawTimeUs }}
-        >
-          {(area) => <ClocksPanel {...{ order, area }} onSelect={(event) => push({ event })} />}
-        </Picture>
-      </div>
-    </Card>
-  );
+function declareOrder(order: CausalOrder, select: (place: string) => void): CardPanel {
+  return {
+    title: "Causal order by vector clocks",
+    hint: `Of the last two rounds: ${pluralize(order.ordered, "pair")} ordered, ${order.concurrent} concurrent, ${order.misjudged} contradicted by the messages. Select an event to compare the others with it`,
+    controls: listActionForms({ set_safeguard: "Switch a safeguard" }),
+    table: defineTable({
+      rows: order.rows,
+      id: (row) => row.place,
+      selected: order.rows.find(({ inTruth }) => inTruth === "same")?.place,
+      onSelect: (row) => select(row.place),
+      columns: {
+        Agent: (row) => row.agent,
+        Event: ({ isReceipt, round }) =>
+          isReceipt ? `receives average ${round}` : `shares weights in round ${round}`,
+        "Vector clock": (row) => `[${row.vector.join(" ")}]`,
+        "By the clocks": ({ byClocks, inTruth }) => flagCell(byClocks, byClocks !== inTruth),
+        "By the messages": (row) => row.inTruth,
+      },
+      empty: "No round has been stored yet.",
+    }),
+  };
 }

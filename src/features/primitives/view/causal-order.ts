@@ -8,23 +8,21 @@ import { comparePairs, idOf, type ModelEvent, RECEIVED, SHARED } from "../model/
 import { type History, readHistory, readMachines } from "../readings.ts";
 import { countPairs, type PairCounts, recentEvents } from "../summary.ts";
 
-export interface EventCell {
-  readonly lane: number;
-  /** Two for each round: sharing the weights, and receiving the average. */
-  readonly column: number;
-  /** Its clock's entries for the lanes. */
+interface EventRow {
+  /** "lane:column", with two columns for each round: sharing the weights, and receiving the average. */
+  readonly place: string;
+  readonly agent: string;
+  readonly round: number;
+  readonly isReceipt: boolean;
+  /** Its clock's entries for the agents that are shown. */
   readonly vector: readonly number[];
-  /** The lanes whose weights it has received. */
-  readonly inputLanes: readonly number[];
   /** How it is related to the selected event. */
   readonly byClocks: Causality;
   readonly inTruth: Causality;
 }
 
 export interface CausalOrder extends PairCounts {
-  readonly agents: readonly string[];
-  readonly rounds: readonly number[];
-  readonly cells: readonly EventCell[];
+  readonly rows: readonly EventRow[];
 }
 
 declare module "../../../host/assigns/events.ts" {
@@ -37,7 +35,7 @@ const LANES_MAX = 5;
 const OPPOSITE = { before: "after", after: "before", same: "same", concurrent: "concurrent" } as const;
 
 /** Parameter `event`: "lane:column" of the selected event, which thus stays in place as the rounds go by. */
-export function createCausalOrderReading(): (
+function createCausalOrderReading(): (
   nodes: readonly Node[],
   history: History,
   params: ViewParams,
@@ -90,7 +88,7 @@ function causalOrderOf(
     }));
   const at = (place: string) => shown.find(({ lane, column }) => `${lane}:${column}` === place);
   const selected = (at(selection) ?? at(`${Math.floor(agents.length / 2)}:1`) ?? shown[0])?.event;
-  const relationOf = (event: ModelEvent): Pick<EventCell, "byClocks" | "inTruth"> => {
+  const relationOf = (event: ModelEvent): Pick<EventRow, "byClocks" | "inTruth"> => {
     const pair = pairs.find(
       ({ first, second }) =>
         (first === event && second === selected) || (first === selected && second === event),
@@ -101,16 +99,17 @@ function causalOrderOf(
       ? { byClocks, inTruth }
       : { byClocks: OPPOSITE[byClocks], inTruth: OPPOSITE[inTruth] };
   };
-  const cells = shown.map(({ event, lane, column }) => ({
-    lane,
-    column,
-    vector: actors.map((actor) => countOf(event.clock, actor)),
-    inputLanes: event.inputs
-      .filter(({ round, agent }) => round === event.round && agents.includes(agent))
-      .map(({ agent }) => agents.indexOf(agent)),
-    ...relationOf(event),
-  }));
-  return { ...countPairs(pairs), agents, rounds, cells };
+  const rows = shown
+    .toSorted((a, b) => a.column - b.column || a.lane - b.lane)
+    .map(({ event, lane, column }) => ({
+      place: `${lane}:${column}`,
+      agent: event.agent,
+      round: event.round,
+      isReceipt: event.type === RECEIVED,
+      vector: actors.map((actor) => countOf(event.clock, actor)),
+      ...relationOf(event),
+    }));
+  return { ...countPairs(pairs), rows };
 }
 
 export function createEventsExtension(): ViewExtension<"events"> {

@@ -4,7 +4,6 @@ import type { Sample } from "../../../analysis/run/samples.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { readMetric } from "../../../platform/cluster/index.ts";
 import { openStepsIn } from "../../../platform/mabeam/rounds/index.ts";
-import type { VariableSpec } from "../../../platform/mabeam/variables/index.ts";
 import type { AuditEntry } from "../../../platform/security/audit/index.ts";
 import type { Role } from "../model/names.ts";
 import { principalsOf, readSecured, roleOf, type SecuredState } from "../model/state.ts";
@@ -17,7 +16,6 @@ export interface SecurityData extends SecurityReading {
   readonly harmful: readonly number[];
   readonly isRegression: boolean;
   readonly values: Readonly<Record<string, string>>;
-  readonly variables: readonly VariableSpec[];
   readonly agents: readonly string[];
   /** A feature of the run sends updates in rounds. */
   readonly hasRounds: boolean;
@@ -66,7 +64,6 @@ export function createSecurityView(): LiveView<"security"> {
               values: Object.fromEntries(
                 Object.entries(state.variables).map(([name, { value }]) => [name, String(value)]),
               ),
-              variables: Object.values(state.variables).map(({ spec }) => spec),
               agents: state.roster.map(({ agent }) => agent),
               hasRounds: openStepsIn(state).length > 0,
               principals: principalsOf(state).map((name) => ({ name, role: roleOf(state, name) })),

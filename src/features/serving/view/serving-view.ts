@@ -1,15 +1,8 @@
 /** Reads the registry, the traffic, the replicas and the user's last request into what the page shows. */
 
-import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import {
-  featureSample,
-  memberNodes,
-  type RequestFigures,
-  readServerState,
-} from "../../../platform/cluster/index.ts";
+import { memberNodes, type RequestFigures, readServerState } from "../../../platform/cluster/index.ts";
 import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
 import type { ServingParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
@@ -22,20 +15,11 @@ import type { RegistryServer } from "../model/registry-server.ts";
 import type { Replica } from "../model/replica.ts";
 import { SCORED_MAX } from "../model/sequential-test.ts";
 import { readClient } from "../read-clients.ts";
-import {
-  readAll,
-  readExchanges,
-  readRegistry,
-  readSources,
-  type ServingSample,
-  type SourceReading,
-} from "../readings.ts";
+import { readAll, readExchanges, readRegistry, readSources, type SourceReading } from "../readings.ts";
 import { readRequestFigures } from "../request-figures.ts";
 import { type ExchangeAssigns, showExchange } from "./exchange.ts";
 import { createPredictionReading, type PredictionAssigns } from "./prediction.ts";
 import { createReleaseReading, type Release } from "./release.ts";
-
-type Lines = Readonly<Record<string, readonly (number | null)[]>>;
 
 export type VersionRow = Omit<VersionRecord, "measured">;
 
@@ -78,20 +62,10 @@ export interface ServingAssigns {
     readonly latencyObjectiveMs: number;
   };
   readonly settings: { readonly canaryPercent: number; readonly requestsPerSecond: number };
-  readonly rollbacks: number;
   readonly canRollBack: boolean;
   readonly refusal: string | null;
   readonly replicas: readonly ReplicaRow[];
   readonly lastSecond: RequestFigures;
-  readonly history: {
-    readonly timeS: readonly number[];
-    readonly error: Lines;
-    readonly latency: Lines;
-    readonly succeeded: readonly number[];
-    /** As the clients outside the cluster see them. */
-    readonly requests: Lines;
-    readonly markers: readonly { readonly atS: number; readonly label: string }[];
-  };
 }
 
 declare module "../../../host/assigns/views.ts" {
@@ -133,13 +107,12 @@ export function createServingView(): LiveView<"serving"> {
           canaryPercent: registry?.canaryPercent ?? given("canaryPercent"),
           requestsPerSecond: readClient(nodes)?.requestsPerSecond ?? given("requestsPerSecond"),
         },
-        rollbacks: registry?.rollbacks ?? 0,
         canRollBack: (registry?.canary ?? registry?.previous) != null,
         refusal: readAll<RegistryServer>(nodes, MODEL_REGISTRY)[0]?.refusal ?? null,
         replicas: TRACKS.flatMap((track) =>
           memberNodes(nodes).map((node) => replicaRow(nodes, node, track, registry)),
         ),
-        ...historyOf(run),
+        lastSecond: readRequestFigures(run.world),
       };
       return { data };
     },
@@ -174,34 +147,5 @@ function replicaRow(
     meanBatchSize: replica?.batches ? Math.round((100 * replica.served) / replica.batches) / 100 : null,
     openBreakers: nodes.filter((one) => one.up && (breakerOn(one, guard)?.phase ?? "closed") !== "closed")
       .length,
-  };
-}
-
-function historyOf(run: Run): Pick<ServingAssigns, "history" | "lastSecond"> {
-  const shown = shownSamples(run.samples);
-  const samples = shown.map(({ custom }) => featureSample<ServingSample>(custom, manifest.id));
-  const timeS = timeOf(shown);
-  const succeeded = samples.map((sample) => sample.succeeded);
-  const lines = (pick: (sample: ServingSample[Track]) => number | null): Lines => ({
-    Stable: samples.map(({ stable }) => pick(stable)),
-    Canary: samples.map(({ canary }) => pick(canary)),
-  });
-  return {
-    lastSecond: readRequestFigures(run.world),
-    history: {
-      timeS,
-      error: lines(({ error }) => (error === null ? null : Math.round(100 * error))),
-      latency: {
-        ...lines(({ p95Ms }) => p95Ms),
-        "At the client": samples.map(({ p95Ms }) => p95Ms),
-      },
-      succeeded,
-      requests: { Succeeded: succeeded, Failed: samples.map(({ failed }) => failed) },
-      markers: samples.flatMap(({ stable: { version } }, i) =>
-        version === null || version === samples[i - 1]?.stable.version
-          ? []
-          : { atS: timeS[i] ?? 0, label: `v${version}` },
-      ),
-    },
   };
 }

@@ -3,8 +3,9 @@ import { cleanup, fireEvent, render, screen, within } from "@testing-library/rea
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { clusterFixture } from "../../../../dev/testkit/assigns/cluster.ts";
 import type { PageProps } from "../../../../web/page.ts";
+import { Panels } from "../../../../web/parts/panels.tsx";
 import { PageComponent } from "./cluster-page.tsx";
-import { NodeViews } from "./node-views.tsx";
+import { declareDetails } from "./details.ts";
 
 afterEach(cleanup);
 
@@ -21,37 +22,38 @@ function renderPage(over: Partial<PageProps<"cluster">> = {}) {
     theme: "light",
     ...over,
   };
-  render(props.assigns.hasServices ? <NodeViews {...props} /> : <PageComponent {...props} />);
+  const [list] = Object.values(declareDetails(props.assigns, props));
+  render(props.assigns.hasServices ? <Panels of={list()} /> : <PageComponent {...props} />);
   return props;
 }
 
-function cellsOf(row: string): readonly string[] {
-  const header = screen.getByRole("rowheader", { name: row });
-  return within(header.parentElement as HTMLElement)
-    .getAllByRole("cell")
-    .map((cell) => cell.textContent ?? "");
+function cellsOf(table: string): readonly (readonly string[])[] {
+  const rows = screen.getByRole("grid", { name: table }).querySelectorAll("tbody tr");
+  return [...rows].map((row) => [...row.children].map((cell) => cell.textContent ?? ""));
 }
 
 describe("the cluster page", () => {
   test("says who thinks what of whom, whom each follows, and who has which name", () => {
     renderPage();
-    expect(cellsOf("seen by n1")).toEqual(["self", "alive", "suspect"]);
-    expect(cellsOf("follows")).toEqual(["selfterm 4", "n1term 4", "nonepolling"]);
-    expect(cellsOf("cashier")).toEqual(["n1", "", "n3"]);
+    const beliefs = cellsOf("Leader and membership");
+    expect(beliefs[0].slice(2)).toEqual(["self", expect.stringMatching(/^alive/), "suspect (100%)"]);
+    expect(beliefs.map((row) => row[1])).toEqual(["self, term 4", "n1, term 4", "none, polling"]);
+    expect(cellsOf(clusterFixture().sections[0].title).map((row) => row[1])).toEqual(["n1", "–", "n3"]);
     expect(screen.getByText("n1 and n2 doubt that n3 lives.")).toBeDefined();
   });
 
   test("selects a node by its name", () => {
     const { select } = renderPage({ selection: "n2" });
-    expect(screen.getByRole("button", { name: "n2" }).getAttribute("aria-pressed")).toBe("true");
-    fireEvent.click(screen.getByRole("button", { name: "n3" }));
+    const rows = within(screen.getByRole("grid", { name: "Leader and membership" })).getAllByRole("row");
+    expect(rows.slice(1).map((row) => row.getAttribute("aria-selected"))).toEqual(["false", "true", "false"]);
+    fireEvent.click(rows[3]);
     expect(select).toHaveBeenCalledWith("n3");
   });
 
   test("leaves out what a scenario does not have, and leads on when it has nothing of it", () => {
     const assigns = clusterFixture();
     renderPage({ assigns: { ...assigns, standing: { ...assigns.standing, leader: null } } });
-    expect(screen.queryByText("follows")).toBeNull();
+    expect(screen.queryByText("Follows")).toBeNull();
     cleanup();
     renderPage({ assigns: { ...assigns, hasServices: false } });
     fireEvent.click(screen.getByRole("button", { name: "Open the failover scenario" }));

@@ -3,14 +3,14 @@
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
+import { PanelSections } from "../../../../web/parts/panels.tsx";
 import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import { Details } from "../../../../web/picture/topic.tsx";
 import { IncidentLine } from "../../../../web/shell/incident-line.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { clusterAction } from "./cluster-action.ts";
 import { clusterOutcome } from "./cluster-outcome.ts";
-import { NodeViews } from "./node-views.tsx";
+import { declareDetails } from "./details.ts";
 import { PlacementPicture } from "./placement-picture.tsx";
 import { ServicesPicture } from "./services-picture.tsx";
 
@@ -31,14 +31,12 @@ export function topicOf(input: TopicInput<"cluster">): TopicParts | null {
 }
 
 export function PageComponent(page: PageProps<"cluster">): ReactNode {
-  const { assigns, selection, select } = page;
+  const { assigns } = page;
   if (!assigns.hasServices && !assigns.platform) return <NoServices />;
   return (
     <Page label="Cluster">
       <PageTopic of={topicOf} page={page} incident={<IncidentLine omit={["nodes"]} />} />
-      <Details title="What each node believes">
-        <NodeViews {...{ assigns, selection, select }} />
-      </Details>
+      <PanelSections of={declareDetails(assigns, page)} />
     </Page>
   );
 }

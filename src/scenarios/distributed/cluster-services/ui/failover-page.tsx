@@ -4,17 +4,17 @@ import type { ReactNode } from "react";
 import { listed } from "../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
+import { PanelSections } from "../../../../web/parts/panels.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import { Details } from "../../../../web/picture/topic.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { counted, secondsText } from "../../../../web/widgets/words.ts";
 import type { ClusterAssigns } from "../view/cluster-assigns.ts";
 import type { FailoverHistory } from "../view/failover-view.ts";
 import { clusterAction } from "./cluster-action.ts";
+import { declareDetails } from "./details.ts";
 import { causeOf, FailoverPicture, leadersOf } from "./failover-picture.tsx";
 import { leaseNews } from "./lease-lane.tsx";
-import { NodeViews } from "./node-views.tsx";
 
 export function topicOf({
   assigns: { cluster, history },
@@ -90,7 +90,7 @@ function takeoverOf({ jobs }: ClusterAssigns, history: FailoverHistory): string 
 }
 
 export function PageComponent(page: PageProps<"failover">): ReactNode {
-  const { assigns, selection, select } = page;
+  const { assigns } = page;
   if (assigns.history === null)
     return (
       <EmptyState
@@ -101,9 +101,7 @@ export function PageComponent(page: PageProps<"failover">): ReactNode {
   return (
     <Page label="Failover">
       <PageTopic of={topicOf} page={page} />
-      <Details title="What each node believes">
-        <NodeViews assigns={assigns.cluster} {...{ selection, select }} />
-      </Details>
+      <PanelSections of={declareDetails(assigns.cluster, page)} />
     </Page>
   );
 }

@@ -4,15 +4,15 @@ import type { ReactNode } from "react";
 import { listed } from "../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
+import { PanelSections } from "../../../../web/parts/panels.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import { Details } from "../../../../web/picture/topic.tsx";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { SeatsAssigns } from "../view/replica-views.ts";
 import type { SalesAssigns } from "../view/sales-assigns.ts";
+import { declareSales } from "./details.ts";
 import { NoSales } from "./no-sales.tsx";
 import { partitionAction } from "./partition-action.ts";
-import { Sales } from "./sales.tsx";
 import { hallOf, SeatsPicture } from "./seats-picture.tsx";
 
 export function topicOf(input: TopicInput<"seats">): TopicParts | null {
@@ -68,9 +68,7 @@ export function PageComponent(page: PageProps<"seats">): ReactNode {
   return (
     <Page label="CAP">
       <PageTopic of={topicOf} page={page} />
-      <Details title="All five protocols: sales, latency and messages">
-        <Sales sales={sales} />
-      </Details>
+      <PanelSections of={{ "All five protocols: sales, latency and messages": () => declareSales(sales) }} />
     </Page>
   );
 }

@@ -1,30 +1,21 @@
 /** The market page: an auction's last round, or a continuous exchange. The user can change the rule and how agents bid. */
 
-import { type ReactNode, useMemo } from "react";
-import { percentText } from "../../../../engine/base/index.ts";
-import type { MetricSeries } from "../../../../host/assigns/views.ts";
-import { ChartGroup } from "../../../../web/charts/chart-group.tsx";
-import { SeriesChart } from "../../../../web/charts/series-chart.tsx";
+import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
-import { Grid, Page } from "../../../../web/parts/page.tsx";
+import { Page } from "../../../../web/parts/page.tsx";
+import { PanelControl } from "../../../../web/parts/panel-control.tsx";
+import { PanelSections } from "../../../../web/parts/panels.tsx";
 import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import { Details } from "../../../../web/picture/topic.tsx";
 import { useRun } from "../../../../web/state/hooks.ts";
-import { Button } from "../../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { isPackageRule } from "../auction/rule-names.ts";
 import type { WhoGetsTheGpuParameters } from "../scenarios/who-gets-the-gpu.ts";
-import type { MarketAssigns, MarketPath } from "../view/market-assigns.ts";
-import { AgentTable } from "./agent-table.tsx";
 import { BidsPicture } from "./bids-picture.tsx";
+import { declareControl, declareDetails } from "./details.tsx";
 import { ExchangePicture } from "./exchange-picture.tsx";
 import { HoursPicture } from "./hours-picture.tsx";
-import { roundSentence, ruleWords } from "./market-messages.ts";
 import { nextStep, outcomeOf } from "./outcome.ts";
-import { TraderTable } from "./trader-table.tsx";
-import "../../../../web/charts/chart.css";
-import "./market.css";
 
 type Props = PageProps<"market">;
 
@@ -56,71 +47,13 @@ export function topicOf({
 }
 
 export function PageComponent(page: Props): ReactNode {
-  const { assigns: market, selection, select, act } = page;
-  const { exchange, round, order } = market;
   const hasMarket = useRun((run) => run.actionKinds?.includes("set_rule"));
   if (!hasMarket) return <NoMarket />;
   return (
     <Page label="Market">
-      <PageTopic of={topicOf} page={page} controls={<Controls {...page} />} />
-      <Details title="Agents and their strategies">
-        {round && (
-          <p className="part-lead">{`${roundSentence(round)} Fairness (Jain's index): ${percentText(round.jainIndex)}.`}</p>
-        )}
-        {exchange ? (
-          <TraderTable {...{ exchange, selection, select, act }} />
-        ) : (
-          <AgentTable
-            agents={order.flatMap((name) => market.agents[name] ?? [])}
-            {...{ selection, select, act }}
-          />
-        )}
-      </Details>
-      <Details title="Prices and efficiency over time">
-        <CalledPrices path={market.path} />
-        <Curves market={market} />
-      </Details>
+      <PageTopic of={topicOf} page={page} controls={<PanelControl control={declareControl(page)} />} />
+      <PanelSections of={declareDetails(page)} />
     </Page>
-  );
-}
-
-function Controls({ assigns: { exchange, rule, rules, target }, act }: Props): ReactNode {
-  if (exchange !== null)
-    return (
-      <Button
-        disabled={exchange.pid === null}
-        onPress={() => act({ kind: "kill_process", target: exchange.target, reason: "kill" })}
-      >
-        Kill the exchange
-      </Button>
-    );
-  return (
-    <label className="market-rule">
-      Rule
-      <select
-        value={rule ?? ""}
-        disabled={rule === null}
-        onChange={(event) => act({ kind: "set_rule", target, rule: event.currentTarget.value })}
-      >
-        {rules.map((one) => (
-          <option key={one} value={one}>
-            {ruleWords(one).name}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
-}
-
-function Curves({ market: { series, timeS } }: { readonly market: MarketAssigns }): ReactNode {
-  return (
-    <ChartGroup>
-      <Grid columnMinPx={440}>
-        {Object.values(series).map((one) => (
-          <SeriesChart key={one.id} series={one} timeS={timeS} />
-        ))}
-      </Grid>
-    </ChartGroup>
   );
 }
 
@@ -138,24 +71,4 @@ function NoMarket(): ReactNode {
       action={{ label: "Open the GPU auction", onPress: open }}
     />
   );
-}
-
-/** For clock auctions only: each called price and the demand at it. */
-function CalledPrices({ path }: { readonly path: MarketPath }): ReactNode {
-  const series = useMemo(() => calledSeries(path), [path]);
-  if (path.timeS.length === 0) return null;
-  return (
-    <Grid columnMinPx={440}>
-      {series.map((one) => (
-        <SeriesChart key={one.id} series={one} timeS={path.timeS} />
-      ))}
-    </Grid>
-  );
-}
-
-function calledSeries({ prices, wanted }: MarketPath): readonly MetricSeries[] {
-  return [
-    { id: "called", title: "Clock price", unit: "credits", lines: { price: prices } },
-    { id: "wanted", title: "Demand at that price", unit: "units", lines: { wanted } },
-  ];
 }

@@ -3,15 +3,13 @@
 import type { ReactNode } from "react";
 import type { ExtensionProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
+import { PanelSections } from "../../../../web/parts/panels.tsx";
 import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import { Details } from "../../../../web/picture/topic.tsx";
 import type { EightAgentsParameters } from "../scenarios/eight-agents.ts";
+import { declareDetails } from "./details.ts";
 import { searchOutcome } from "./search-messages.ts";
 import { SearchPicture } from "./search-picture.tsx";
-import { SearchRegret } from "./search-regret.tsx";
-import "../../../../web/charts/chart.css";
-import "./search.css";
 
 export function topicOf({ assigns, run, rerun, playing, drawTimeUs }: TopicInput<"variables">): TopicParts {
   const { searches = {} } = assigns;
@@ -24,15 +22,11 @@ export function topicOf({ assigns, run, rerun, playing, drawTimeUs }: TopicInput
   };
 }
 
-const colourOf = (index: number): string => `var(--series-${index + 1})`;
-
 export function Extension(page: ExtensionProps<"variables">): ReactNode {
   return (
     <Page label="Search">
       <PageTopic of={topicOf} page={page} />
-      <Details title="Regret after each trial">
-        <SearchRegret searches={page.assigns.searches ?? {}} colourOf={colourOf} />
-      </Details>
+      <PanelSections of={declareDetails(page.assigns.searches ?? {})} />
     </Page>
   );
 }

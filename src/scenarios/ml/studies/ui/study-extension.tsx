@@ -3,12 +3,13 @@
 import type { ReactNode } from "react";
 import type { ExtensionProps, PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
+import { PanelSections } from "../../../../web/parts/panels.tsx";
 import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
+import { declareDetails } from "./details.ts";
 import { studyOutcome } from "./study-outcome.ts";
 import { StudyPicture } from "./study-picture.tsx";
-import { StudyView } from "./study-view.tsx";
 
 function pickedIn(params: PageProps<"variables">["params"]): number | null {
   return typeof params["trial"] === "number" ? params["trial"] : null;
@@ -37,19 +38,13 @@ export function topicOf(input: TopicInput<"variables">): TopicParts | null {
 }
 
 export function Extension({ Base, ...page }: ExtensionProps<"variables">): ReactNode {
-  const { assigns, select, params, setParams } = page;
+  const { assigns, params } = page;
   const { study } = assigns;
   if (!study) return <Base {...page} />;
   return (
     <Page label="Study">
       <PageTopic of={topicOf} page={page} />
-      <Details title="Trials, history and importance of the hyperparameters">
-        <StudyView
-          {...{ study, select }}
-          picked={pickedIn(params)}
-          onPick={({ number }) => setParams({ ...params, trial: number })}
-        />
-      </Details>
+      <PanelSections of={declareDetails(study, pickedIn(params), page)} />
       {assigns.order.length === 0 ? null : (
         <Details title="Agreed variables and their proposals">
           <Base {...page} />

@@ -52,8 +52,3 @@ export function rankedTrials({ trials }: StudyRow): readonly Told[] {
 
 /** The smallest error that the scale distinguishes. Below it, differences come down to single digits of the validation set. */
 export const ERROR_MIN = 0.01;
-
-/** The position of an error from 0 (`ERROR_MIN`) to 1 (all wrong). The scale is logarithmic, because good trials lie below 10%. */
-export function errorPlace(error: number): number {
-  return 1 - Math.log(Math.max(ERROR_MIN, error)) / Math.log(ERROR_MIN);
-}

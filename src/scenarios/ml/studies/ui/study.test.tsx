@@ -5,9 +5,10 @@ import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-li
 import { afterEach, expect, test, vi } from "vitest";
 import { studyFixture } from "../../../../dev/testkit/assigns/variables.ts";
 import { openFigure } from "../../../../dev/testkit/figure-run.ts";
+import { Panels } from "../../../../web/parts/panels.tsx";
 import type { StudyRow } from "../view/study-assigns.ts";
+import { declareDetails } from "./details.ts";
 import { stepCounts } from "./study-outcome.ts";
-import { StudyView } from "./study-view.tsx";
 
 afterEach(() => {
   cleanup();
@@ -15,44 +16,47 @@ afterEach(() => {
 });
 
 function renderStudy(picked: number | null = null) {
-  const calls = { select: vi.fn(), onPick: vi.fn() };
-  render(<StudyView study={studyFixture().study as StudyRow} picked={picked} {...calls} />);
+  const calls = { select: vi.fn(), setParams: vi.fn(), params: {} };
+  const [list] = Object.values(declareDetails(studyFixture().study as StudyRow, picked, calls));
+  render(<Panels of={list()} />);
   return calls;
 }
+
+const listRows = () => [
+  ...screen.getByRole("grid", { name: "Trials, best first" }).querySelectorAll("tbody tr"),
+];
 
 test("says how far it is; who was stopped early comes after who was not", () => {
   renderStudy();
   const page = document.body;
-  expect(page.textContent).toContain("trials5 of 50");
-  expect(page.textContent).toContain("best validation error3%");
-  const rows = within(screen.getByRole("region", { name: "Best trials" })).getAllByRole("rowheader");
-  expect(rows.map((row) => row.textContent)).toEqual(["2", "1", "3"]);
+  expect(page.textContent).toContain("5 of 50 trials begun");
+  expect(listRows().map((row) => row.children[0].textContent)).toEqual(["2", "1", "3", "4", "5"]);
+  expect(listRows()[0].children[1].textContent).toBe("3%");
   const importances = screen.getByRole("figure", { name: "Hyperparameter importance" });
   fireEvent.click(within(importances).getByRole("button"));
   expect(importances.textContent).toMatch(/learning rate75\s?%/);
 });
 
-test("a trial is picked in the table, among the dots, or by arrow keys from the best on", async () => {
+test("a trial is picked in the table, or among the dots of any plot", async () => {
   vi.spyOn(HTMLElement.prototype, "clientWidth", "get").mockReturnValue(400);
-  const { onPick } = renderStudy(2);
-  fireEvent.click(screen.getByRole("button", { name: "1" }));
-  expect(onPick.mock.lastCall?.[0].number).toBe(1);
-  const figure = screen.getByRole("figure", { name: "Optimisation history" });
-  await waitFor(() => expect(figure.querySelector('[data-dot="3"]')).not.toBeNull(), { timeout: 60_000 });
-  fireEvent.click(figure.querySelector('[data-dot="3"]') as Element);
-  expect(onPick.mock.lastCall?.[0].number).toBe(3);
-  const lines = screen.getByRole("slider", { name: "Trials, best first" });
-  expect(lines.getAttribute("aria-valuetext")).toBe("trial 2, 3%");
-  fireEvent.keyDown(lines, { key: "ArrowRight" });
-  expect(onPick.mock.lastCall?.[0].number).toBe(1);
-  fireEvent.keyDown(lines, { key: "End" });
-  expect(onPick.mock.lastCall?.[0].number).toBe(3);
+  const { setParams } = renderStudy(2);
+  fireEvent.click(listRows()[1]);
+  expect(setParams).toHaveBeenLastCalledWith({ trial: 1 });
+  for (const [name, trial] of [
+    ["Optimisation history", 3],
+    ["Error by learning rate", 2],
+  ]) {
+    const dot = () => screen.getByRole("figure", { name }).querySelector(`[data-dot="${trial}"]`);
+    await waitFor(() => expect(dot()).not.toBeNull(), { timeout: 60_000 });
+    fireEvent.click(dot());
+    expect(setParams).toHaveBeenLastCalledWith({ trial });
+  }
 });
 
 test("a picked trial says who ran it, and leads there", () => {
   const { select } = renderStudy(5);
-  expect(screen.getByText(/Retry of trial 4/)).toBeDefined();
-  fireEvent.click(screen.getByRole("button", { name: "agent_5" }));
+  expect(screen.getByText(/retry of 4/)).toBeDefined();
+  fireEvent.click(screen.getByRole("button", { name: "Inspect agent_5" }));
   expect(select).toHaveBeenCalledWith("<n2.5>");
 });
 

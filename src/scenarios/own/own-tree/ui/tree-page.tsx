@@ -5,8 +5,9 @@ import type { Result } from "../../../../engine/base/index.ts";
 import { attach } from "../../../../host/attachments/attach.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Choice } from "../../../../web/parts/choice.tsx";
-import { Card, Page } from "../../../../web/parts/page.tsx";
-import { PlainTable } from "../../../../web/parts/plain-table.tsx";
+import { Page } from "../../../../web/parts/page.tsx";
+import type { CardPanel } from "../../../../web/parts/panel-types.ts";
+import { PanelSections } from "../../../../web/parts/panels.tsx";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
 import { ROWS_MAX } from "../../../../web/picture/supervision/restart-picture.tsx";
 import { Details } from "../../../../web/picture/topic.tsx";
@@ -50,22 +51,18 @@ export function PageComponent(page: PageProps<"tree-editor">): ReactNode {
       <Details title="Edit the selected process">
         <ProcessEditor key={id} tree={tree} placed={chosen} apply={apply} />
       </Details>
-      <Details title="Crash impact of every process">
-        <Card title="Crash impact" hint="Measured by killing each process again as soon as it is back">
-          <div className="ruled own-tree-impacts">
-            <PlainTable
-              rows={impacts}
-              rowId={(row) => row.id}
-              columns={[
-                { title: "Process", cell: (row) => row.id },
-                { title: "Crashes until shutdown", cell: crashesText },
-                { title: "One crash restarts", cell: (row) => listText(row.restarts) },
-                { title: "One crash stops for good", cell: (row) => listText(row.stops) },
-              ]}
-            />
-          </div>
-        </Card>
-      </Details>
+      <PanelSections of={{ "Crash impact of every process": () => [declareImpacts(impacts)] }} />
     </Page>
   );
+}
+
+function declareImpacts(impacts: PageProps<"tree-editor">["assigns"]["impacts"]): CardPanel {
+  return {
+    title: "Crash impact",
+    hint: "Measured by killing each process again as soon as it is back",
+    facts: {
+      columns: ["Process", "Crashes until shutdown", "One crash restarts", "One crash stops for good"],
+      rows: impacts.map((row) => [row.id, crashesText(row), listText(row.restarts), listText(row.stops)]),
+    },
+  };
 }

@@ -24,13 +24,13 @@ export function runTemplate(fileName: string): void {
 
 export function Examples(): ReactNode {
   return (
-    <div className="control-row python-examples">
+    <div className="control-row">
       {EXAMPLES.map(({ fileName, label }) => (
         <Button key={fileName} onPress={() => runTemplate(fileName)}>
           {label}
         </Button>
       ))}
-      <p>Python runs in this tab (6 MB on first use), with its standard library only.</p>
+      <p className="hint">Python runs in this tab (6 MB on first use), with its standard library only.</p>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 /** What the user's Python function does in the run, its calls and latest traceback, and examples to start from. */
 
+import "./python-page.css";
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";

@@ -1,35 +1,23 @@
 /** The queues: their picture, and below it each lane's figures and charts. Where there is a closed form, it is a dashed line. */
-import { type ReactNode, useMemo } from "react";
-import { Chart } from "../../../../web/charts/chart.tsx";
-import { ChartGroup } from "../../../../web/charts/chart-group.tsx";
-import { type ChartData, LINEAR_FROM_ZERO } from "../../../../web/charts/chart-types.ts";
+
+import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";
-import { Card, Grid, Page } from "../../../../web/parts/page.tsx";
-import { type Column, Table } from "../../../../web/parts/table.tsx";
+import { Page } from "../../../../web/parts/page.tsx";
+import { defineTable, type Sections } from "../../../../web/parts/panel-types.ts";
+import { PanelSections } from "../../../../web/parts/panels.tsx";
 import type { TopicAction, TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import { Details } from "../../../../web/picture/topic.tsx";
 import { useRun } from "../../../../web/state/hooks.ts";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
 import { manifest } from "../manifest.ts";
 import { RATE_MAX } from "../model/names.ts";
-import type { QueueLane, QueueSeries, QueuesAssigns } from "../view/queues-assigns.ts";
+import type { QueueLane, QueuesAssigns } from "../view/queues-assigns.ts";
 import { isOverloaded, lanesOutcome } from "./lane-words.ts";
 import { LanesPicture } from "./lanes-picture.tsx";
 import { ReadsPicture, readsOutcome } from "./reads-picture.tsx";
 
 /** Of a server's capacity. */
 const NORMAL_LOAD = 0.8;
-
-const COLUMNS: readonly Column<QueueLane>[] = [
-  { title: "Server", value: (lane) => lane.id },
-  { title: "Waiting", value: (lane) => lane.waiting, numeric: true },
-  { title: "Oldest (ms)", value: (lane) => lane.oldestMs, numeric: true },
-  { title: "Arrivals/s", value: (lane) => lane.sentPerSecond, numeric: true },
-  { title: "Throughput/s", value: (lane) => lane.servedPerSecond, numeric: true },
-  { title: "Dropped", value: (lane) => lane.lost, numeric: true },
-  { title: "Timeouts", value: (lane) => lane.timedOut, numeric: true },
-];
 
 const lanesIn = ({ order, lanes }: QueuesAssigns): readonly QueueLane[] =>
   order.flatMap((id) => lanes[id] ?? []);
@@ -76,61 +64,47 @@ export function topicOf({
 }
 
 export function PageComponent(page: PageProps<"queues">): ReactNode {
-  const { assigns, selection, select } = page;
-  const lanes = lanesIn(assigns);
   if (!hasQueues(useRun((run) => run.scenario))) return <NoQueues />;
   return (
     <Page label="Queues">
       <PageTopic of={topicOf} page={page} />
-      <Details title="Servers and charts">
-        <Card title="Servers">
-          <Table
-            label="Servers"
-            columns={COLUMNS}
-            rows={lanes}
-            rowId={({ id }) => id}
-            selected={lanes.find(({ pid }) => pid !== null && pid === selection)?.id ?? null}
-            onSelect={({ pid }) => select(pid)}
-            empty="No server is running."
-          />
-        </Card>
-        <ChartGroup>
-          <Grid>
-            {Object.values(assigns.series).map((series) => (
-              <QueueChart key={series.id} series={series} timeS={assigns.timeS} />
-            ))}
-          </Grid>
-        </ChartGroup>
-      </Details>
+      <PanelSections of={declareDetails(page)} />
     </Page>
   );
 }
 
-function QueueChart({ series, timeS }: { readonly series: QueueSeries; readonly timeS: readonly number[] }) {
-  const data = useMemo(() => chartData(series, timeS), [series, timeS]);
-  return (
-    <Chart
-      title={series.title}
-      unit={series.unit}
-      data={data}
-      empty={{ title: "No samples yet", reason: "The chart starts after two seconds of simulated time." }}
-    />
-  );
-}
-
-function chartData({ lines, expected }: QueueSeries, timeS: readonly number[]): ChartData {
-  const listed = (all: QueueSeries["lines"]) =>
-    Object.entries(all).map(([label, values]) => ({ id: label, label, values }));
+function declareDetails({ assigns, selection, select }: PageProps<"queues">): Sections {
+  const lanes = lanesIn(assigns);
+  const { series, timeS } = assigns;
   return {
-    timeS,
-    lines: listed(lines),
-    ghosts: listed(expected),
-    bands: [],
-    marks: [],
-    scale: LINEAR_FROM_ZERO,
-    spanS: null,
-    axisCharsMin: 4,
-    stepped: false,
+    "Servers and charts": () => [
+      {
+        title: "Servers",
+        table: defineTable({
+          rows: lanes,
+          id: (lane) => lane.id,
+          selected: lanes.find(({ pid }) => pid !== null && pid === selection)?.id,
+          onSelect: (lane) => select(lane.pid),
+          columns: {
+            Server: (lane) => lane.id,
+            Waiting: (lane) => lane.waiting,
+            "Oldest (ms)": (lane) => lane.oldestMs,
+            "Arrivals/s": (lane) => lane.sentPerSecond,
+            "Throughput/s": (lane) => lane.servedPerSecond,
+            Dropped: (lane) => lane.lost,
+            Timeouts: (lane) => lane.timedOut,
+          },
+          empty: "No server is running.",
+        }),
+      },
+      Object.values(series).map(({ title, unit, lines, expected }) => ({
+        title,
+        unit,
+        timeS,
+        lines,
+        baselines: expected,
+      })),
+    ],
   };
 }
 

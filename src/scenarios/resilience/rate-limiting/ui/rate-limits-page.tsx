@@ -3,23 +3,14 @@
 import type { ReactNode } from "react";
 import { pluralize } from "../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
-import { Card, Page } from "../../../../web/parts/page.tsx";
-import { StatCards } from "../../../../web/parts/stat-cards.tsx";
-import { type Column, Table } from "../../../../web/parts/table.tsx";
+import { Page } from "../../../../web/parts/page.tsx";
+import { defineTable, type Sections } from "../../../../web/parts/panel-types.ts";
+import { PanelSections } from "../../../../web/parts/panels.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import { Details } from "../../../../web/picture/topic.tsx";
 import { GATEWAY } from "../model/names.ts";
 import type { GatewayRow } from "../view/rate-limits-view.ts";
 import { allowedIn, RateLimitsPicture } from "./rate-limits-picture.tsx";
-
-const COLUMNS: readonly Column<GatewayRow>[] = [
-  { title: "Algorithm", value: (row) => row.algorithm },
-  { title: "Node", value: (row) => row.node },
-  { title: "Burst size", value: (row) => row.burstSize, numeric: true },
-  { title: "Allowed", value: (row) => row.allowed, numeric: true },
-  { title: "Refused", value: (row) => row.refused, numeric: true },
-];
 
 function outcomeOf(rows: readonly GatewayRow[]): TopicOutcome {
   const [worst] = rows.toSorted((a, b) => allowedIn(b) - allowedIn(a));
@@ -63,30 +54,35 @@ export function topicOf({
 }
 
 export function PageComponent(page: PageProps<"rate-limits">): ReactNode {
-  const { assigns, selection, select } = page;
-  const { rows } = assigns;
-  const stats = rows.map(({ algorithm, peak, limit }) => ({
-    label: algorithm,
-    value: pluralize(peak, "request"),
-    detail: `most allowed within 1 s; the limit is ${limit}`,
-  }));
   return (
     <Page label="Rate limits">
       <PageTopic of={topicOf} page={page} />
-      <Details title="Totals">
-        <StatCards label="Largest burst allowed" stats={stats} />
-        <Card title="Requests">
-          <Table
-            label="Gateways"
-            columns={COLUMNS}
-            rows={rows}
-            rowId={(row) => row.node}
-            selected={selection}
-            onSelect={(row) => select(row.node)}
-            empty="No gateway is running."
-          />
-        </Card>
-      </Details>
+      <PanelSections of={declareDetails(page)} />
     </Page>
   );
+}
+
+function declareDetails({ assigns, selection, select }: PageProps<"rate-limits">): Sections {
+  return {
+    Totals: () => [
+      {
+        title: "Gateways",
+        table: defineTable({
+          rows: assigns.rows,
+          id: (row) => row.node,
+          selected: selection,
+          onSelect: (row) => select(row.node),
+          columns: {
+            Algorithm: (row) => row.algorithm,
+            Node: (row) => row.node,
+            "Burst size": (row) => row.burstSize,
+            Allowed: (row) => row.allowed,
+            Refused: (row) => row.refused,
+            "Most allowed within 1 s": (row) => row.peak,
+          },
+          empty: "No gateway is running.",
+        }),
+      },
+    ],
+  };
 }
