@@ -15,7 +15,7 @@ test("a broadcast to both sides is one row, below the heading of its phase", () 
   const sequence = orderMessages({
     lanes,
     messages: [
-      ...["a", "c", "d"].map((to) => send("b", to, "prepare", 2_000)),
+      ...["a", "c", "d"].flatMap((to) => ["prepare", "commit"].map((kind) => send("b", to, kind, 2_000))),
       send("a", "b", "request", 1_000),
       send("d", "a", "reply", 3_000, null),
       send("a", "hidden", "request", 1_000),
@@ -29,11 +29,14 @@ test("a broadcast to both sides is one row, below the heading of its phase", () 
   expect(rows.map(({ index, arrow, alsoTo }) => [index, arrow.text, alsoTo, arrow.isUnderWay])).toEqual([
     [0, "request", undefined, undefined],
     [1, "prepare", [2, 3], undefined],
-    [4, "reply", undefined, true],
+    [4, "commit", [2, 3], undefined],
+    [7, "reply", undefined, true],
   ]);
   expect(sequence.phases).toEqual([
     { at: 1, label: "Prepare: 2 reached, 3 needed", isShort: true },
-    { at: 5, label: "Timeout", isShort: false },
+    { at: 8, label: "Timeout", isShort: false },
   ]);
-  expect(sequence.footnote).toMatch(/^request \(1\), prepare \(3\), reply \(1\)\. First to last message: 2/);
+  expect(sequence.footnote).toMatch(
+    /^request \(1\), prepare \(3\), commit \(3\), reply \(1\)\. First to last message: 2/,
+  );
 });

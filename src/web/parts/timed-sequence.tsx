@@ -50,9 +50,12 @@ export function orderMessages({
   phases,
 }: TimedMessages): Sequence & { readonly footnote: string } {
   const laneOf = (id: string): number => lanes.findIndex((lane) => lane.id === id);
+  // Equal messages of one moment follow each other, so that they share a row.
+  const contents = messages.map(({ kind, detail }) => `${kind} ${detail}`);
+  const rankOf = ({ kind, detail }: TimedMessage): number => contents.indexOf(`${kind} ${detail}`);
   const drawn = messages
     .filter(({ from, to }) => laneOf(from) >= 0 && laneOf(to) >= 0)
-    .sort((a, b) => a.sentUs - b.sentUs || laneOf(a.from) - laneOf(b.from));
+    .sort((a, b) => a.sentUs - b.sentUs || laneOf(a.from) - laneOf(b.from) || rankOf(a) - rankOf(b));
   const startUs = drawn[0]?.sentUs ?? 0;
   const endUs = Math.max(startUs, ...drawn.map(({ sentUs, receivedUs }) => receivedUs ?? sentUs));
   const kinds = drawn.map(({ kind }) => kind);

@@ -121,11 +121,7 @@ function Selected(selected: SelectedEvent): ReactNode {
       <p>
         <b>{id}</b>
         {` at ${formatTime(atUs)}: ${counted(before, "event")} before, ${formatCount(after)} after, ${formatCount(concurrent)} concurrent. `}
-        {other === null ? (
-          "Shift-click another row for the path between them."
-        ) : (
-          <b>{describePair(id, other)}</b>
-        )}
+        {other === null ? "Shift-click a second row." : <b>{describePair(id, other)}</b>}
       </p>
       <p className="hint">{`Vector clock: ${clock.map((entry) => entry.join("\u00a0")).join(", ")}`}</p>
     </>

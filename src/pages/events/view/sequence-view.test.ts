@@ -48,6 +48,16 @@ test("processes are named as in the tree, the dead ones too, and the selected on
   expect(lifelines({ room: 5, with: id }).map((one) => one.id)).toContain(id);
 });
 
+test("timers do not order processes that exchange no message", () => {
+  const run = openRun("supervision-basics", 42);
+  run.advance(1_000_000, Number.POSITIVE_INFINITY);
+  const look = (select = "") =>
+    createSequenceView().render(run, PAUSED, { room: 24, local: true, select }).arrows;
+  const job = look().findLast(({ text }) => text === "handled job");
+  const others = look(job.event).filter(({ text, to }) => text === "handled job" && to !== job.to);
+  expect(new Set(others.map(({ relation }) => relation))).toEqual(new Set(["concurrent"]));
+});
+
 test("the events begin where the first trace runs out", () => {
   const nodes = [200, 10].map((count, index) => {
     const home = { index, nowUs: 0 };

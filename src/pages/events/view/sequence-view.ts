@@ -16,7 +16,7 @@ const EVENTS_MAX = 10_000;
 /** A playing run is read again several times a second, and nobody compares its events. */
 const EVENTS_MAX_PLAYING = 2_000;
 const PAGE_ROWS = 100;
-const TEXT_LENGTH_MAX = 100;
+const TEXT_LENGTH_MAX = 72;
 const [ROOM_USUAL, PROCESSES_MIN, PROCESSES_MAX] = [10, 4, 24];
 
 /** The local events that always have a row. */
@@ -83,10 +83,20 @@ function readHistory(run: Run, events: readonly TraceRecord[], lifelines: Lifeli
     lines: lifelines.participants.length,
     capacity: events.length + 1,
   });
-  for (const { node, actor, seq, cause } of events) {
+  // A timer belongs to no process. On its node's lifeline it would order all processes that have timers.
+  const receivers = new Map(
+    events.flatMap(({ node, actor, cause }) =>
+      cause?.node === node ? [[eventIdText(node, cause.seq), actor]] : [],
+    ),
+  );
+  for (const { node, actor, seq, kind, cause } of events) {
     const from =
       cause === undefined || cause.node === INPUT_NODE ? NO_EVENT : log.find(cause.node, cause.seq);
-    log.append(lifelines.placeOf(node, actor), node, seq, from);
+    const owner =
+      kind === EVENT_KIND.timer_fired
+        ? (receivers.get(eventIdText(node, seq)) ?? events[from]?.actor ?? actor)
+        : actor;
+    log.append(lifelines.placeOf(node, owner), node, seq, from);
   }
   const lost = [...flights.since(events[0]?.timeUs ?? 0)].flatMap(({ lost, signal }) =>
     lost ? eventIdText(signal.causeNode, signal.causeSeq) : [],
@@ -156,6 +166,7 @@ function describeSelected(
 ): SelectedEvent {
   const { events, log, participants } = history;
   const idOf = (one: number): string => eventIdText(log.nodeOf(one), log.seqOf(one));
+  const nameOf = (line: number): string => participants[line]?.pid ?? participants[line]?.name ?? "";
   const messages = path.filter(
     (one, place) => place > 0 && log.lineOf(one) !== log.lineOf(path[place - 1] ?? one),
   ).length;
@@ -163,9 +174,7 @@ function describeSelected(
     id: idOf(at),
     atUs: events[at]?.timeUs ?? 0,
     ...coneSizes(log, at, futureCut(log, at)),
-    clock: [...log.clockOf(at)].flatMap((seq, line) =>
-      seq === 0 ? [] : [[participants[line]?.id ?? "", seq] as const],
-    ),
+    clock: [...log.clockOf(at)].flatMap((seq, line) => (seq === 0 ? [] : [[nameOf(line), seq] as const])),
     other:
       other === NO_EVENT || other === at
         ? null
