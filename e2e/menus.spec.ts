@@ -27,6 +27,7 @@ test("Events draws a crash, lists its key events, and explains a sentence of the
   expect(await axeFindings(page)).toEqual([]);
   await expectTenToolsAtMost(page);
 
+  await page.getByRole("combobox", { name: "Source of events" }).selectOption("narration");
   await page
     .getByRole("list", { name: /^Narration so far/ })
     .getByRole("button", { name: /^Why\?/ })

@@ -1,7 +1,9 @@
 /** Predicted against actual values of the validation rows. A perfect model puts every dot on the diagonal. */
+
 import { memo, type ReactNode } from "react";
 import { ChartFigure } from "../../../web/charts/chart-figure.tsx";
 import type { XyData } from "../../../web/charts/chart-types.ts";
+import { fitAxis } from "../../../web/charts/fit-axis.ts";
 import { XyChart } from "../../../web/charts/xy-chart.tsx";
 import type { Predictions } from "../../shared/view/assigns.ts";
 import { rounded } from "../../shared/view/messages.ts";
@@ -10,16 +12,19 @@ export const RegressionPlot = memo(function RegressionPlot(props: {
   readonly predictions: Predictions;
 }): ReactNode {
   const { samples, target } = props.predictions;
-  const values = samples.flatMap(({ label, predicted }) => [label, predicted]);
-  const domain = [Math.min(...values), Math.max(...values)] as const;
+  const actual = samples.map(({ label }) => label);
+  const axis = fitAxis(
+    samples.map(({ predicted }) => predicted),
+    actual,
+  );
   const data: XyData = {
-    x: { domain, title: "actual", format: rounded },
-    y: { domain, title: "predicted", format: rounded },
+    x: { ...axis, title: "actual" },
+    y: { ...axis, title: "predicted" },
     series: [
       {
         id: "diagonal",
         kind: "line",
-        points: domain.map((x) => ({ x, y: x })),
+        points: axis.domain.map((x) => ({ x, y: x })),
         colour: "var(--text-hint)",
         dash: "4 4",
       },

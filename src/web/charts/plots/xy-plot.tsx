@@ -32,7 +32,7 @@ const ABOVE = { allowEscapeViewBox: { y: true }, reverseDirection: { y: true } }
 const RULE_LABELS = { x: { position: "top", offset: 8 }, y: { position: "insideBottomRight" } } as const;
 
 export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPlotProps): ReactNode {
-  const { x, y, band, columns = [], rules = [], hasTooltipAbove: isAbove } = data;
+  const { x, y, rules = [], hasTooltipAbove: isAbove } = data;
   const { series, dots } = useMemo(() => placeOutliers(data), [data]);
   const points = [...(dots ?? []), ...series.flatMap((one) => one.points)];
   const xAxis = axisProps(
@@ -71,19 +71,7 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
       <text {...LABEL} x={0} y={10} fill="var(--text-hint)">
         {y.title}
       </text>
-      {band && (
-        <ReferenceArea
-          y1={placeOnAxis(y, band.from)}
-          y2={placeOnAxis(y, band.to)}
-          fill={band.colour}
-          fillOpacity={0.25}
-          stroke={band.colour}
-          strokeOpacity={0.4}
-        />
-      )}
-      {columns.map(({ from, to, colour }) => (
-        <ReferenceArea key={from} x1={from} x2={to} fill={colour} fillOpacity={0.16} />
-      ))}
+      <Shading {...data} />
       {series.map((one) => (
         <Series key={one.id} series={one} />
       ))}
@@ -111,6 +99,26 @@ export const XyPlot = memo(function XyPlot({ data, width, height, onPick }: XyPl
     </Root>
   );
 });
+
+function Shading({ y, band, columns = [] }: XyData): ReactNode {
+  return (
+    <>
+      {band && (
+        <ReferenceArea
+          y1={placeOnAxis(y, band.from)}
+          y2={placeOnAxis(y, band.to)}
+          fill={band.colour}
+          fillOpacity={0.25}
+          stroke={band.colour}
+          strokeOpacity={0.4}
+        />
+      )}
+      {columns.map(({ from, to, colour }) => (
+        <ReferenceArea key={from} x1={from} x2={to} fill={colour} fillOpacity={0.16} />
+      ))}
+    </>
+  );
+}
 
 function Rules({ rules }: { readonly rules: readonly XyRule[] }): ReactNode {
   return rules.map(({ axis, at, label, dashed }) => (

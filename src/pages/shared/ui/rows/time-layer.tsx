@@ -83,23 +83,22 @@ function usePointer({ board, onRead, onGo, onRange }: TimeLayerProps) {
   return { handlers, selected: drag?.span };
 }
 
+function listMarks({ happenings }: Axis): Board["happenings"] {
+  // A forced value has the mark of its action.
+  const isEcho = ({ atS, isUnvoted }: Board["happenings"][number]): boolean =>
+    isUnvoted === true &&
+    happenings.some((one) => one.kind === "action" && atS >= one.atS && atS - one.atS < OWN_EFFECT_S);
+  const labelled = happenings.filter((one) => one.label && !isEcho(one));
+  return [...new Map(labelled.map((one) => [`${one.atS} ${one.label}`, one])).values()];
+}
+
 export function TimeLayer(props: TimeLayerProps): ReactNode {
   const { board, cursorS, valueText } = props;
   const { span, nowS, latestS } = board;
   const { ref, width } = useWidth<HTMLDivElement>();
   const textScale = useTextScale(ref, width);
   const { handlers, selected } = usePointer(props);
-  // A forced value has the mark of its action.
-  const isEcho = ({ atS, isUnvoted }: Board["happenings"][number]): boolean =>
-    isUnvoted === true &&
-    board.happenings.some((one) => one.kind === "action" && atS >= one.atS && atS - one.atS < OWN_EFFECT_S);
-  const marks = [
-    ...new Map(
-      board.happenings
-        .filter((one) => one.label && !isEcho(one))
-        .map((one) => [`${one.atS} ${one.label}`, one]),
-    ).values(),
-  ];
+  const marks = listMarks(board);
   const isAtCursor = (atS: number): boolean =>
     cursorS !== null &&
     width * Math.abs(shareOf(span, atS) - shareOf(span, cursorS)) < textScale * CURSOR_CLEARANCE_PX;
