@@ -26,24 +26,24 @@ test("the autoscaler meets a surge on the Overview, and one press compares three
   const compare = page.getByRole("button", { name: "Compare your agents" });
   await expect(compare).toBeInViewport();
   await compare.press("Enter");
-  const comparison = page.getByRole("region", { name: "Comparison" });
-  await expect(comparison).toContainText("Your agents had the fewest late or failed requests.", {
-    timeout: 60_000,
-  });
-  await expect(comparison.getByRole("heading")).toHaveText([
-    /fewest/,
+  const totals = page.getByRole("region", { name: "Totals" });
+  await expect(totals.locator("dt")).toHaveText([
     /^Your agents/,
     /^Built-in tuner/,
+    /^Best fixed/,
+    /^Your value/,
     /^No tuning/,
   ]);
-  await expect(comparison.getByRole("heading", { name: /^No tuning/ })).toBeInViewport();
-  const figures = await comparison.locator("dl > div:first-child dd").allTextContents();
+  const cells = totals
+    .locator('[data-run="agents"], [data-run="built-in"], [data-run="untuned"]')
+    .locator("dd");
+  await expect(cells).toHaveText([/\d/, /\d/, /\d/], { timeout: 60_000 });
+  const figures = await cells.allTextContents();
   const [team = 0, builtIn = 0, untuned = 0] = figures.map((text) => Number(text.replace(/\D/g, "")));
   expect(team).toBeLessThan(builtIn);
   expect(builtIn).toBeLessThan(untuned);
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
-  await expect(page.getByRole("button", { name: "Back to the cluster" })).toBeFocused();
-  await page.keyboard.press("Enter");
+  await page.getByRole("navigation").getByRole("button", { name: "Overview" }).click();
   await page.setViewportSize({ width: 390, height: 844 });
   await expect.poll(() => compare.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   await page.setViewportSize({ width: 1366, height: 650 });

@@ -2,7 +2,6 @@
 
 import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openDetails } from "./page.ts";
 import { test } from "./test.ts";
 import { tryTopic } from "./topic.ts";
 import { advanceUntil, openPaused, pressToPlay } from "./virtual-time.ts";
@@ -42,13 +41,17 @@ test("the cap stops liars, and the run is switched to PBFT and compared", async 
   await picker.selectOption(await picker.getByRole("option", { name: grown }).getAttribute("value"));
   await expect(picture.getByText(/^momentum/).first()).toBeVisible();
   await picker.selectOption("newest");
-  await openDetails(page, "make an agent Byzantine");
-  await openDetails(page, "Protocol");
+  const open = (name: string) => page.getByRole("button", { name, exact: true }).press("Enter");
+  await open("Protocol");
   await page.getByRole("combobox", { name: "Agent", exact: true }).selectOption("agent_03");
   await page.getByRole("button", { name: "Set behaviour" }).press("Enter");
   await advanceUntil(page.getByText("agent_03 is equivocating"));
   await page.getByRole("button", { name: "PBFT", exact: true }).press("Enter");
+  await advanceUntil(page.getByText("agent_03 is equivocating"));
+  await open("Evidence");
+  await picker.selectOption("newest");
   await advanceUntil(page.locator(".sequence-diagram figcaption"), { text: "commit" });
+  await open("Protocol");
   await expect(page.getByText("agent_03 is equivocating")).toBeVisible();
   await page.getByRole("button", { name: "Compare all protocols" }).press("Enter");
   await expect(page.getByText("7 of 7 runs done")).toBeVisible();

@@ -2,7 +2,7 @@
 
 import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { goTo, openDetails } from "./page.ts";
+import { goTo } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, openPaused, seek } from "./virtual-time.ts";
 
@@ -25,7 +25,6 @@ test("a vote is recounted at once, and its limits and agents are controls", { ta
   await expect(recount).toBeInViewport({ ratio: 1 });
   expect(await axeFindings(page)).toEqual([]);
 
-  await openDetails(page, "Interests and their limits");
   const conflict = page.getByRole("figure", { name: "The trade-off and the vote" });
   await expect(conflict).toContainText(/Headroom for a surge, 4 agents: For\. Headroom (rises|falls)/);
   await expect(conflict).toContainText(/in force: \d/);
@@ -42,6 +41,8 @@ test("a vote is recounted at once, and its limits and agents are controls", { ta
   await conflict.getByRole("button", { name: "Move agent_03 to Headroom for a surge" }).press("Enter");
   await expect(conflict.getByRole("button", { name: "Move agent_03 to Fast answers" })).toBeFocused();
   await advance(page, 0.2);
+  const protocol = page.getByRole("button", { name: "Protocol", exact: true });
+  await protocol.click();
   await expect(form).toContainText(`(at least ${dragged}×), 5 agents`);
   await expect(page.getByRole("form", { name: "Fast answers" })).toContainText(/at most 1[34]\d ms/);
   await form.getByLabel("New limit").fill("10");
@@ -54,11 +55,9 @@ test("a vote is recounted at once, and its limits and agents are controls", { ta
   await form.getByRole("button", { name: "Remove the limit" }).click();
   await advance(page, 0.2);
   await expect(form).toContainText("(no limit)");
+  await protocol.click();
+  await expect(conflict).toBeVisible();
   await expect(limit).toBeHidden();
-  await goTo(page, "Decisions", "Variables");
-  await expect(page.getByRole("figure", { name: "serving batch size" })).toContainText(
-    /\d+ → \d+ at.*Judged by lower p95 inference response time and higher headroom/,
-  );
   await goTo(page, "Agents");
   await expect(page.getByRole("region", { name: "agent 1" })).toContainText("Headroom for a surge");
 

@@ -1,4 +1,4 @@
-// Find good values: the comparison offers it, its trials open their runs, and its answer opens a run with the range shaded.
+// Find good values: Tuning offers it, its trials open their runs, and its answer opens a run with the range shaded.
 
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
@@ -62,10 +62,10 @@ test("a search answers while another page is open, and its answer is applied", a
   await expect(page).toHaveURL(/ranges:inference_batch_size/);
 });
 
-test("the comparison offers a search, which Stop ends with its trials kept", async ({ page }) => {
-  await openPage(page, `${SERVICE}&lens=overview`);
-  await press(page, "Compare without tuning");
-  await press(page, "Find good values");
+test("Tuning offers a search, which Stop ends with its trials kept", async ({ page }) => {
+  await openPage(page, `${SERVICE}&lens=tuning`);
+  await press(page, "Actions");
+  await page.getByRole("menuitem", { name: /^Find good values/ }).click();
   const dots = page.locator(".advice-plot [data-dot]");
   await expect(dots.first()).toBeAttached({ timeout: 60_000 });
   await press(page, "Stop");

@@ -28,7 +28,7 @@ test("every page opens by its digit, and a selection stays while pages change", 
   for (const [digit, title, opened] of [
     ["2", "Supervisors", "Supervision"],
     ["3", "Supervisors", "Processes"],
-    ["4", "Decisions", "Variables"],
+    ["4", "Tuning", "Tuning"],
     ["5", "Telemetry", "Telemetry"],
     ["6", "Events", "Events"],
     ["1", "Cluster", "Topology"],

@@ -81,23 +81,14 @@ test("an agent's action is read from a plan, and its event is told", async ({ pa
   await show(page, "Events", "agent_02 hit a plateau");
 });
 
-test("agents tune an Elixir GenServer, and the Decisions page lists its trials", async ({ page }) => {
+test("agents tune an Elixir GenServer, and the Tuning page has its trials", async ({ page }) => {
   await runTemplate(page, "tuned-cache.ex");
   await expect(page.locator(".overview")).toBeVisible();
   await seek(page, 7);
-  await goTo(page, "Decisions", "Trials");
-  await expect(page.getByRole("main")).toContainText(
-    /hit rate against time to live\..*Measured: \d+: [\d.]+;/,
-  );
+  await goTo(page, "Tuning");
+  await expect(page.locator(".picture-container .tuning-trial").first()).toBeVisible();
+  await expect(page.getByRole("region", { name: "Evidence" })).toContainText(/^Why \d+.*Hit rate.*was \d+/);
   await show(page, "Overview", /Hit rate.*agents [\d.]+/);
-  await page.getByRole("button", { name: "Compare without tuning" }).click();
-  await expect(page.getByRole("list", { name: "Gain and cost of tuning" })).toContainText(
-    /Mean since \d+ s [\d.]+/,
-  );
-  await goTo(page, "Decisions", "Proposals");
-  await expect(page.getByRole("region", { name: "Trials" }).first()).toContainText(
-    /time to live \d+ → \d+Betterhit rate [\d.]+ → [\d.]+ \([\d.]+% ± [\d.]+% better\)Searchn\d, n\d/,
-  );
 });
 
 test("a proposal for a measured variable of one's own is told and drawn on the Overview", async ({
@@ -128,11 +119,11 @@ test("the Playground's service template gets the dashboard, the comparison and a
     /Traffic went to 5 times.*workers.*Fixed in/,
   );
   await expect(page.getByRole("main")).not.toContainText(/digit|handwriting|batches/i);
-  await page.getByRole("button", { name: "Compare without tuning" }).click();
-  await expect(page.getByRole("list", { name: "Gain and cost of tuning" })).toContainText(
-    "Gain Late or failed in the whole run",
-  );
-  await page.getByRole("button", { name: "Back to the cluster" }).click();
+  await goTo(page, "Tuning");
+  await expect(page.locator('.tuning-totals [data-run="untuned"] dd')).toHaveText(/[1-9]/, {
+    timeout: 60_000,
+  });
+  await goTo(page, "Overview");
   await page.getByRole("button", { name: "Why?" }).click();
   await page.getByRole("button", { name: "Show the vote and its evidence" }).click();
   await page.getByRole("button", { name: "Evidence", exact: true }).press("Enter");

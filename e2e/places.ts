@@ -17,7 +17,7 @@ const PAGE_IDS = [
   ["1", "Topology"],
   ["2", "Supervision"],
   ["3", "Processes"],
-  ["4", "Variables"],
+  ["4", "Tuning"],
   ["5", "Telemetry"],
   ["6", "Events"],
   ["7", "Process map"],
@@ -66,11 +66,11 @@ export const PLATFORM_PLACES: readonly Place[] = [
   platformPage("Registry"),
   platformPage("Consensus"),
   platformPage("Events"),
-  platformTab("Decisions", "Trials"),
+  platformPage("Tuning"),
   {
     name: "Type a value",
     async open(page) {
-      await page.getByRole("button", { name: /^More for / }).click();
+      await page.getByRole("button", { name: "Actions" }).click();
       await page.getByRole("menuitem", { name: /^Type a value/ }).click();
     },
     sign: (page) => page.getByRole("form", { name: /^Propose a value for/ }),

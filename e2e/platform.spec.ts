@@ -36,10 +36,10 @@ test("a value out of bounds is refused, every agent votes on batch_size = 128, a
   tag: "@gate",
 }, async ({ page }) => {
   await openPlatform(page);
-  await goTo(page, "Decisions", "Trials");
-  const search = page.getByRole("region", { name: "The search" });
+  await goTo(page, "Tuning");
+  const search = page.getByRole("region", { name: "Tuning", exact: true });
   const choose = async (entry: RegExp): Promise<void> => {
-    await search.getByRole("button", { name: "More for training batch size" }).click();
+    await search.getByRole("button", { name: "Actions" }).click();
     await page.getByRole("menuitem", { name: entry }).click();
   };
   await search.getByRole("combobox", { name: "Variable" }).selectOption("batch_size");
@@ -56,12 +56,13 @@ test("a value out of bounds is refused, every agent votes on batch_size = 128, a
   await form.getByRole("button", { name: "Propose", exact: true }).click();
   await advance(page, 0.5);
   await expect(search).toContainText("You proposed 128.");
-  await choose(/^Show the vote/);
+  await search.getByRole("button", { name: "The vote" }).click();
+  await page.getByRole("button", { name: "Evidence", exact: true }).click();
   await expect(page.getByRole("figure", { name: "Evidence for 128" }).locator("figcaption")).toHaveText(
     /validation loss\. (agent_\d+ [^,]+, ){9}agent_10 /,
   );
 
-  await goTo(page, "Decisions", "Trials");
+  await goTo(page, "Tuning");
   await choose(/^Follow events/);
   await expect(page.getByRole("heading", { name: /^Proposal \d+/ })).toBeVisible();
   await expect(page.getByRole("main").getByText("You proposed a training batch size of 128")).toBeVisible();

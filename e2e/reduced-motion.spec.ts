@@ -78,7 +78,7 @@ test("reduce: nothing is animated while the cluster loses its leader and the sto
   await page.keyboard.press("2");
   await expect(page.getByRole("tree", { name: "Supervision tree" })).toBeVisible();
   await page.keyboard.press("4");
-  await expect(page.getByRole("main", { name: "Variables page" })).toBeVisible();
+  await expect(page.getByRole("main", { name: "Tuning page" })).toBeVisible();
   expect(
     await page.evaluate(() => [...(window as unknown as { seenAnimations: Set<string> }).seenAnimations]),
   ).toEqual([]);

@@ -70,10 +70,10 @@ test("Measure leads to a sweep, which can be stopped and keeps its runs", async 
   await expect(page).toHaveURL(/lens=sweep.*show=vary:.*seeds:20/);
 });
 
-test("the comparison without tuning starts a sweep with one press", async ({ page }) => {
-  await openPage(page, `${SERVICE.replace("t=0.5", "t=4")}&lens=overview`);
-  await page.getByRole("button", { name: "Compare without tuning" }).click();
-  await page.getByRole("button", { name: "Try fixed values" }).click();
+test("Tuning starts a sweep of its variable", async ({ page }) => {
+  await openPage(page, `${SERVICE.replace("t=0.5", "t=4")}&lens=tuning`);
+  await page.getByRole("button", { name: "Actions" }).click();
+  await page.getByRole("menuitem", { name: /^Sweep this variable/ }).click();
   await expect(page.getByLabel("Values, separated by commas")).toHaveValue("1, 2, 4, 8, 12, 16, 24, 32");
   await expect(page.locator(".sweep-progress")).toContainText("of 18 runs");
   await page.getByRole("button", { name: "Stop", exact: true }).click();

@@ -46,7 +46,7 @@ export interface ListedScenario extends ScenarioSummary {
   readonly mainParameters?: readonly string[];
 }
 
-/** One of the nine standard pages, a tab of one, or the page that a feature adds. */
+/** One of the ten standard pages, a tab of one, or the page that a feature adds. */
 export interface PageEntry {
   /** Also the name of its view, and the value of `lens` in a link. */
   readonly id: string;
@@ -71,6 +71,8 @@ export interface PageEntry {
   readonly isDialog?: boolean;
   /** A dialog that stays listed once it has results for the open scenario. */
   readonly keepsResults?: boolean;
+  /** The scenarios whose sidebar lists it only while it is open. Links and Search still lead to it. */
+  readonly unlistedIn?: readonly string[];
   /** It has no tab in a run that lists this other page. */
   readonly replacedBy?: string;
   /** It has a tab only in a run with at least so many processes. */

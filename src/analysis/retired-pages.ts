@@ -12,6 +12,9 @@ export const RETIRED_PAGES: ReadonlyMap<string, string> = new Map([
   ["density", "processes"],
   // The feature still runs, and Events and Telemetry tell what it does.
   ["primitives", "overview"],
+  // The tabs Trials and Variables of Decisions.
+  ["search", "tuning"],
+  ["variables", "tuning"],
 ]);
 
 /** Returns the id of today's page for a stored id. An unknown id is returned as it is, so that its reader can refuse it. */

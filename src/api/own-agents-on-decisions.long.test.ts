@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-// A vote of a user's own agents, on Decisions and its Trials tab.
+// A vote of a user's own agents, on Decisions and Tuning.
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { Run } from "../analysis/run/run.ts";
 import { textsOf } from "../dev/testkit/picture-texts.tsx";
 import { topicOf } from "../pages/decisions/ui/proposals/proposals-page.tsx";
 import { createProposalsView } from "../pages/decisions/view/proposals/proposals-view.ts";
-import { createTrialsView } from "../pages/decisions/view/trials-view.ts";
+import { createTuningView } from "../pages/tuning/view/tuning-view.ts";
 import { loadCode } from "../user-code/load.ts";
 import { settingsOf } from "./options.ts";
 
@@ -31,5 +31,9 @@ test("a vote by the agents' own code is told with their reasons, and without tri
   expect(topic.action.label).toMatch(/^Propose tax = /);
   expect([topic.outcome.text, ...texts].join(" ")).not.toMatch(/measur|loss|train|trial/i);
   expect(search).toBeNull();
-  expect(createTrialsView().render(run, { playing: false }, {})).toEqual({ data: null, hasOwnTeam: true });
+  expect(createTuningView().render(run, { playing: false }, {}).data).toMatchObject({
+    tuner: "own team",
+    trials: [],
+    evidence: null,
+  });
 });

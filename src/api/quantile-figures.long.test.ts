@@ -26,7 +26,7 @@ const TEXT = readFileSync("fixtures/tuning/services/tail-limit.ts", "utf8")
 async function open(seed) {
   const scenario = loadCode({ fileName: "tail-limit.ts", text: TEXT });
   await loadViewExtensions({ scenario: scenario.id, features: scenario.features });
-  await Promise.all(["overview", "telemetry", "coordination", "variables"].map(loadView));
+  await Promise.all(["overview", "telemetry", "coordination", "tuning"].map(loadView));
   const faults = ["at 17 s: propose hedge_ms = 400"];
   const run = new Run({ ...settingsOf(scenario, { seed, faults }), isLean: false, checks: false });
   run.advance(25_000_000, Number.POSITIVE_INFINITY);
@@ -63,8 +63,7 @@ function expectOneWholeRunFigure({ run, summary, brief, details, show }) {
   ]);
 }
 
-function expectOneFigureForEachTrial({ run, summary, details, show }) {
-  const { trials: rows } = show("coordination").data;
+function expectOneFigureForEachTrial({ run, summary, details }) {
   const trials = summary.trials.filter(({ effects }) => effects?.tail);
   expect(trials.map(({ purpose }) => purpose)).toEqual(expect.arrayContaining(["vote", "search"]));
   const events = notableEvents(run).map((event) => tellEvent(event, String, "operator", run.world));
@@ -73,8 +72,6 @@ function expectOneFigureForEachTrial({ run, summary, details, show }) {
     if (interest === "load") continue;
     const figures = `${figureText(current)} → ${figureText(candidate)}`;
     expect(details).toMatch(new RegExp(`^ +${number} .* p99 of app.latency_ms ${figures}$`, "m"));
-    const { result } = rows.find((row) => row.number === number);
-    expect(result.replace(/.* about (\S+), against (\S+)/, "$2 → $1")).toContain(figures);
   }
   const quoted = trials.flatMap(({ current, candidate }) => [current, candidate].map((ms) => figureText(ms)));
   const told = events.filter((text) => /p99.* is \d+, against/.test(text) && !/probation/.test(text));
@@ -101,16 +98,16 @@ function expectOneFigureForEachValue({ summary, show }) {
 }
 
 function expectTitles({ run, summary, brief, show }) {
-  const { conflict, trials, shown } = showVeto({ summary, show });
+  const { conflict, shown } = showVeto({ summary, show });
   const texts = [
     brief,
     ...conflict.interests.map(({ quantity }) => quantity.name),
     ...shown.byInterest.sides.map(({ reason }) => reason),
-    ...trials.flatMap(({ values, result }) => [values, result]),
     ...shown.search.titles,
     ...show("telemetry").cards.map(({ hint }) => hint),
     ...notableEvents(run).map((event) => tellEvent(event, String, "operator", run.world)),
-    JSON.stringify(show("variables").tuning.hedge_ms),
+    show("tuning").data.evidence.status.text,
+    ...show("tuning").data.goals.map(({ name }) => name),
   ].join("\n");
   expect(texts.match(/.*(app\.\w|hedge_ms).*/g)).toBeNull();
   expect(texts).toContain("second reads per requests");

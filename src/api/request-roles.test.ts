@@ -126,12 +126,12 @@ test("a latency below a millisecond is not rounded to one", () => {
 });
 
 test("a service without variables shows no search of the agents' own model", async () => {
-  await loadView("search");
+  await loadView("tuning");
   const searchWith = (roles) => {
     const run = runUntil(3, roles, { variables: [] });
-    return createView("search").render(run, { playing: false }, {}).data;
+    return createView("tuning").render(run, { playing: false }, {}).data;
   };
-  expect(searchWith(undefined).inPlay.variable).toBe("learning_rate");
+  expect(searchWith(undefined).variable.name).toBe("learning_rate");
   expect(searchWith({})).toBeNull();
 });
 

@@ -25,17 +25,9 @@ const example = (fileName) => ({ fileName, text: readFileSync(`examples/${fileNa
 async function open(scenario, faults = []) {
   await loadViewExtensions({ scenario: scenario.id, features: scenario.features });
   await Promise.all(
-    [
-      "overview",
-      "telemetry",
-      "inspector",
-      "variables",
-      "agents",
-      "search",
-      "services",
-      "alerts",
-      "coordination",
-    ].map(loadView),
+    ["overview", "telemetry", "inspector", "agents", "tuning", "services", "alerts", "coordination"].map(
+      loadView,
+    ),
   );
   const run = new Run({ ...settingsOf(scenario, { faults }), isLean: false, checks: false });
   return {
@@ -99,8 +91,6 @@ test("the traffic button begins an incident, whose cost is the objective's total
   const { offers, challenge } = show("overview").data;
   expect(offers).toMatchObject({ traffic: { title: "5× traffic" }, handwriting: null });
   expect(challenge.rules.setting).toBe("app.workers");
-  const { order, background } = show("variables");
-  expect(order.filter((name) => !background.includes(name))).toEqual(["workers"]);
   run.world.schedule({ atUs: 5_000_001, action: offers.traffic.action });
   goTo(16);
   expect(incidentText(readIncidents(run)[0])).toMatch(
@@ -189,13 +179,10 @@ test("the template is quiet until its traffic is raised, and its pages then agre
   goTo(32);
   const { mechanism, proposal } = show("inspector", { target: "action.1" });
   expect(mechanism.join(" ")).toMatch(/The agents found that .*\d+% of requests missed/);
-  const { shown, trials } = show("coordination", { proposal }).data;
+  const { shown } = show("coordination", { proposal }).data;
   expect(shown.id).toBe(proposal);
-  const results = (wanted) => trials.filter(({ verdict }) => verdict === wanted).map(({ result }) => result);
-  expect(results("Passed")[0]).toMatch(/^mean response time [\d.]+ ms$/);
-  expect(results("No gain").join()).not.toMatch(/\(\d\d[^)]*better/);
 
-  expect(show("search").data.variables.map(({ name }) => name)).toEqual(["workers"]);
+  expect(show("tuning").data.variables.map(({ name }) => name)).toEqual(["workers"]);
   expect(show("alerts").data.objectives.map(({ id }) => id)).toEqual(["in_time"]);
   expect(show("agents").data).toMatchObject({ showsModel: false, detail: { predictions: null } });
   expect(briefLines(run, summarizePlatform(run.world.nodes)).join()).not.toMatch(/Training|Accuracy/);

@@ -16,7 +16,7 @@ test("no page takes an extra node for a member that is in trouble", async () => 
   summaryAt(4);
   expect(run.world.nodes).toHaveLength(5);
   // The pages that any scenario has list all nodes.
-  const ofPlatform = ["overview", "agents", "team", "search", "data", "services", "alerts"];
+  const ofPlatform = ["overview", "agents", "team", "tuning", "data", "services", "alerts"];
   const loaders = listExtenders({ scenario: "platform", features: run.world.scenario.features }).flatMap(
     (folder) =>
       Object.entries(FEATURE_VIEWS[folder]?.views ?? {}).filter(

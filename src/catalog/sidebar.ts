@@ -3,6 +3,7 @@
 /** Their titles and icons, in the order of every scenario. Cluster is listed only in a run without agents. */
 export const STANDARD_PAGES: ReadonlyMap<string, string> = new Map([
   ["Overview", "M3 3h6v8H3zM12 3h5v4h-5zM12 10h5v7h-5zM3 14h6v3H3z"],
+  ["Tuning", "M2.5 13.5h4v-8h6v5h5"],
   ["Telemetry", "M2.5 10.5h3.5l2-5.5 3.5 10 2-4.5h4"],
   ["Decisions", "M3.5 3.5h13v13h-13zM6.5 10.2l2.4 2.4 4.6-5.2"],
   ["Roadmap", "M5 17V3M5 4h10l-2.5 3L15 10H5"],

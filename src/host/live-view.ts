@@ -61,7 +61,7 @@ export type ViewExtension<V extends ViewName> = (
     readonly timeline: Timeline | undefined;
     /** What the view itself has rendered. */
     readonly assigns: AssignsByView[V];
-    /** Those of the run's features, once Telemetry, Variables or the inspector has been opened. */
+    /** Those of the run's features, once Telemetry or the inspector has been opened. */
     readonly telemetry: readonly DeclareTelemetry[];
   },
 ) => Partial<AssignsByView[V]>;

@@ -43,7 +43,7 @@ async function openLanding(atUs: number) {
   return { ...live, open, expectOnEveryPage };
 }
 
-const PAGES = ["coordination", "variables", "agents", "serving"];
+const PAGES = ["coordination", "agents", "serving"];
 /** These later tabs name lost nodes, but tell no incident. */
 const NODE_TABS = ["services", "cluster", "consensus"];
 
@@ -60,7 +60,7 @@ test("pages without cards state the present harm and lost nodes, each once", asy
   await open("overview");
   const facts = [/Traffic rose to 1.000 requests a second/, /Not fixed yet/];
   for (const fact of facts) expect(textOf(".story-cards")).toMatch(fact);
-  await expectOnEveryPage(["variables", "agents", "serving"], /Requests are failing/);
+  await expectOnEveryPage(["agents", "serving"], /Requests are failing/);
   for (const tab of [...NODE_TABS, "alerts", "processes", "registry"]) {
     await open(tab);
     expect(textOf("main"), tab).not.toMatch(/Traffic rose/);

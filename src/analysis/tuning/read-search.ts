@@ -75,6 +75,8 @@ function trialsIn({ world }: Run, { proposal, trial }: Focus): readonly Trial[] 
  */
 function isQuoted({ purpose, verdict }: Trial, all: readonly Trial[]): boolean {
   if (purpose !== "probation" || verdict === "suspect" || verdict === "harmful") return true;
+  // Its two halves were measured under different conditions, so they compare nothing.
+  if (verdict === "conditions_changed") return false;
   return all.every((one) => one.purpose === "probation" || one.pooled === null);
 }
 

@@ -1,9 +1,6 @@
-/** How the figures and verdicts of a search are written, in its pictures and in the table of trials. */
+/** How the figures and verdicts of a search are written. */
 
 import type { Effect, Evidence } from "../../platform/cluster/index.ts";
-import type { Trial } from "../../platform/tuning/model/index.ts";
-
-const VISIBLE_GAIN = 0.05;
 
 type Verdict = NonNullable<Evidence["verdict"]>;
 
@@ -27,12 +24,6 @@ const PROBATION_VERDICTS: Partial<typeof VERDICTS> = { harmless: "Passed", harmf
 export function verdictLabel(verdict: Verdict, purpose: Evidence["purpose"]): string {
   const isProbation = purpose === "probation" || purpose === "holdback";
   return (isProbation ? PROBATION_VERDICTS[verdict] : undefined) ?? VERDICTS[verdict];
-}
-
-/** A trial can measure a clear gain that does not suffice, as when the queues stay full. */
-export function trialVerdictLabel({ verdict, purpose, pooled }: Trial): string {
-  const isShort = verdict === "no_gain" && (pooled?.gain ?? 0) >= VISIBLE_GAIN;
-  return isShort ? "Not enough" : verdictLabel(verdict ?? "running", purpose);
 }
 
 /** The past that a probation compares with may include other values, which were on trial then. Only harm is told against it. */

@@ -107,4 +107,5 @@ export const PAGE_FOLDERS: readonly string[] = [
   "pages/shared",
   "pages/supervisors",
   "pages/telemetry",
+  "pages/tuning",
 ];

@@ -11,6 +11,7 @@ import { TABS as of_pages_registry } from "../../pages/registry/manifest.ts";
 import { TABS as of_pages_roadmap } from "../../pages/roadmap/manifest.ts";
 import { TABS as of_pages_supervisors } from "../../pages/supervisors/manifest.ts";
 import { TABS as of_pages_telemetry } from "../../pages/telemetry/manifest.ts";
+import { TABS as of_pages_tuning } from "../../pages/tuning/manifest.ts";
 
 export const PAGE_MANIFESTS: ReadonlyArray<readonly PageEntry[]> = [
   of_pages_agents,
@@ -24,4 +25,5 @@ export const PAGE_MANIFESTS: ReadonlyArray<readonly PageEntry[]> = [
   of_pages_roadmap,
   of_pages_supervisors,
   of_pages_telemetry,
+  of_pages_tuning,
 ];

@@ -12,6 +12,7 @@ import { PAGES as of_pages_registry } from "../../pages/registry/ui/index.ts";
 import { PAGES as of_pages_roadmap } from "../../pages/roadmap/ui/index.ts";
 import { PAGES as of_pages_supervisors } from "../../pages/supervisors/ui/index.ts";
 import { PAGES as of_pages_telemetry } from "../../pages/telemetry/ui/index.ts";
+import { PAGES as of_pages_tuning } from "../../pages/tuning/ui/index.ts";
 import { PAGES as of_agent_memory } from "../../features/agent-memory/ui/index.ts";
 import { PAGES as of_agent_pools } from "../../features/agent-pools/ui/index.ts";
 import { PAGES as of_alerts } from "../../scenarios/resilience/alerts/ui/index.ts";
@@ -62,6 +63,7 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "pages/roadmap": of_pages_roadmap,
   "pages/supervisors": of_pages_supervisors,
   "pages/telemetry": of_pages_telemetry,
+  "pages/tuning": of_pages_tuning,
   "agent-memory": of_agent_memory,
   "agent-pools": of_agent_pools,
   "alerts": of_alerts,

@@ -12,6 +12,7 @@ import { VIEWS as of_pages_roadmap } from "../../pages/roadmap/view/index.ts";
 import { VIEWS as of_pages_shared } from "../../pages/shared/view/index.ts";
 import { VIEWS as of_pages_supervisors } from "../../pages/supervisors/view/index.ts";
 import { VIEWS as of_pages_telemetry } from "../../pages/telemetry/view/index.ts";
+import { VIEWS as of_pages_tuning } from "../../pages/tuning/view/index.ts";
 import { VIEWS as of_agent_memory } from "../../features/agent-memory/view/index.ts";
 import { VIEWS as of_agent_pools } from "../../features/agent-pools/view/index.ts";
 import { VIEWS as of_alerts } from "../../scenarios/resilience/alerts/view/index.ts";
@@ -64,6 +65,7 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "pages/shared": of_pages_shared,
   "pages/supervisors": of_pages_supervisors,
   "pages/telemetry": of_pages_telemetry,
+  "pages/tuning": of_pages_tuning,
   "agent-memory": of_agent_memory,
   "agent-pools": of_agent_pools,
   "alerts": of_alerts,

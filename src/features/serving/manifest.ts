@@ -38,7 +38,7 @@ export const manifest = {
       position: 6,
       mainParameters: ["maxBatchSize", "latencyObjectiveMs", "protocol"],
       defaultSpeed: 1,
-      opensWith: "overview",
+      opensWith: "tuning",
       provides: ["dashboard"],
     },
   ],
@@ -48,6 +48,8 @@ export const manifest = {
       title: "Serving",
       hint: "Predictions, model versions, the canary and the replicas",
       icon: "M3 10h5l5-5h4M8 10l5 5h4",
+      // These runs serve requests only to give the agents something to tune.
+      unlistedIn: ["platform", "tuning-day"],
     },
   ],
 } as const satisfies FeatureManifest;

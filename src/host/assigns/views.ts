@@ -54,7 +54,6 @@ export type {
   TelemetryAssigns,
   VariableRow,
   VariablesAssigns,
-  VersionRow,
   WatchRow,
 } from "./platform.ts";
 export type {

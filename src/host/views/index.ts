@@ -45,7 +45,7 @@ const extensions = new Map<string, Map<string, () => ViewExtension<ViewName>>>()
 /** Each feature's declaration of its telemetry, which is fetched with the extensions of the views that use it. */
 const declarations = new Map<string, DeclareTelemetry>();
 
-const TELEMETRY_VIEWS: readonly ViewName[] = ["telemetry", "variables", "inspector"];
+const TELEMETRY_VIEWS: readonly ViewName[] = ["telemetry", "inspector"];
 
 /** A new view; undefined while its code has not been fetched. */
 export function createView(name: ViewName): LiveView<ViewName> | undefined {

@@ -10,7 +10,7 @@ import { createView, loadView, loadViewExtensions } from "./index.ts";
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 
 await Promise.all(
-  (["stage", "supervision", "variables", "processes", "events", "telemetry", "inspector"] as const).map(
+  (["stage", "supervision", "tuning", "processes", "events", "telemetry", "inspector"] as const).map(
     loadView,
   ),
 );
@@ -30,7 +30,7 @@ describe("a world of one node without consensus", () => {
   test("has its own headline, and no role, term or variables to speak of", () => {
     expect(assigns(run, "run").headline).toBe(run.world.scenario.summary);
     expect(assigns(run, "stage").hasConsensus).toBe(false);
-    expect(assigns(run, "variables")).toMatchObject({ hasConsensus: false, order: [] });
+    expect(assigns(run, "tuning")).toEqual({ data: null });
   });
   test("shows each process under its supervisor, a restarted one in its old place", () => {
     const processes = assigns(run, "stage").nodes["n1"]?.processes ?? [];
@@ -115,7 +115,7 @@ describe("teams that search for a value", () => {
     await loadViewExtensions({ scenario: "eight-agents" });
     const run = openRun("eight-agents", 42);
     run.advance(600_000, Number.POSITIVE_INFINITY);
-    const { searches = {} } = assigns(run, "variables");
+    const { searches = {} } = assigns(run, "tuning");
     expect(Object.keys(searches)).toEqual(["random", "alone", "together"]);
     for (const { trials, places, searchers, regrets } of Object.values(searches)) {
       expect([trials, places.length, searchers.length, regrets.length]).toEqual([160, 160, 160, 160]);

@@ -1,4 +1,4 @@
-/** The nine pages, and where each released page is now. */
+/** The ten pages, and where each released page is now. */
 
 import { expect, test } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
@@ -6,18 +6,17 @@ import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
 import type { PageId } from "./index.ts";
 import { navigationOf } from "./navigation-pages.ts";
 
-const STANDARD = "Overview,Telemetry,Decisions,Roadmap,Agents,Supervisors,Registry,Consensus,Events".split(
-  ",",
-);
+const STANDARD =
+  "Overview,Tuning,Telemetry,Decisions,Roadmap,Agents,Supervisors,Registry,Consensus,Events".split(",");
 
 const titles = (...args: Parameters<typeof navigationOf>) => navigationOf(...args).map(({ title }) => title);
 
-test("the platform has the nine pages, and a feature adds at most one after them", () => {
+test("the platform has the ten pages, and a feature adds at most one after them", () => {
   expect(titles({ scenario: "platform" })).toEqual(STANDARD);
   for (const feature of FEATURE_SUMMARIES) {
     const listed = titles({ scenario: "platform", features: [feature] });
-    expect(listed.slice(0, 9)).toEqual(STANDARD);
-    expect(listed.length, feature.id).toBeLessThanOrEqual(10);
+    expect(listed.slice(0, 10)).toEqual(STANDARD);
+    expect(listed.length, feature.id).toBeLessThanOrEqual(11);
   }
 });
 
@@ -34,7 +33,7 @@ test.each(
   Object.entries({
     Overview: "overview",
     Agents: "agents data stage cluster",
-    Decisions: "coordination variables",
+    Decisions: "coordination",
     Consensus: "consensus",
     Supervisors: "supervision processes density",
     Telemetry: "services alerts telemetry",
@@ -67,7 +66,7 @@ test("the pages that a user's own team does not use are folded away, unless one 
   expect(shown({})).toEqual(always);
   const added = (...args: Parameters<typeof shown>) =>
     shown(...args).filter((title) => !always.includes(title));
-  expect(added({ hasVariables: true })).toEqual(["Decisions", "Consensus"]);
+  expect(added({ hasVariables: true })).toEqual(["Decisions", "Tuning", "Consensus"]);
   expect(added({ hasServices: true })).toEqual(["Registry"]);
   expect(added({}, "consensus")).toEqual(["Consensus"]);
   expect(navigationOf({ scenario: "platform" }).some(({ isFolded }) => isFolded)).toBe(false);
@@ -75,4 +74,11 @@ test("the pages that a user's own team does not use are folded away, unless one 
 
 test("Good values stays listed on other pages once there is a search", () => {
   expect(titles({ scenario: "platform" }, "overview", 0, true)).toEqual([...STANDARD, "Good values"]);
+});
+
+test("the landing run lists Serving only while that page is open", () => {
+  const features = FEATURE_SUMMARIES.filter(({ id }) => id === "serving");
+  expect(titles({ scenario: "platform", features })).toEqual(STANDARD);
+  expect(titles({ scenario: "platform", features }, "serving")).toEqual([...STANDARD, "Serving"]);
+  expect(titles({ scenario: "serving", features })).toContain("Serving");
 });

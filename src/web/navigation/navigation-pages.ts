@@ -46,7 +46,7 @@ function listUnusedPages({ features }: RunOutline): readonly string[] {
   if (team === undefined) return [];
   return [
     "Cluster",
-    ...(team.hasVariables ? [] : ["Decisions", "Consensus"]),
+    ...(team.hasVariables ? [] : ["Tuning", "Decisions", "Consensus"]),
     ...(team.hasServices ? [] : ["Registry"]),
   ];
 }
@@ -61,8 +61,16 @@ export function navigationOf(
   if (isSessionRun({ code: String(run.parameters?.[CODE_PARAMETER]) }))
     return playgroundNavigation(run, open);
   const applicable: readonly string[] = pagesOf(run);
-  const isUseful = ({ id, isDialog, keepsResults, replacedBy = "", processesMin = 0 }: PageEntry): boolean =>
+  const isUseful = ({
+    id,
+    isDialog,
+    keepsResults,
+    unlistedIn,
+    replacedBy = "",
+    processesMin = 0,
+  }: PageEntry): boolean =>
     applicable.includes(id) &&
+    !unlistedIn?.includes(run.scenario) &&
     (!isDialog || (hasResults && keepsResults === true)) &&
     !applicable.includes(replacedBy) &&
     processes >= processesMin;

@@ -12,7 +12,7 @@ const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eve
 
 /** For the pages that some scenarios leave empty. */
 const HAS_CONTENT: { readonly [V in PageId]?: (assigns: AssignsByView[V]) => boolean } = {
-  variables: ({ order }) => order.length > 0,
+  tuning: ({ data }) => data !== null,
   consensus: ({ hasConsensus, sales }) => hasConsensus || sales != null,
   queues: ({ order }) => order.length > 0,
   cluster: ({ hasServices }) => hasServices,

@@ -20,40 +20,40 @@ const GENERIC = [
 /** The further pages of each released scenario that has any. */
 const RELEASED: Readonly<Record<string, string>> = {
   platform:
-    "overview roadmap agents coordination data variables registry services bottlenecks consensus cluster alerts tests",
+    "overview roadmap agents coordination data tuning registry services bottlenecks consensus cluster alerts tests",
   "own-tree": "tree-editor",
-  "learning-cluster": "variables consensus",
+  "learning-cluster": "tuning consensus",
   pbft: "pbft",
-  "weighted-voting": "overview agents coordination data variables bottlenecks consensus cluster",
-  "iterative-refinement": "overview agents coordination data variables bottlenecks consensus cluster",
-  "hierarchical-consensus": "overview agents coordination data variables bottlenecks consensus cluster",
-  "agent-pools": "overview pools agents data variables bottlenecks consensus cluster",
-  "ml-sessions": "overview ml-sessions agents data variables consensus cluster",
-  "eight-agents": "variables",
-  federated: "federated overview agents data variables consensus cluster",
-  serving: "serving overview agents data variables consensus cluster",
-  automl: "pipelines overview agents data variables consensus cluster",
-  "agent-memory": "agent-memory overview agents data variables consensus cluster",
+  "weighted-voting": "overview agents coordination data tuning bottlenecks consensus cluster",
+  "iterative-refinement": "overview agents coordination data tuning bottlenecks consensus cluster",
+  "hierarchical-consensus": "overview agents coordination data tuning bottlenecks consensus cluster",
+  "agent-pools": "overview pools agents data tuning bottlenecks consensus cluster",
+  "ml-sessions": "overview ml-sessions agents data tuning consensus cluster",
+  "eight-agents": "tuning",
+  federated: "federated overview agents data tuning consensus cluster",
+  serving: "serving overview agents data tuning consensus cluster",
+  automl: "pipelines overview agents data tuning consensus cluster",
+  "agent-memory": "agent-memory overview agents data tuning consensus cluster",
   bottleneck: "queues",
   "read-elsewhere": "queues",
-  kubernetes: "pods agents data variables consensus cluster",
-  "multi-region": "regions agents data variables consensus cluster",
-  edge: "devices overview agents data variables consensus cluster",
+  kubernetes: "pods agents data tuning consensus cluster",
+  "multi-region": "regions agents data tuning consensus cluster",
+  edge: "devices overview agents data tuning consensus cluster",
   "rate-limiting": "rate-limits",
-  security: "overview security agents data variables consensus cluster",
+  security: "overview security agents data tuning consensus cluster",
   overload: "queues",
   "who-gets-the-gpu": "market",
   "all-or-nothing": "market",
   "open-all-hours": "market",
   "compute-market":
-    "overview compute-market marketplace incentives agents data variables bottlenecks consensus cluster",
-  "tune-digits": "variables",
+    "overview compute-market marketplace incentives agents data tuning bottlenecks consensus cluster",
+  "tune-digits": "tuning",
   objective: "trials",
-  "python-policy": "overview agents data variables python consensus cluster",
+  "python-policy": "overview agents data tuning python consensus cluster",
   "python-objective": "python trials",
-  "tune-together": "variables consensus",
-  "partition-3-2": "variables consensus",
-  "variable-rollback": "variables consensus",
+  "tune-together": "tuning consensus",
+  "partition-3-2": "tuning consensus",
+  "variable-rollback": "tuning consensus",
   registers: "consensus",
   "asymmetric-cut": "consensus",
   "flapping-link": "consensus",
@@ -97,7 +97,7 @@ test.each(SCENARIOS)("$id keeps its pages, and gains only the listed ones", ({ i
   const inherited = features === undefined ? [] : (RELEASED["platform"]?.split(" ") ?? []);
   const expected = [...GENERIC, ...inherited, ...(GAINED[id] ?? []), ...(RELEASED[id]?.split(" ") ?? [])];
   if (expected.includes("consensus")) expected.push("decision-log");
-  if (expected.includes("overview")) expected.push("search", "advice");
+  if (expected.includes("overview")) expected.push("advice");
   if (id in RELEASED) expect(new Set(listed)).toEqual(new Set(expected));
   else expect(listed).toEqual(expect.arrayContaining(expected));
   // The search offers pages before the scenario's code is loaded.

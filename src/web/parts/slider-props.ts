@@ -15,19 +15,31 @@ const STEPS: Readonly<Record<string, number>> = {
   End: Infinity,
 };
 
+function shareAlongTrack({ currentTarget, clientX }: PointerEvent): number {
+  const { x, width } = currentTarget.getBoundingClientRect();
+  return (clientX - x) / width;
+}
+
+/** The ref of a handle within an SVG. Browsers ignore `touch-action` there, and would scroll the page in place of the drag. */
+export function preventScrolling(handle: SVGGElement | null): () => void {
+  const prevent = (event: Event): void => event.preventDefault();
+  handle?.addEventListener("touchstart", prevent, { passive: false });
+  return () => handle?.removeEventListener("touchstart", prevent);
+}
+
+/** A track that is not the element's own width gives `shareUnder`: the pointer's place on the axis, from 0 to 1. */
 export function sliderProps(
   label: string,
-  axis: VariableAxis,
+  axis: VariableAxis & { readonly shareUnder?: (event: PointerEvent) => number },
   value: VariableValue,
   onChange: (value: VariableValue) => void,
-): HTMLAttributes<HTMLElement> & { readonly onKeyDown: (event: KeyboardEvent) => void } {
-  const { stops, shareOf } = axis;
+): HTMLAttributes<Element> & { readonly onKeyDown: (event: KeyboardEvent) => void } {
+  const { stops, shareOf, shareUnder = shareAlongTrack } = axis;
   const index = stops.indexOf(nearestStop(axis, shareOf(value)));
-  const drag = ({ currentTarget, clientX, pointerId, type, button }: PointerEvent): void => {
+  const drag = (event: PointerEvent): void => {
+    const { currentTarget, pointerId, type, button } = event;
     if (type === "pointerdown" && button === 0) currentTarget.setPointerCapture(pointerId);
-    if (!currentTarget.hasPointerCapture(pointerId)) return;
-    const { x, width } = currentTarget.getBoundingClientRect();
-    onChange(nearestStop(axis, (clientX - x) / width));
+    if (currentTarget.hasPointerCapture(pointerId)) onChange(nearestStop(axis, shareUnder(event)));
   };
   return {
     role: "slider",

@@ -15,7 +15,7 @@ import "./navigation.css";
 
 /** The results, which the first page always belongs to, and the parts of the runtime. All other pages form a third group. */
 const GROUPS: readonly (readonly string[])[] = [
-  ["Overview", "Telemetry", "Decisions", "Roadmap"],
+  ["Overview", "Tuning", "Telemetry", "Decisions", "Roadmap"],
   ["Agents", "Cluster", "Supervisors", "Registry", "Consensus"],
 ];
 

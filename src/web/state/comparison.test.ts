@@ -148,9 +148,9 @@ describe("B side by side", () => {
     setRun({ nowUs: 6_000_000, seed: 42, events: 120 });
     await vi.advanceTimersByTimeAsync(1_000);
     expect(asked).toEqual([5_000_000, 6_000_000, 6_000_000, 6_000_000]);
-    setPage(uiStore, "variables");
+    setPage(uiStore, "tuning");
     await vi.advanceTimersByTimeAsync(1);
-    expect(store.getState().sight?.page).toBe("variables");
+    expect(store.getState().sight?.page).toBe("tuning");
     end();
     setRun({ nowUs: 7_000_000, seed: 42, events: 130 });
     await vi.advanceTimersByTimeAsync(1_000);

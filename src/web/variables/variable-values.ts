@@ -18,8 +18,6 @@ type ValueType = Pick<VariableRow, "type" | "min" | "max" | "choices">;
 export type ProposedVariable = ValueType & Pick<VariableRow, "name" | "title" | "value" | "bounds">;
 
 const SIGNIFICANT_DIGITS = 4;
-/** Bounds further apart than this factor are read in orders of magnitude, not in equal steps. */
-const LOG_RATIO_MIN = 100;
 
 /** Formats a value for this page: fractions with at most four significant digits, names unchanged. */
 export function valueText(value: VariableValue): string {
@@ -117,15 +115,4 @@ function refuse(message: string): ParsedValue {
 export function choicesOf(variable: ValueType): readonly string[] | null {
   if (variable.type === "boolean") return ["true", "false"];
   return variable.type === "categorical" ? (variable.choices ?? []) : null;
-}
-
-/** True when the history of this variable belongs on a logarithmic axis. */
-export function isLogarithmic({ type, min, max, hasLogScale }: VariableRow): boolean {
-  return (
-    (type === "float" || hasLogScale === true) &&
-    min !== null &&
-    max !== null &&
-    min > 0 &&
-    max / min >= LOG_RATIO_MIN
-  );
 }

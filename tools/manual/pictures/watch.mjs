@@ -73,17 +73,7 @@ export const RECIPES = {
     command: "mabeam run platform --preset --faults plan.txt --until 5s",
     files: { "plan.txt": "at 1 s: crash n2 for 500 ms\n" },
   },
-  "tuning.png": {
-    link: SMALL_RUN,
-    async act(page) {
-      await surgeTraffic(page);
-      await page.getByRole("navigation").getByText("Decisions", { exact: true }).click();
-      await page.getByRole("button", { name: "Trials", exact: true }).click();
-    },
-    show: 'role=region[name="The search"s]',
-    width: 900,
-    height: 600,
-  },
+  "tuning.png": { link: "#/run/tuning-day?t=80" },
   "objectives.png": {
     link: SMALL_RUN,
     async act(page) {

@@ -17,7 +17,6 @@ const VIEWS = [
   "cluster",
   "consensus",
   "services",
-  "variables",
   "coordination",
   "telemetry",
   "run",
@@ -131,7 +130,7 @@ function selectedInTurn(run: Run, { agents }: Pages, where: string): readonly Ag
 }
 
 function compareAgents(
-  { overview, cluster, variables, telemetry }: Pages,
+  { overview, cluster, telemetry }: Pages,
   rows: readonly AgentReading[],
   where: string,
   isSampled: boolean,
@@ -157,31 +156,30 @@ function compareAgents(
   if (scores.length === 0) return;
   const mean = scores.reduce((sum, score) => sum + score, 0) / scores.length;
   expect(figures.accuracy, where).toBeCloseTo(mean, 6);
-  // These charts end at the last sample.
+  // The chart ends at the last sample.
   if (!isSampled) return;
-  expect(variables.accuracy.at(-1)?.mean, where).toBeCloseTo(mean, 6);
   expect(telemetry.series["accuracy"]?.lines["mean"]?.at(-1), where).toBeCloseTo(100 * mean, 0);
 }
 
-/** Returns the pages that showed a vote to compare with the Variables page. */
+/** Returns the pages that showed a vote to compare with the log. */
 function compareVotes(
-  { overview, variables, agents, coordination }: Pages,
+  { overview, agents, coordination }: Pages,
   proposals: readonly ProposalReading[],
   where: string,
 ): readonly string[] {
   const compared: string[] = [];
   const drawn = coordination.data?.shown;
   if (drawn != null) {
-    const listed = variables.proposals.find(({ id }) => id === drawn.id);
-    expect(listed, where).toMatchObject({ accept: drawn.for, reject: drawn.against, status: drawn.state });
+    const listed = proposals.find(({ id }) => id === drawn.id);
+    expect(listed, where).toMatchObject({ for: drawn.for, against: drawn.against, state: drawn.state });
     compared.push("coordination");
   }
   const { loop } = overview.data ?? expect.unreachable();
   for (const shown of [loop?.vote, loop?.lastVote]) {
     if (shown == null) continue;
-    const { id } = proposals.find((one) => one.id === shown.id) ?? expect.unreachable();
-    const row = variables.proposals.find((one) => one.id === id);
-    expect(row, where).toMatchObject({ accept: shown.for, reject: shown.against, status: shown.state });
+    const row = proposals.find((one) => one.id === shown.id) ?? expect.unreachable();
+    const { id } = row;
+    expect(row, where).toMatchObject({ for: shown.for, against: shown.against, state: shown.state });
     compared.push("overview");
     const own = agents.data?.detail?.votes.find((one) => one.id === id)?.vote;
     // Only the overview shows a vote that is still on its way.

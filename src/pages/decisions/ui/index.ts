@@ -5,7 +5,5 @@ import type { FeaturePages } from "../../../web/page.ts";
 export const PAGES: FeaturePages = {
   pages: {
     coordination: () => import("./proposals/proposals-page.tsx"),
-    search: () => import("./trials/trials-page.tsx"),
-    variables: () => import("./variables/variables-page.tsx"),
   },
 };

@@ -5,10 +5,5 @@ import type { FeatureViews } from "../../../host/live-view.ts";
 export const VIEWS: FeatureViews = {
   views: {
     coordination: async () => (await import("./proposals/proposals-view.ts")).createProposalsView,
-    search: async () => (await import("./trials-view.ts")).createTrialsView,
-    variables: async () => (await import("../../../host/views/variables-view.ts")).createVariablesView,
-  },
-  extensions: {
-    variables: async () => (await import("./variables-extension.ts")).createVariablesExtension,
   },
 };

@@ -57,7 +57,9 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
   const push = usePush(props);
   const slowMotion = useSlowMotion();
   const served = use(PredictionSlot);
-  const introduction = useRun(({ parameters }) => introductionOf(parameters, figures, service)) ?? "";
+  const isServing = props.assigns.requests !== undefined;
+  const introduction =
+    useRun(({ parameters }) => introductionOf(parameters, figures, service, isServing)) ?? "";
   const isCompared = params["untuned"] === true && chart.canCompare;
   const untuned = useUntuned(isCompared);
   // A user's own team runs beside the editor, where the chart's card is below the window.
@@ -92,7 +94,12 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
             <div className="overview-side">
               <ChartCards chart={chart} digits={loop.handwriting?.digits} dip={loop.dip} toggle={toggle} />
               {service?.isTuned === false ? null : (
-                <VariableCard track={variable} rules={data.challenge?.rules} push={push} />
+                <VariableCard
+                  track={variable}
+                  rules={data.challenge?.rules}
+                  push={push}
+                  startsRound={params["round"] === true}
+                />
               )}
               {service ? null : (served ?? <PredictionsCard predictions={predictions} />)}
             </div>

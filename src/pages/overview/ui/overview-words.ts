@@ -17,6 +17,7 @@ export function introductionOf(
   parameters: PlatformParameters,
   { agents, health }: Figures,
   service: OverviewData["service"] = null,
+  isServing = false,
 ): string {
   const { nodes, agentsPerNode, data, tuning, trialEveryTasks } = parameters;
   // The roster is in the Raft log, so it is unknown at the start and while every node is down.
@@ -32,6 +33,11 @@ export function introductionOf(
   }
   const file = givenNameOf(String(data ?? ""));
   const model = file === "" ? "a digit reader" : `a model on ${shortened(file, FILE_NAME_MAX)}`;
+  // The picture of a run with clients shows their requests, and not the training.
+  if (isServing) {
+    const team = `${NUMBERS[count] ?? count} ${count === 1 ? "agent tunes" : "agents tune"} how it serves them.`;
+    return `A simulated Elixir/OTP cluster answers requests. ${tuning === "off" ? "Tuning is off." : team}`;
+  }
   const [train, vote] = count === 1 ? ["agent trains", "tunes"] : ["agents train", "vote on"];
   const settings = isOff ? "with tuning switched off" : `and ${vote} its settings`;
   return `A simulated Elixir/OTP cluster. ${NUMBERS[count] ?? count} ${train} ${model}, ${settings}.`;

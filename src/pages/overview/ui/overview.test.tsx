@@ -216,6 +216,13 @@ test("only the visitor changes the subject of the chart", { timeout: 60_000 }, (
   expect(showAt(run, 52, { untuned: true }).chart.spanS).toEqual([0, 52]);
 });
 
+test("the introduction of a run with clients tells of their requests, which its picture shows", () => {
+  const figures = { agents: 10, health: { word: "Healthy" } };
+  expect(introductionOf({}, figures, null, true)).toBe(
+    "A simulated Elixir/OTP cluster answers requests. Ten agents tune how it serves them.",
+  );
+});
+
 test.each([
   [{}, "Three agents train a digit reader, and vote on its settings."],
   [{ nodes: 1, tuning: "off" }, "One agent trains a digit reader, with tuning switched off."],

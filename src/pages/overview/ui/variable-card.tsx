@@ -6,6 +6,7 @@ import { goalLevelText } from "../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
 import { describeRange, RangeShade } from "../../../web/parts/range-shade.tsx";
 import { placeText, textWidth, variableAxis, withoutOverlap } from "../../../web/picture/search/scales.ts";
+import { openPage } from "../../shared/ui/page-elements.tsx";
 import { capitalised, capitalisedName } from "../../shared/view/messages.ts";
 import type { Rules } from "../view/challenge/rules.ts";
 import type { TriedMark, VariableTrack } from "../view/variable-track.ts";
@@ -15,7 +16,9 @@ import "./variable-card.css";
 interface VariableCardProps {
   readonly track: VariableTrack | null;
   readonly rules: Rules | undefined;
-  readonly push: (params: { readonly variable: string }) => void;
+  readonly push: (params: { readonly variable?: string; readonly round?: false }) => void;
+  /** Another page has asked for a round of "Tune it yourself". */
+  readonly startsRound?: boolean;
 }
 
 interface Mark {
@@ -32,10 +35,18 @@ function titleOf({ name, title, fullTitle = title, unit }: VariableWords): strin
   return `${fullTitle === undefined ? name : capitalised(fullTitle)}${unit === undefined ? "" : ` (${unit})`}`;
 }
 
-export const VariableCard = memo(function VariableCard({ track, rules, push }: VariableCardProps): ReactNode {
+export const VariableCard = memo(function VariableCard({
+  track,
+  rules,
+  push,
+  startsRound = false,
+}: VariableCardProps): ReactNode {
   // The card may show the variable because of an action, which the round does not have.
   const keepChoice = (): void => {
-    if (track && track.words.name === rules?.variable.name) push({ variable: track.words.name });
+    push({
+      round: false,
+      ...(track && track.words.name === rules?.variable.name && { variable: track.words.name }),
+    });
   };
   return (
     <section className="part-card variable-card" aria-label="Setting">
@@ -55,9 +66,18 @@ export const VariableCard = memo(function VariableCard({ track, rules, push }: V
             ))}
           </select>
         )}
-        {rules && <ChallengeButton rules={rules} onEnter={keepChoice} />}
+        {rules && <ChallengeButton rules={rules} isPressed={startsRound} onEnter={keepChoice} />}
       </header>
-      <ul className="variable-track">{track && <Marks track={track} />}</ul>
+      <div className="variable-link">
+        <ul className="variable-track">{track && <Marks track={track} />}</ul>
+        <button
+          type="button"
+          className="bare-button"
+          aria-label="Show its path on Tuning"
+          title="Show its path on Tuning"
+          onClick={() => openPage("tuning", { variable: track?.words.name ?? "", fixed: "", decision: "" })}
+        />
+      </div>
       {track?.range && <p className="hint">{describeRange(track.range)}</p>}
       {track?.goals.map((goal) => (
         <p key={goal.id} className="hint variable-goal" data-broken={goal.breaches.length > 0}>

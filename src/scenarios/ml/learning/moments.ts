@@ -23,7 +23,7 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "learning-cluster",
     seed: 42,
     atUs: 2_248_000,
-    page: "variables",
+    page: "tuning",
     selection: "learning_rate",
   },
 ];

@@ -17,7 +17,7 @@ export const manifest = {
       keywords: ["random search", "hill climbing", "cooperative search", "learning rate", "agent teams"],
       position: 20,
       defaultSpeed: 0.05,
-      opensWith: "variables",
+      opensWith: "tuning",
     },
   ],
 } as const satisfies FeatureManifest;

@@ -25,7 +25,7 @@ export const manifest = {
       ],
       position: 180,
       defaultSpeed: 1,
-      opensWith: "variables",
+      opensWith: "tuning",
       // The random sampler tries the same hyperparameters with and without pruning.
       preset: { sampler: "random", pruner: "none", trials: 20 },
     },

@@ -65,7 +65,7 @@ function readCode({ take }: Reader): FigureCode | undefined {
  * | `title`, `scenario`, `until` | required, unless code takes the place of `scenario`. `title` is its heading, and names its files. `scenario` may also be `example-shop` or `example-shop-repaired`, for that example project's diagnosis, or an Elixir example of [your own agents](docs/agents.md), such as `epidemic.ex` |
  * | `seed`, `from`, `speed` | 1, 0 s and 1 unless given; `speed` is in virtual seconds per second |
  * | `page` | the page whose picture is shown, if not the scenario's first |
- * | `show` | a setting of that page, such as `picture = search`. The page `decision-log` needs `picture = log`, and `telemetry` needs its rows, as in `rows = requests, latency, failed` |
+ * | `show` | a setting of that page, such as `picture = search`. The page `decision-log` needs `picture = log`, and `telemetry` needs its rows, as in `rows = requests, latency, failed`. `tuning` takes `variable = NAME` and `fixed = VALUE`, and has its band and totals in the scenario `tuning-day` |
  * | `set`, `bug` | a parameter as `name = value`, on top of the scenario's preset, and a seeded bug; both can be repeated |
  * | `plan` | a line of a fault plan, such as `at 2 s: crash n1`; can be repeated |
  * | `button` | the label of a button that only plays the run and its `plan`, in place of the picture's own action |

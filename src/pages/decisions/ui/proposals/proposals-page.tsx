@@ -1,13 +1,12 @@
-/** The proposals tab of the Decisions page: the conflict or one proposal's vote as a picture, with its evidence below. */
+/** The proposals tab of the Decisions page: the conflict or one proposal's vote as a picture. Its evidence and the protocol open in its place. */
 
-import { type CSSProperties, type ReactNode, type Ref, useMemo, useRef } from "react";
+import { type CSSProperties, type ReactNode, useMemo } from "react";
 import { withFullTitle } from "../../../../analysis/tuning/variable-wording.ts";
 import type { PageProps } from "../../../../web/page.ts";
-import { Grid, Page } from "../../../../web/parts/page.tsx";
+import { Page } from "../../../../web/parts/page.tsx";
 import { PageIntro } from "../../../../web/parts/story-cards.tsx";
 import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import { Details } from "../../../../web/picture/topic.tsx";
 import { IncidentLine } from "../../../../web/shell/incident-line.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore } from "../../../../web/state/hooks.ts";
@@ -26,15 +25,9 @@ import { FindingsPicture } from "./pictures/findings-picture.tsx";
 import { ReasonsPicture } from "./pictures/reasons-picture.tsx";
 import { RecountPicture } from "./pictures/recount-picture.tsx";
 import { VotePicture } from "./pictures/vote-picture.tsx";
-import {
-  ExplanationCard,
-  ProposalPicker,
-  ProposalsCard,
-  SequenceCard,
-  TrialsCard,
-} from "./proposal-cards.tsx";
+import { ExplanationCard, ProposalPicker, SequenceCard } from "./proposal-cards.tsx";
 import { SearchCard } from "./search-card.tsx";
-import { OwnExperiments, ProtocolSettings } from "./settings.tsx";
+import { ByzantineForms, ProtocolSettings } from "./settings.tsx";
 import "./decisions.css";
 
 const NO_PLATFORM = (
@@ -124,15 +117,16 @@ function openRaftEntry(proposal: string): void {
   setPage(uiStore, "decision-log");
 }
 
-interface IntroProps {
+/** What the parameter `section` shows in place of the picture. */
+const SECTIONS = { evidence: "Evidence", protocol: "Protocol" } as const;
+
+interface IntroProps extends Pick<PageProps<"coordination">, "params" | "setParams"> {
   readonly data: CoordinationData;
-  /** The parameter `proposal`. */
-  readonly chosen: unknown;
   readonly onShow: (proposal: string) => void;
-  readonly onEvidence: () => void;
 }
 
-function Intro({ data, chosen, onShow, onEvidence }: IntroProps): ReactNode {
+function Intro({ data, params, setParams, onShow }: IntroProps): ReactNode {
+  const { proposal: chosen, section } = params;
   const { shown, proposals, conflict } = data;
   const isHeld = shown !== null && (chosen === shown.id || (!conflict && shown.id !== proposals[0]?.id));
   return (
@@ -144,16 +138,22 @@ function Intro({ data, chosen, onShow, onEvidence }: IntroProps): ReactNode {
       }
     >
       <ProposalPicker {...{ data, onShow }} held={isHeld ? shown.id : undefined} />
-      {(!data.hasOwnTeam || shown?.search) && (
+      {Object.entries(SECTIONS).map(([id, title]) => (
         <button
+          key={id}
           type="button"
           className="button page-intro-link"
-          disabled={!shown?.search}
-          onClick={onEvidence}
+          aria-pressed={section === id}
+          // The evidence stays on the proposal that was in view.
+          onClick={() =>
+            setParams(
+              section === id ? {} : { section: id, ...(id === "evidence" && { proposal: shown?.id }) },
+            )
+          }
         >
-          Evidence
+          {title}
         </button>
-      )}
+      ))}
       <button
         type="button"
         className="button page-intro-link"
@@ -186,23 +186,15 @@ export function PageComponent(page: PageProps<"coordination">): ReactNode {
 }
 
 function Proposals(props: PageProps<"coordination">): ReactNode {
-  const { assigns, act, params, setParams, playing, drawTimeUs } = props;
+  const { assigns, act, params, setParams } = props;
   const session = useSession();
-  const searchRef = useRef<HTMLDivElement>(null);
   const { data } = assigns;
   if (data === null) return NO_PLATFORM;
   const { shown, conflict, findings } = data;
-  const voted = shown !== null && shown.voters.length > 0 ? shown : null;
-  const onShow = (proposal: string): void => setParams({ proposal });
-  const onEvidence = (): void => {
-    searchRef.current?.focus({ preventScroll: true });
-    searchRef.current?.scrollIntoView({ block: "start" });
-  };
+  const { section } = params;
+  const onShow = (proposal: string): void =>
+    setParams({ proposal, ...(section === "evidence" && { section }) });
   const carryOut = (experiment: Experiment): void => void runExperiment(session, data, experiment);
-  const actAndFollow: typeof act = (action) => {
-    setParams({});
-    act(action);
-  };
   return (
     <Page label="Proposals">
       <div
@@ -211,70 +203,49 @@ function Proposals(props: PageProps<"coordination">): ReactNode {
         data-compact={findings !== null || Boolean(shown?.reasons)}
         style={frameStyle(conflict)}
       >
-        <Intro {...{ data, onShow, onEvidence }} chosen={params["proposal"]} />
-        <PageTopic
-          of={(input) => whileReplaying(duringIncident(topicOf(input, carryOut), input), input)}
-          page={props}
-          incident={<IncidentLine omit={["nodes"]} />}
-        />
-        {conflict && <RecountRow {...{ data, onShow }} />}
-      </div>
-      <Evidence {...{ data, act, searchRef }} />
-      <Details title="Votes and recent proposals">
-        {(conflict || findings || shown?.reasons) && voted && (
-          <div className="card decisions-count">
-            <VotePicture
-              data={{ ...data, activity: null, conflict: null, findings: null }}
-              onExperiment={(experiment) => {
-                setParams({});
-                carryOut(experiment);
-              }}
-              {...{ playing, drawTimeUs }}
+        <Intro {...{ data, params, setParams, onShow }} />
+        {section === "evidence" ? (
+          <Evidence {...{ data, act }} />
+        ) : section === "protocol" ? (
+          <>
+            {conflict && <OtherProtocols {...{ data, conflict }} />}
+            <ProtocolSettings data={data} />
+            <InterestsCard interests={data.interests} act={act} />
+            <ByzantineForms {...{ data, act }} />
+          </>
+        ) : (
+          <>
+            <PageTopic
+              of={(input) => whileReplaying(duringIncident(topicOf(input, carryOut), input), input)}
+              page={props}
+              incident={<IncidentLine omit={["nodes"]} />}
             />
-          </div>
+            {conflict && <RecountRow {...{ data, onShow }} />}
+          </>
         )}
-        <Grid columnMinPx={480}>
-          {voted === null ? null : <ExplanationCard explanation={voted.explanation} />}
-          <ProposalsCard {...{ data, onShow }} />
-        </Grid>
-      </Details>
-      {data.interests.length > 0 && (
-        <Details title="Interests and their limits">
-          <InterestsCard interests={data.interests} act={actAndFollow} />
-        </Details>
-      )}
-      <Details title="Propose a value, or make an agent Byzantine">
-        <OwnExperiments data={data} act={actAndFollow} />
-      </Details>
-      <Details title="Protocol: choose, set and compare">
-        {conflict && <OtherProtocols {...{ data, conflict }} />}
-        <ProtocolSettings data={data} />
-      </Details>
+      </div>
     </Page>
   );
 }
 
-interface EvidenceProps extends Pick<PageProps<"coordination">, "act"> {
-  readonly data: CoordinationData;
-  readonly searchRef: Ref<HTMLDivElement>;
-}
-
-/** What the proposal in view rests on. It begins just below the first screen. */
-function Evidence({ data: { shown, trials, hasOwnTeam }, act, searchRef }: EvidenceProps): ReactNode {
+/** What the proposal in view rests on: the measurements, the ballots and the messages. */
+function Evidence({
+  data: { shown },
+  act,
+}: Pick<PageProps<"coordination">, "act"> & { readonly data: CoordinationData }): ReactNode {
+  if (shown === null) return <EmptyState title="No proposal yet" reason="Its evidence will appear here." />;
   return (
     <>
-      {shown?.search && (
-        <div ref={searchRef} tabIndex={-1}>
-          <SearchCard number={shown.number} search={shown.search} />
-        </div>
+      {shown.search && <SearchCard number={shown.number} search={shown.search} />}
+      {shown.voters.length > 0 && (
+        <>
+          <ExplanationCard explanation={shown.explanation} />
+          <SequenceCard
+            shown={shown}
+            onCancel={() => act({ kind: "cancel_decision", target: shown.variable })}
+          />
+        </>
       )}
-      {shown !== null && shown.voters.length > 0 && (
-        <SequenceCard
-          shown={shown}
-          onCancel={() => act({ kind: "cancel_decision", target: shown.variable })}
-        />
-      )}
-      {hasOwnTeam && trials.length === 0 ? null : <TrialsCard trials={trials} />}
     </>
   );
 }

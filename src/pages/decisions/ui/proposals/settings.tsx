@@ -1,4 +1,4 @@
-/** The forms below the picture: a proposal of the user's own, Byzantine agents, and the protocol with its settings. */
+/** The forms of the section Protocol: the protocol with its settings, and Byzantine agents. */
 
 import type { ReactNode } from "react";
 import { labelAgent } from "../../../../engine/base/index.ts";
@@ -11,14 +11,11 @@ import { Card, Grid } from "../../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../../web/parts/stat-cards.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { useRun } from "../../../../web/state/hooks.ts";
-import { parseBySpec } from "../../../../web/variables/variable-values.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { formatCount, formatDuration } from "../../../../web/widgets/format.ts";
 import type { CoordinationData } from "../../view/proposals/assigns.ts";
-import { titleOf } from "./activity-text.ts";
 import { CompareButton, ComparisonCard } from "./comparison-card.tsx";
 import { replayWith } from "./current-run.ts";
-import { suggestionFor } from "./experiments.ts";
 import { PROTOCOL_TEXT } from "./protocol-text.ts";
 
 interface DataProps {
@@ -117,34 +114,6 @@ function SettingsForm({ data }: DataProps): ReactNode {
   );
 }
 
-function ProposalForm({ data, act }: FormProps): ReactNode {
-  const specs = data.variables.map(({ spec }) => spec);
-  const suggestion = suggestionFor(data, "better");
-  return (
-    <Form
-      label="Proposal"
-      fields={[
-        {
-          name: "variable",
-          label: "Variable",
-          type: "choice",
-          choices: specs.map(({ name }) => name),
-          titles: specs.map(({ name }) => titleOf(data, name)),
-        },
-        { name: "value", label: "Value", type: "text" },
-      ]}
-      values={{ variable: suggestion.target, value: String(suggestion.value) }}
-      submitLabel="Propose"
-      onSubmit={({ variable, value }) => {
-        const spec = specs.find(({ name }) => name === variable);
-        if (spec === undefined) return "The cluster has not declared its variables yet.";
-        const parsed = parseBySpec(spec, String(value));
-        return parsed.ok ? act({ kind: "propose", target: spec.name, value: parsed.value }) : parsed.message;
-      }}
-    />
-  );
-}
-
 function CoordinatorCard({ act }: Pick<FormProps, "act">): ReactNode {
   return (
     <Card title="Byzantine coordinator" hint="It tries to turn or block the verdict, until it counts again">
@@ -164,7 +133,7 @@ function CoordinatorCard({ act }: Pick<FormProps, "act">): ReactNode {
   );
 }
 
-export function OwnExperiments({ data, act }: FormProps): ReactNode {
+export function ByzantineForms({ data, act }: FormProps): ReactNode {
   const { agents, behaviours } = data;
   const byzantine = agents.filter(({ behaviour }) => behaviour !== "correct");
   const fields: readonly Field[] = [
@@ -179,12 +148,6 @@ export function OwnExperiments({ data, act }: FormProps): ReactNode {
   ];
   return (
     <Grid>
-      <Card
-        title="Propose a value"
-        hint={data.hasOwnTeam ? "The agents vote on it" : "The agents measure it and vote"}
-      >
-        <ProposalForm data={data} act={act} />
-      </Card>
       <Card
         title="Byzantine agents"
         hint={

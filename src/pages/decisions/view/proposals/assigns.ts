@@ -2,6 +2,7 @@
 
 import type { Change } from "../../../../analysis/incident/incident.ts";
 import type { Place, SearchData } from "../../../../analysis/tuning/search-data.ts";
+import type { TriedRow } from "../../../../analysis/tuning/tried-rows.ts";
 import type { InputRecord } from "../../../../engine/world/input.ts";
 import type {
   Evidence,
@@ -34,20 +35,6 @@ export interface ProposalRow {
   readonly durationUs: number | null;
   /** Null once they are no longer traced. */
   readonly messages: number | null;
-}
-
-export interface TrialRow {
-  readonly number: number;
-  readonly values: string;
-  readonly purpose: string;
-  /** The nodes or agents that measured it. */
-  readonly where: string;
-  readonly startedUs: number | null;
-  /** The pooled metric with the old and the new values, or the constraint that decided. */
-  readonly result: string;
-  readonly verdict: string;
-  /** What a live metric measures, such as how failed requests count in it. */
-  readonly metricNote: string | null;
 }
 
 export interface Lane {
@@ -222,16 +209,6 @@ export interface Conflict extends Pick<TradeOff, "outdatedBy"> {
   readonly isOrderPending: boolean;
 }
 
-export interface TriedRow {
-  readonly place: Place;
-  /** Infinite if failed requests left no figure. */
-  readonly mean: number;
-  /** `base` is the value that was in force, and `candidate` the one that was voted on. */
-  readonly role: "base" | "candidate" | "other";
-  /** It missed an objective or broke a constraint. */
-  readonly isFailing: boolean;
-}
-
 /** The measurements that have decided an uncontested vote. `quantity` and `pooled` are those of the candidate's own trial. */
 export interface Findings extends Pick<Evidence, "quantity" | "pooled"> {
   readonly rows: readonly TriedRow[];
@@ -274,7 +251,6 @@ export interface CoordinationData {
   /** Newest first. */
   readonly proposals: readonly ProposalRow[];
   /** Newest first. */
-  readonly trials: readonly TrialRow[];
   /** The newest vote in which the protocol decided between opposed interests. */
   readonly contested: string | null;
   readonly highlights: readonly Highlight[];

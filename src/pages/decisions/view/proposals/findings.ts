@@ -1,16 +1,16 @@
 /**
  * Reads the findings of an uncontested vote: the values that were tried before it, and what each gave. The figures are those of the
- * Trials plot.
+ * plot under Evidence.
  *
  * Invariant: a vote with opposed or forged ballots has no findings, because the page must then show who voted how.
  */
 
 import { changesOf } from "../../../../analysis/incident/decisions.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import type { Place, SearchData } from "../../../../analysis/tuning/search-data.ts";
+import { listTriedRows } from "../../../../analysis/tuning/tried-rows.ts";
 import { isAccepted, isByInterest } from "../../../../analysis/tuning/vote-wording.ts";
 import { isReturn, readEvidence, readFinding, readTrialsOf } from "../../../../platform/cluster/index.ts";
-import type { CoordinationData, Findings, ShownProposal, TriedRow } from "./assigns.ts";
+import type { CoordinationData, Findings, ShownProposal } from "./assigns.ts";
 
 const ROWS_MAX = 8;
 
@@ -45,7 +45,11 @@ export function readFindings(run: Run, page: Page): Findings | null {
   if (trial?.verdict == null) return null;
   const isCure =
     shown.byInterest?.decidedBy === "slo" || (trial.finding?.kind === "slo" && trial.verdict === "better");
-  const rows = rowsOf(shown.search, isCure ? "base" : trial.verdict === "harmful" ? "candidate" : null);
+  const rows = listTriedRows(
+    shown.search,
+    ROWS_MAX,
+    isCure ? "base" : trial.verdict === "harmful" ? "candidate" : null,
+  );
   if (!isCurrent(page, isCure) || !rows.some(({ role }) => role === "candidate")) return null;
   const { quantity, pooled } = readEvidence(nodes, trial);
   return {
@@ -54,24 +58,4 @@ export function readFindings(run: Run, page: Page): Findings | null {
     isReturn: isReturn(nodes, shown.id),
     finding: readFinding(nodes, trial) ?? null,
   };
-}
-
-/** The rows, sorted by value. They always include the old and the proposed value; `failing` names the one that the trial found at fault. */
-function rowsOf(
-  { points, base, candidate, target, quantity }: SearchData,
-  failing: TriedRow["role"] | null,
-): TriedRow[] {
-  const isAt = (a: Place, b?: Place): boolean => a.every((value, at) => value === b?.[at]);
-  const rows = points.flatMap(({ place, mean, breaksConstraint, isEarlier }): TriedRow | [] => {
-    if (isEarlier) return [];
-    const role = isAt(place, candidate?.place) ? "candidate" : isAt(place, base.place) ? "base" : "other";
-    const isPastTarget = target !== null && (quantity.isMaximized ? mean < target : mean > target);
-    return { place, mean, role, isFailing: breaksConstraint || isPastTarget || role === failing };
-  });
-  return rows
-    .toSorted((a, b) => Number(a.role !== "other") - Number(b.role !== "other"))
-    .slice(-ROWS_MAX)
-    .sort(
-      (a, b) => Number(a.place[0]) - Number(b.place[0]) || String(a.place).localeCompare(String(b.place)),
-    );
 }

@@ -1,6 +1,6 @@
 /** The parts of "Tune it yourself" that the Overview holds. Everything else is fetched on first use. */
 
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect, useEffectEvent } from "react";
 import { tryLoadCode } from "../../../../host/load-code.ts";
 import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
 import { noticeLoadFailure } from "../../../../web/loading/retry.ts";
@@ -15,10 +15,12 @@ export const RoundScreen = lazyComponent(async () => (await import("./round-scre
 
 interface ChallengeButtonProps {
   readonly rules: Rules;
+  /** It acts without a press, for another page that offers the round. */
+  readonly isPressed: boolean;
   readonly onEnter: () => void;
 }
 
-export function ChallengeButton({ rules, onEnter }: ChallengeButtonProps): ReactNode {
+export function ChallengeButton({ rules, isPressed, onEnter }: ChallengeButtonProps): ReactNode {
   const session = useSession();
   const enter = async (): Promise<void> => {
     onEnter();
@@ -26,6 +28,8 @@ export function ChallengeButton({ rules, onEnter }: ChallengeButtonProps): React
     if (code.ok) await code.value.enterRound(session, rules);
     else noticeLoadFailure(uiStore, code.error, enter);
   };
+  const press = useEffectEvent(enter);
+  useEffect(() => void (isPressed && press()), [isPressed]);
   return (
     <Button onPress={() => void enter()} hint="Play against the agents. Your run is kept.">
       Tune it yourself

@@ -192,7 +192,7 @@ function RoundButtons({ rules, hasBegun, isPlaying, isOver, onPress }: RoundButt
         <Button onPress={() => void watchAgents(session, rules)}>Watch the agents</Button>
       ) : null}
       {isOver ? (
-        <Button onPress={() => startSweepOf(rules.variable.name, ROUND.endS)}>Try fixed values</Button>
+        <Button onPress={() => startSweepOf(rules.variable.name, ROUND.endS)}>Sweep this variable</Button>
       ) : null}
       {hasOwnRun() ? <Button onPress={() => void returnToOwnRun(session)}>{BACK_LABEL}</Button> : null}
     </>

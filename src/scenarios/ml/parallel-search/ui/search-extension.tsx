@@ -1,4 +1,4 @@
-/** Shows the teams' searches in place of the variables page. */
+/** Shows the teams' searches in place of the Tuning page. */
 
 import type { ReactNode } from "react";
 import type { ExtensionProps } from "../../../../web/page.ts";
@@ -11,7 +11,7 @@ import { declareDetails } from "./details.ts";
 import { searchOutcome } from "./search-messages.ts";
 import { SearchPicture } from "./search-picture.tsx";
 
-export function topicOf({ assigns, run, rerun, playing, drawTimeUs }: TopicInput<"variables">): TopicParts {
+export function topicOf({ assigns, run, rerun, playing, drawTimeUs }: TopicInput<"tuning">): TopicParts {
   const { searches = {} } = assigns;
   const outcome = searchOutcome(searches);
   const agents = (run.parameters as EightAgentsParameters).agents === 8 ? 4 : 8;
@@ -22,7 +22,7 @@ export function topicOf({ assigns, run, rerun, playing, drawTimeUs }: TopicInput
   };
 }
 
-export function Extension(page: ExtensionProps<"variables">): ReactNode {
+export function Extension(page: ExtensionProps<"tuning">): ReactNode {
   return (
     <Page label="Search">
       <PageTopic of={topicOf} page={page} />

@@ -15,8 +15,8 @@ export interface SearchRow {
   readonly optimum: number;
 }
 
-declare module "../../../../host/assigns/platform.ts" {
-  interface VariablesAssigns {
+declare module "../../../../host/assigns/tuning.ts" {
+  interface TuningAdditions {
     /** By the name of their strategy. */
     readonly searches?: Readonly<Record<string, SearchRow>>;
   }

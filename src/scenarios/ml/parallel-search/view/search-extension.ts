@@ -1,4 +1,4 @@
-/** Adds the teams' trials to the variables view. */
+/** Adds the teams' trials to the Tuning view. */
 
 import type { ViewExtension } from "../../../../host/live-view.ts";
 import type { Notebook } from "../model/index.ts";
@@ -8,7 +8,7 @@ import type { SearchRow } from "./search-assigns.ts";
 /** Of a team that tries more, only the first trials are drawn. */
 const TRIALS_SHOWN = 640;
 
-export function createSearchExtension(): ViewExtension<"variables"> {
+export function createSearchExtension(): ViewExtension<"tuning"> {
   return ({ world }) => ({
     searches: Object.fromEntries(
       readSearches(world.nodes).map((search) => [search.strategy, searchRow(search)]),

@@ -1,4 +1,4 @@
-/** Shows the study on the variables page. */
+/** Shows the study on the Tuning page. */
 
 import type { ReactNode } from "react";
 import type { ExtensionProps, PageProps } from "../../../../web/page.ts";
@@ -6,16 +6,15 @@ import { Page } from "../../../../web/parts/page.tsx";
 import { PanelSections } from "../../../../web/parts/panels.tsx";
 import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
 import { PageTopic } from "../../../../web/picture/page-topic.tsx";
-import { Details } from "../../../../web/picture/topic.tsx";
 import { declareDetails } from "./details.ts";
 import { studyOutcome } from "./study-outcome.ts";
 import { StudyPicture } from "./study-picture.tsx";
 
-function pickedIn(params: PageProps<"variables">["params"]): number | null {
+function pickedIn(params: PageProps<"tuning">["params"]): number | null {
   return typeof params["trial"] === "number" ? params["trial"] : null;
 }
 
-export function topicOf(input: TopicInput<"variables">): TopicParts | null {
+export function topicOf(input: TopicInput<"tuning">): TopicParts | null {
   const { assigns, params, rerun, playing, drawTimeUs } = input;
   const { study } = assigns;
   if (!study) return null;
@@ -37,7 +36,7 @@ export function topicOf(input: TopicInput<"variables">): TopicParts | null {
   };
 }
 
-export function Extension({ Base, ...page }: ExtensionProps<"variables">): ReactNode {
+export function Extension({ Base, ...page }: ExtensionProps<"tuning">): ReactNode {
   const { assigns, params } = page;
   const { study } = assigns;
   if (!study) return <Base {...page} />;
@@ -45,11 +44,6 @@ export function Extension({ Base, ...page }: ExtensionProps<"variables">): React
     <Page label="Study">
       <PageTopic of={topicOf} page={page} />
       <PanelSections of={declareDetails(study, pickedIn(params), page)} />
-      {assigns.order.length === 0 ? null : (
-        <Details title="Agreed variables and their proposals">
-          <Base {...page} />
-        </Details>
-      )}
     </Page>
   );
 }

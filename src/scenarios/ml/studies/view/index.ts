@@ -4,7 +4,7 @@ import type { FeatureViews } from "../../../../host/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   extensions: {
-    variables: async () => (await import("./study-extension.ts")).createStudyExtension,
+    tuning: async () => (await import("./study-extension.ts")).createStudyExtension,
     rollout: async () => (await import("./rollout-extension.ts")).createRolloutExtension,
   },
 };

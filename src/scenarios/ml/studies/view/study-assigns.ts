@@ -39,8 +39,8 @@ export interface TrialRow {
   readonly retryOf: number | null;
 }
 
-declare module "../../../../host/assigns/platform.ts" {
-  interface VariablesAssigns {
+declare module "../../../../host/assigns/tuning.ts" {
+  interface TuningAdditions {
     /** Null until the study has started. */
     readonly study?: StudyRow | null;
   }

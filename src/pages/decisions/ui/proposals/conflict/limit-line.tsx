@@ -1,6 +1,7 @@
 /** An interest's limit in the trade-off plot: a line with a handle for pointer and keys. */
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useEffect, useState } from "react";
 import { figureText } from "../../../../../analysis/tuning/wording.ts";
+import { preventScrolling } from "../../../../../web/parts/slider-props.ts";
 import { Link } from "../../../../../web/picture/links.tsx";
 import { textWidth } from "../../../../../web/picture/search/scales.ts";
 import { Box, Label } from "../../../../../web/picture/shapes.tsx";
@@ -70,13 +71,6 @@ function useSlider({ interest, limit, axis, along, onChange }: LimitProps) {
     ...{ onPointerUp: release, onKeyUp: release, onBlur: release, onPointerCancel: () => setDraft(null) },
   };
   return { level, slider };
-}
-
-/** Browsers ignore `touch-action` within an SVG, and would scroll the page in place of the drag. */
-function preventScrolling(handle: SVGGElement | null): () => void {
-  const prevent = (event: Event): void => event.preventDefault();
-  handle?.addEventListener("touchstart", prevent, { passive: false });
-  return () => handle?.removeEventListener("touchstart", prevent);
 }
 
 /** The handle's text and box. That of a vertical line stands above the plot, clear of the other. */

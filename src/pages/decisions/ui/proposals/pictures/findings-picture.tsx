@@ -3,6 +3,7 @@
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../../../analysis/figures/numbers.ts";
 import type { SearchData } from "../../../../../analysis/tuning/search-data.ts";
+import type { TriedRow } from "../../../../../analysis/tuning/tried-rows.ts";
 import { figureText } from "../../../../../analysis/tuning/wording.ts";
 import { listed } from "../../../../../engine/base/index.ts";
 import { translate } from "../../../../../web/picture/geometry.ts";
@@ -10,7 +11,7 @@ import { type Canvas, Picture } from "../../../../../web/picture/picture.tsx";
 import { fitted, placeText, textWidth } from "../../../../../web/picture/search/scales.ts";
 import { NO_MOTION } from "../../../../../web/picture/search/search-layout.ts";
 import { Badge, Label } from "../../../../../web/picture/shapes.tsx";
-import type { CoordinationData, Findings, ShownProposal, TriedRow } from "../../../view/proposals/assigns.ts";
+import type { CoordinationData, Findings, ShownProposal } from "../../../view/proposals/assigns.ts";
 import { BallotPanel, describeBallots } from "./ballot-panel.tsx";
 
 interface FindingsProps {

@@ -1,0 +1,122 @@
+// The Tuning page: the recorded day, the visitor's line, a run of their own, and the actions on a variable.
+
+import { expect, type Page } from "playwright/test";
+import { axeFindingsInBothThemes } from "./axe.ts";
+import { goTo, readRun, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
+import { advance, advanceUntil, openPaused, pressToPlay, seek } from "./virtual-time.ts";
+
+test.use({ viewport: { width: 1366, height: 650 } });
+
+const SMALL_RUN = "#/run/platform?set=with:serving;nodes:3;agentsPerNode:1;maxBatchSize:2&lens=tuning";
+
+const headline = (page: Page) => page.locator(".tuning-intro > p");
+const evidence = (page: Page) => page.getByRole("region", { name: "Evidence" });
+const line = (page: Page) => page.getByRole("slider", { name: /^Your value of/ });
+
+async function readTotal(page: Page, run: string): Promise<number> {
+  const total = page.locator(`.tuning-totals [data-run="${run}"] dd`);
+  await expect(total).toHaveText(/\d/, { timeout: 60_000 });
+  return Number((await total.textContent())?.replace(/\D/g, ""));
+}
+
+async function choose(page: Page, entry: RegExp): Promise<void> {
+  await page.getByRole("button", { name: "Actions" }).press("Enter");
+  await page.getByRole("menuitem", { name: entry }).click();
+}
+
+/** The pairs of texts in the plot that cover each other. */
+function listCoveredLabels(page: Page): Promise<readonly string[]> {
+  return page.locator(".tuning-plot .picture-container text").evaluateAll((texts) => {
+    const boxes = texts.map((text) => ({ text: text.textContent, box: text.getBoundingClientRect() }));
+    const overlap = (a: DOMRect, b: DOMRect): boolean =>
+      a.left < b.right && b.left < a.right && a.top + 2 < b.bottom && b.top + 2 < a.bottom;
+    return boxes.flatMap((a, at) =>
+      boxes.slice(at + 1).flatMap((b) => (overlap(a.box, b.box) ? `${a.text} / ${b.text}` : [])),
+    );
+  });
+}
+
+test("on the day the agents beat every fixed size, and the visitor's line races them", async ({ page }) => {
+  test.setTimeout(180_000);
+  await openPaused(page, "");
+  await seek(page, 1);
+  await page.getByRole("button", { name: "Show its path on Tuning" }).click();
+  await page.getByRole("button", { name: "Play a day" }).click();
+  await waitForRun(page, (run) => run.scenarioTitle !== "Multi-agent platform" && run.nowUs < 1_000_000);
+  await seek(page, 80);
+  await expect(headline(page)).toHaveText(/^No fixed batch size suits this day\. The agents lost \d+% fewer/);
+  const plot = page.getByRole("figure", { name: "Value against time" });
+  await expect(plot.locator(".tuning-labels").first()).toContainText(/half speed.*Peak/);
+  const [agents, best] = [await readTotal(page, "agents"), await readTotal(page, "best")];
+  await expect(headline(page)).toContainText(`${Math.round(100 * (1 - agents / best))}% fewer`);
+  expect(await readTotal(page, "untuned")).toBeGreaterThan(5 * best);
+  await expect(evidence(page)).toBeInViewport({ ratio: 1 });
+  expect(await axeFindingsInBothThemes(page)).toEqual([]);
+
+  const atFirst = await readTotal(page, "chosen");
+  const bestLine = await plot.locator(".tuning-best").boundingBox();
+  await plot.getByText(/^You: /).hover();
+  await page.mouse.down();
+  await page.mouse.move(600, (bestLine?.y ?? 0) + 1, { steps: 4 });
+  await page.mouse.up();
+  await expect.poll(() => readTotal(page, "chosen")).toBe(best);
+  expect(atFirst).toBeGreaterThan(best);
+  for (const key of ["ArrowUp", "PageDown", "End", "Home"]) {
+    await line(page).press(key);
+    expect(await listCoveredLabels(page)).toEqual([]);
+  }
+  await expect(page).toHaveURL(/show=fixed:1\b/);
+  expect((await readRun(page))?.nowUs).toBe(80_000_000);
+
+  await plot.getByRole("button", { name: /^At \d\.\d s: tried \d sizes/ }).press("Enter");
+  await expect(evidence(page)).toContainText(/^Why \d+, at \d\ss\?.*was 2/);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect.poll(() => listCoveredLabels(page)).toEqual([]);
+});
+
+test("the visitor's own surge is repeated with fixed values, and one of them is enough", async ({ page }) => {
+  test.setTimeout(180_000);
+  await openPaused(page, `${SMALL_RUN}&t=3`);
+  await pressToPlay(page.getByRole("button", { name: /× traffic$/ }));
+  await advance(page, 5);
+  await expect(page.getByRole("region", { name: "Totals" })).toHaveAttribute("aria-busy", "false", {
+    timeout: 120_000,
+  });
+  await expect(headline(page)).toHaveText(/^A fixed batch size of \d+ is enough here\./);
+  expect(await readTotal(page, "best")).toBeLessThanOrEqual(await readTotal(page, "agents"));
+  await seek(page, 2);
+  await expect.poll(() => readTotal(page, "untuned")).toBe(0);
+  await choose(page, /^Tune it yourself/);
+  await expect(page.getByRole("region", { name: "Tune it yourself" })).toBeVisible();
+});
+
+test("a value that is forced by keys is rolled back, and a frozen variable refuses a proposal", {
+  tag: "@gate",
+}, async ({ page }) => {
+  await openPaused(page, "");
+  await seek(page, 5);
+  await goTo(page, "Tuning");
+  await line(page).press("End");
+  await choose(page, /^Force 32/);
+  await advanceUntil(evidence(page), { text: "It did harm, and was rolled back to 2." });
+  await expect(page.getByRole("button", { name: /rolled back to 2$/ })).toBeVisible();
+  await evidence(page).getByRole("button", { name: "The vote" }).click();
+  await page.getByRole("button", { name: "Evidence", exact: true }).press("Enter");
+  await expect(page.getByRole("figure", { name: "Tried values" })).toContainText("32 is rolled back");
+  await expect(page.getByRole("figure", { name: "Holdback of 32" })).toContainText("Pooled: failed");
+
+  await goTo(page, "Tuning");
+  await choose(page, /^Freeze/);
+  await advanceUntil(evidence(page), { text: "Frozen: nobody can", stepSeconds: 0.2 });
+  await choose(page, /^Propose 32/);
+  await advanceUntil(evidence(page), { text: "Refused: the batch size is frozen", stepSeconds: 0.2 });
+});
+
+test("the retired tabs lead here, and a training variable has its path but no totals", async ({ page }) => {
+  await openPaused(page, `${SMALL_RUN.replace("tuning", "search")}&show=variable:learning_rate&t=4`);
+  await expect(headline(page)).toHaveText(/^The learning rate /);
+  await expect(page.locator(".picture-container .tuning-trial").first()).toBeVisible();
+  await expect(page.getByRole("region", { name: "Totals" })).toBeHidden();
+  await expect(page.getByRole("navigation").getByRole("button").nth(1)).toHaveText("Tuning");
+});

@@ -1,0 +1,251 @@
+/** A variable against time: the values that work, the agents' trials and path, the best fixed value and the visitor's line. */
+
+import type { PointerEvent, ReactNode } from "react";
+import { formatCount, formatSeconds } from "../../../../analysis/figures/numbers.ts";
+import { labelVariable } from "../../../../analysis/tuning/variable-wording.ts";
+import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
+import { describeRange } from "../../../../web/parts/range-shade.tsx";
+import { preventScrolling, sliderProps } from "../../../../web/parts/slider-props.ts";
+import { TimeAxis } from "../../../../web/picture/axes.tsx";
+import { Control } from "../../../../web/picture/control.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
+import { fitted, placeText } from "../../../../web/picture/search/scales.ts";
+import { NO_MOTION } from "../../../../web/picture/search/search-layout.ts";
+import { Badge, Box, Label } from "../../../../web/picture/shapes.tsx";
+import { describeStep, nameValue } from "../words.ts";
+import { type Cell, labelBand, listCells } from "./band-cells.ts";
+import { Conditions, findPlateaus } from "./conditions.tsx";
+import { Labels } from "./labels.tsx";
+import { type Layout, layOut, listTicks, type Scene } from "./layout.ts";
+import { LossStrips, listStrips } from "./loss-strips.tsx";
+import { labelPath, listObstacles, markRadius, TRIAL_RADIUS } from "./path-labels.ts";
+import { placeLabels } from "./place-labels.ts";
+import "./tuning-picture.css";
+
+interface TuningPictureProps {
+  readonly scene: Scene;
+  /** Each strip of losses ends with its total, for a picture that stands alone. */
+  readonly hasTotals: boolean;
+  readonly onMove: (value: VariableValue) => void;
+  readonly onSelect: (version: number) => void;
+}
+
+const SIZES = { wide: { width: 720, height: 400 }, narrow: { width: 360, height: 420 } };
+const PILL_HEIGHT = 24;
+
+function describeScene({ data, standings }: Scene): string {
+  const { variable, path, conditions, seconds } = data;
+  const during = (fromS: number, toS: number | null): string =>
+    toS === null ? `Since ${Math.round(fromS)} s` : `From ${Math.round(fromS)} to ${Math.round(toS)} s`;
+  return [
+    ...findPlateaus(seconds).map(
+      ({ fromS, toS, perSecond }) => `${during(fromS, toS)}: ${formatCount(perSecond)} a second.`,
+    ),
+    ...conditions.map(({ fromS, toS, text }) => `${during(fromS, toS)}: ${text}.`),
+    ...path.map((step) => `At ${formatSeconds(step.atS)}: ${describeStep(variable, step)}.`),
+    ...(standings?.best?.value == null
+      ? []
+      : [`The best fixed value is ${placeText([standings.best.value])}.`]),
+  ].join(" ");
+}
+
+function listLegend({ data, standings }: Scene): readonly LegendEntry[] {
+  const swatch = (className: string): ReactNode => (
+    <rect className={className} x={-10} y={-7} width={20} height={14} rx={3} />
+  );
+  const trial = { mark: <circle className="tuning-trial" r={5.5} />, text: "trial" };
+  const trials = data.trials.length > 0 || data.tuner === "built-in" ? [trial] : [];
+  const range = data.range
+    ? [{ mark: <path className="tuning-range" d="M-10 0h20" />, text: describeRange(data.range) }]
+    : [];
+  if (standings === null) return [...trials, ...range];
+  return [
+    { mark: swatch("tuning-works"), text: `${nameValue(data.variable)}s that work, unknown to the agents` },
+    ...trials,
+    { mark: swatch("tuning-loss"), text: standings.unit === "requests" ? "losing requests" : "misses" },
+    ...range,
+  ];
+}
+
+export function TuningPicture(props: TuningPictureProps): ReactNode {
+  const { scene } = props;
+  return (
+    <Picture
+      label="Value against time"
+      description={describeScene(scene)}
+      legend={listLegend(scene)}
+      isFluid
+      {...SIZES}
+      {...NO_MOTION}
+    >
+      {(canvas) => <Plot {...props} canvas={canvas} />}
+    </Picture>
+  );
+}
+
+function outline(cells: readonly Cell[]): string {
+  return cells
+    .map(
+      ({ left, right, top, bottom }) =>
+        `M${left.toFixed(1)} ${top.toFixed(1)}H${right.toFixed(1)}V${bottom.toFixed(1)}H${left.toFixed(1)}z`,
+    )
+    .join("");
+}
+
+function Plot({
+  scene,
+  hasTotals,
+  onMove,
+  onSelect,
+  canvas,
+}: TuningPictureProps & { readonly canvas: Canvas }): ReactNode {
+  const { data, standings, fixed, endS } = scene;
+  const strips = listStrips(scene);
+  const layout = layOut(scene, canvas, strips.length, hasTotals);
+  const { values, yOf, timeAxisY } = layout;
+  const { left, right, top, bottom } = values;
+  const cells = listCells(scene, layout);
+  const best = standings?.best?.value ?? null;
+  const labels = placeLabels(
+    [...labelPath(scene, layout), ...labelBand(scene, layout)],
+    values,
+    listObstacles(scene, layout),
+  );
+  return (
+    <>
+      <Conditions {...{ scene, layout }} />
+      <rect
+        className={standings ? "tuning-frame" : "tuning-slab"}
+        x={left}
+        y={top}
+        width={right - left}
+        height={bottom - top}
+      />
+      <path className="tuning-fails" d={outline(cells.filter(({ works }) => !works))} />
+      <path className="tuning-works" d={outline(cells.filter(({ works }) => works))} />
+      {listTicks(scene, layout)
+        .filter((tick) => Math.abs(yOf(tick) - yOf(fixed)) > PILL_HEIGHT / 2 + 7)
+        .map((tick) => (
+          <Label key={String(tick)} at={{ x: left - 10, y: yOf(tick) }} anchor="end" tone="quiet">
+            {fitted(placeText([tick]), left - 10)}
+          </Label>
+        ))}
+      {best !== null && <path className="tuning-best" d={`M${left} ${yOf(best)}H${right}`} />}
+      <AgentsRange {...{ scene, layout }} />
+      <VisitorsLine {...{ scene, layout, onMove }} />
+      <AgentsPath {...{ scene, layout, onSelect }} />
+      <Labels labels={labels} />
+      <LossStrips {...{ strips, layout, hasTotals }} />
+      <TimeAxis {...{ left, right }} y={timeAxisY} fromS={data.spanS[0]} toS={endS} textSize={13} />
+    </>
+  );
+}
+
+interface PartProps {
+  readonly scene: Scene;
+  readonly layout: Layout;
+}
+
+/** The limits within which the parameter `ranges` keeps the agents. */
+function AgentsRange({ scene: { data }, layout: { values, yOf } }: PartProps): ReactNode {
+  const { min, max } = data.range ?? {};
+  if (min === undefined || max === undefined) return null;
+  return (
+    <path
+      className="tuning-range"
+      d={[min, max].map((end) => `M${values.left} ${yOf(end)}H${values.right}`).join("")}
+    />
+  );
+}
+
+function AgentsPath({
+  scene,
+  layout,
+  onSelect,
+}: PartProps & Pick<TuningPictureProps, "onSelect">): ReactNode {
+  const { path, trials, spanS, variable, evidence } = scene.data;
+  const { xOf, yOf } = layout;
+  const radius = markRadius(scene, layout);
+  const line = path.map(
+    ({ atS, value }, at) => `${at === 0 ? `M${xOf(atS)} ` : `H${xOf(atS)}V`}${yOf(value)}`,
+  );
+  return (
+    <>
+      <path className="tuning-path" d={`${line.join("")}H${xOf(spanS[1])}`} />
+      {trials.map(({ atS, value, isRunning }, at) => (
+        <circle
+          // biome-ignore lint/suspicious/noArrayIndexKey: two agents can try one value at the same moment.
+          key={at}
+          className="tuning-trial"
+          data-running={isRunning}
+          cx={xOf(atS)}
+          cy={yOf(value)}
+          r={TRIAL_RADIUS}
+        />
+      ))}
+      {path.slice(1).map((step) => {
+        const at = { x: xOf(step.atS), y: yOf(step.value) };
+        const isRollback = step.cause === "rollback";
+        return (
+          <Control
+            key={step.version}
+            label={`At ${formatSeconds(step.atS)}: ${describeStep(variable, step)}`}
+            onPress={() => onSelect(step.version)}
+          >
+            <circle
+              className="tuning-halo"
+              data-selected={step.version === evidence?.version}
+              cx={at.x}
+              cy={at.y}
+              r={radius + 4}
+            />
+            <Badge
+              {...{ at, radius }}
+              sign={isRollback ? "cross" : "tick"}
+              tone={isRollback ? "bad" : "vote"}
+            />
+          </Control>
+        );
+      })}
+    </>
+  );
+}
+
+/** A press anywhere in the plot moves the line there. A finger drags it by its handle, and scrolls the page elsewhere. */
+function VisitorsLine({ scene, layout, onMove }: PartProps & Pick<TuningPictureProps, "onMove">): ReactNode {
+  const { axis, fixed, data, standings } = scene;
+  const { left, right, top, bottom } = layout.values;
+  const [y, width] = [layout.yOf(fixed), left - 5];
+  const shareUnder = ({ clientX, clientY, currentTarget }: PointerEvent): number =>
+    layout.shareAt(
+      new DOMPoint(clientX, clientY).matrixTransform((currentTarget as SVGGElement).getScreenCTM()?.inverse())
+        .y,
+    );
+  const label = `Your value of ${labelVariable(data.variable)}`;
+  const slider = {
+    ...sliderProps(label, { ...axis, shareUnder }, fixed, onMove),
+    "aria-orientation": "vertical" as const,
+  };
+  return (
+    <g className="tuning-line" {...slider}>
+      <rect x={left} y={top} width={right - left} height={bottom - top} fill="transparent" />
+      {(standings !== null || fixed !== data.variable.value) && <path d={`M${left - 4} ${y}H${right}`} />}
+      <g ref={preventScrolling}>
+        <rect y={y - 22} width={left} height={44} fill="transparent" />
+        <Box
+          at={{ x: 2, y: y - PILL_HEIGHT / 2 }}
+          width={width}
+          height={PILL_HEIGHT}
+          radius={PILL_HEIGHT / 2}
+          tone="accent"
+          fill="solid"
+        >
+          <Label at={{ x: (width - 10) / 2, y: PILL_HEIGHT / 2 }} isBold>
+            {fitted(`You: ${placeText([fixed])}`, width - 14)}
+          </Label>
+          <path className="tuning-arrows" d={`M${width - 11} 5l3.5 5h-7zm0 14l3.5-5h-7z`} />
+        </Box>
+      </g>
+    </g>
+  );
+}

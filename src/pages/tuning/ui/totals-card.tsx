@@ -1,0 +1,103 @@
+/** The totals of the open run and of its repeats, as bars on one scale. */
+
+import type { CSSProperties, ReactNode } from "react";
+import { formatCount } from "../../../analysis/figures/numbers.ts";
+import type { Band } from "../../../analysis/variants/band.ts";
+import { capitalisedName } from "../../shared/view/messages.ts";
+import type { TuningData } from "../view/assigns.ts";
+import { compareGoals, type Standing, type Standings } from "./standings.ts";
+import { formatValue, nameValue, TUNER_TITLES } from "./words.ts";
+
+interface TotalsCardProps {
+  readonly data: TuningData;
+  readonly standings: Standings;
+  readonly band: Pick<Band, "progress" | "isComplete" | "problem">;
+}
+
+interface Row {
+  readonly id: string;
+  readonly title: string;
+  readonly run: Standing | null;
+  readonly note?: string;
+  readonly hint?: string;
+}
+
+const TITLES = { requests: "Late or failed requests", events: "Misses of the objectives" } as const;
+
+function listRows({ data: { variable, tuner }, standings, band }: TotalsCardProps): readonly Row[] {
+  const { agents, best, chosen, untuned, builtIn } = standings;
+  const noun = nameValue(variable);
+  const formatFixed = (run: Standing | null): string =>
+    run?.value == null ? "" : formatValue(variable, run.value);
+  return [
+    { id: "agents", title: TUNER_TITLES[tuner], run: agents },
+    ...(builtIn ? [{ id: "built-in", title: "Built-in tuner", run: builtIn }] : []),
+    {
+      id: "best",
+      title: `Best fixed ${noun}`,
+      run: best,
+      note: band.isComplete ? formatFixed(best) : `${band.progress.done} of ${band.progress.total} runs`,
+      hint: `Chosen in hindsight, among the ${noun}s that were run. The other variables keep their initial values.`,
+    },
+    {
+      id: "chosen",
+      title: `Your ${noun}`,
+      run: chosen,
+      note: [formatFixed(chosen), "drag the line"].filter(Boolean).join(", "),
+    },
+    {
+      id: "untuned",
+      title: "No tuning",
+      run: untuned,
+      note: `stays at ${formatValue(variable, untuned?.value ?? variable.spec.initial)}`,
+    },
+  ];
+}
+
+export function TotalsCard(props: TotalsCardProps): ReactNode {
+  const { standings, band } = props;
+  const { unit, sent, rule } = standings;
+  const rows = listRows(props);
+  const most = Math.max(1, ...rows.map(({ run }) => run?.lost ?? 0));
+  return (
+    <section
+      className="part-card tuning-totals"
+      aria-label="Totals"
+      aria-busy={!band.isComplete && band.problem === null}
+    >
+      <header>
+        <h3>{TITLES[unit]}</h3>
+        <span className="hint">{`of ${formatCount(sent)}`}</span>
+      </header>
+      <dl>
+        {rows.map(({ id, title, run, note, hint }) => (
+          <div key={id} data-run={id} title={hint}>
+            <dt>
+              {title} <small>{note}</small> {run?.breaksConstraint && <em>breaks a constraint</em>}
+            </dt>
+            <dd style={{ "--share": (run?.lost ?? 0) / most } as CSSProperties}>
+              {run?.lost == null ? "…" : formatCount(run.lost)}
+            </dd>
+          </div>
+        ))}
+      </dl>
+      {props.data.isOwnService &&
+        compareGoals(standings).map(({ text }, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: a run's goals keep their order.
+          <p key={at} className="hint">{`${capitalisedName(text)}.`}</p>
+        ))}
+      {band.problem !== null ? (
+        <p className="error-text" role="alert">{`The other runs have failed: ${band.problem}`}</p>
+      ) : (
+        rule?.lost != null && (
+          <p
+            className="hint"
+            title="AIMD: it adds one while more than a batch is waiting, and takes off a tenth while batches are under half full. It needs no vote."
+          >
+            {`A hand-written rule loses ${formatCount(rule.lost)}.`}
+          </p>
+        )
+      )}
+    </section>
+  );
+}

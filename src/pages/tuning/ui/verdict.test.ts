@@ -1,0 +1,84 @@
+// The headline says who is ahead, whoever that is, and claims nothing that the runs have not shown.
+
+import { expect, test } from "vitest";
+import { describePath, describeVerdict, judgeTuning } from "./verdict.ts";
+
+const run = (lost, more = {}) => ({ lost, value: null, breaksConstraint: false, goals: [], ...more });
+const standingsOf = (agents, best, untuned) => ({
+  unit: "requests",
+  agents: typeof agents === "number" ? run(agents) : agents,
+  best: typeof best === "object" ? best : run(best, { value: 12 }),
+  untuned: typeof untuned === "number" ? run(untuned) : untuned,
+});
+const MIXED = { rows: [{ value: 12, works: [true, false] }], isComplete: true };
+const SUITED = { rows: [{ value: 12, works: [true, true] }], isComplete: true };
+const RUNNING = { ...MIXED, isComplete: false };
+const BROKEN = { value: 12, breaksConstraint: true };
+
+test.each([
+  ["no fixed value suits", 2_438, 4_659, 45_170, MIXED],
+  ["agents are ahead", 100, 400, 45_170, SUITED],
+  ["pending", 2_438, 4_659, 45_170, RUNNING],
+  ["pending", 2_438, null, 45_170, RUNNING],
+  ["pending", 2_438, 4_659, run(null), RUNNING],
+  ["fixed is ahead", 7_199, 4_659, 45_170, MIXED],
+  ["fixed is ahead", 7_199, 4_659, 45_170, RUNNING],
+  ["fixed is enough", 2_729, 117, 7_165, SUITED],
+  ["fixed is enough", 2, 0, 0, SUITED],
+  ["tie", 4_400, 4_659, 45_170, MIXED],
+  ["tie", 40, 0, 45_170, MIXED],
+  ["tuning harms", 1_190, 0, 36, SUITED],
+  ["tuning harms", 1_190, null, 36, RUNNING],
+  ["agents break a constraint", run(0, BROKEN), 0, 0, SUITED],
+  ["agents keep a constraint", 140, run(0, BROKEN), run(0, BROKEN), MIXED],
+  ["fixed is enough", 140, 0, run(0, BROKEN), SUITED],
+  ["fixed keeps a constraint", run(0, BROKEN), 900, run(0, BROKEN), MIXED],
+])("%s: the agents %j, the best fixed value %j, no tuning %j", (verdict, agents, best, untuned, band) => {
+  expect(judgeTuning(standingsOf(agents, best, untuned), band)).toBe(verdict);
+});
+
+const DATA = { variable: { name: "size", title: "batch size", value: 16 }, tuner: "built-in" };
+const tell = (verdict, standings, data = DATA) =>
+  describeVerdict(verdict, standings, data, "day").sentences.join(" ").replaceAll("\u00a0", " ");
+
+test.each([
+  [
+    "no fixed value suits",
+    [2_438, 4_659, 45_170],
+    "No fixed batch size suits this day. The agents lost 48% fewer requests than the best one.",
+  ],
+  [
+    "fixed is ahead",
+    [7_199, 4_659, 45_170],
+    "A fixed batch size of 12 is ahead so far. It lost 35% fewer requests than the agents.",
+  ],
+  [
+    "fixed is enough",
+    [2_729, 1, 7_165],
+    "A fixed batch size of 12 is enough here. It lost 1 request, and the agents 2 729.",
+  ],
+  [
+    "tuning harms",
+    [1_190, 0, 0],
+    "Tuning did harm here. The agents lost 1 190 requests, against none without tuning.",
+  ],
+])("the headline for “%s”", (verdict, [agents, best, untuned], text) => {
+  expect(tell(verdict, standingsOf(agents, best, untuned))).toBe(text);
+});
+
+test("where nothing is lost, the headline gives what tuning did to the tuned metric", () => {
+  const goals = (level) => [{ id: "p99", name: "p99 latency", unit: "ms", limit: null, level }];
+  const standings = standingsOf(run(0, { goals: goals(180) }), 0, run(0, { goals: goals(440) }));
+  expect(tell("fixed is enough", standings)).toBe(
+    "A fixed batch size of 12 meets the objectives too. The agents' p99 latency is 180 ms, against 440 ms without tuning.",
+  );
+});
+
+test("a variable without totals is told by its path", () => {
+  const path = [{ value: 2 }, { value: 8 }, { value: 16 }];
+  const trials = [8, 16, 16, 32].map((value) => ({ value }));
+  expect(describePath({ ...DATA, path, trials }).sentences).toEqual([
+    "The batch size went from 2 to 16 in 2 changes.",
+    "The agents tried 3 values.",
+  ]);
+});

@@ -1,0 +1,169 @@
+/** Judges the agents against no tuning and the best fixed value, and writes the headline from that verdict. */
+
+import { formatCount } from "../../../analysis/figures/numbers.ts";
+import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
+import type { Band } from "../../../analysis/variants/band.ts";
+import { pluralize } from "../../../engine/base/index.ts";
+import type { TopicOutcome } from "../../../web/picture/contract.ts";
+import type { TuningData } from "../view/assigns.ts";
+import { compareGoals, type Standings } from "./standings.ts";
+import { formatValue, nameSubject, TUNER_TITLES } from "./words.ts";
+
+export type Verdict =
+  | "pending"
+  | "tuning harms"
+  | "agents break a constraint"
+  | "agents keep a constraint"
+  | "fixed keeps a constraint"
+  | "fixed is enough"
+  | "fixed is ahead"
+  | "tie"
+  | "agents are ahead"
+  | "no fixed value suits";
+
+/** Two runs differ only if one loses more than this share and this number beyond the other. Less can be chance. */
+const NOISE = { share: 0.1, count: 50 } as const;
+
+function isClearlyMore(lost: number, other: number): boolean {
+  return lost - other > Math.max(NOISE.count, NOISE.share * other);
+}
+
+/**
+ * Invariant: the agents are said to beat fixed values only once all of those have been run. A fixed value that beats the agents
+ * is named at once, because further runs can only find a better one.
+ */
+export function judgeTuning(
+  { agents, untuned, best }: Standings,
+  band: Pick<Band, "rows" | "isComplete">,
+): Verdict {
+  if (untuned?.lost == null) return "pending";
+  if (agents.breaksConstraint && !untuned.breaksConstraint) return "agents break a constraint";
+  const isKeeping = untuned.breaksConstraint && !agents.breaksConstraint;
+  if (isClearlyMore(agents.lost, untuned.lost) && !isKeeping) return "tuning harms";
+  if (best?.lost == null) return "pending";
+  if (best.breaksConstraint && !agents.breaksConstraint)
+    return band.isComplete ? "agents keep a constraint" : "pending";
+  if (agents.breaksConstraint && !best.breaksConstraint) return "fixed keeps a constraint";
+  const suits = ({ works }: Band["rows"][number]): boolean => !works.includes(false);
+  if (isClearlyMore(best.lost, agents.lost)) {
+    if (!band.isComplete) return "pending";
+    return band.rows.some(suits) ? "agents are ahead" : "no fixed value suits";
+  }
+  if (!best.breaksConstraint && band.rows.some((row) => row.value === best.value && suits(row)))
+    return "fixed is enough";
+  if (isClearlyMore(agents.lost, best.lost)) return "fixed is ahead";
+  return band.isComplete ? "tie" : "pending";
+}
+
+export interface Headline {
+  /** The verdict, and then the figures behind it. */
+  readonly sentences: readonly [string, string];
+  readonly tone: TopicOutcome["tone"];
+}
+
+/** For a run or a variable without totals. */
+export function describePath({ path, trials, variable, tuner }: TuningData): Headline {
+  const [name, value] = [labelVariable(variable), formatValue(variable, variable.value)];
+  const subject = variable.title === undefined ? name : variable.isLabel ? `“${name}”` : `The ${name}`;
+  const initial = formatValue(variable, path[0]?.value ?? variable.value);
+  const changes = pluralize(path.length - 1, "change");
+  const tried = new Set(trials.map((one) => one.value)).size;
+  return {
+    tone: "neutral",
+    sentences: [
+      path.length < 2
+        ? `${subject} is still ${value}.`
+        : initial === value
+          ? `${subject} is back at ${value} after ${changes}.`
+          : `${subject} went from ${initial} to ${value}${path.length > 2 ? ` in ${changes}` : ""}.`,
+      tuner === "off"
+        ? "Tuning is off."
+        : tried === 0
+          ? ""
+          : `${TUNER_TITLES[tuner]} tried ${pluralize(tried, "value")}.`,
+    ],
+  };
+}
+
+const LOSS_WORDS = { requests: ["lost", "request", "requests"], events: ["had", "miss", "misses"] } as const;
+
+/** "lost 1 190 requests". */
+function describeLoss(unit: Standings["unit"], count: number): string {
+  const [verb, one, many] = LOSS_WORDS[unit];
+  return `${verb} ${pluralize(count, one, many).replace(/^\d+/, count === 0 ? "no" : formatCount(count))}`;
+}
+
+/** "lost 48% fewer requests". It says 100% only of a run that lost nothing. */
+function describeLead(unit: Standings["unit"], less: number, more: number): string {
+  const [verb, , many] = LOSS_WORDS[unit];
+  return `${verb} ${less === 0 ? 100 : Math.min(99, Math.round(100 * (1 - less / more)))}% fewer ${many}`;
+}
+
+export function describeVerdict(
+  verdict: Verdict,
+  standings: Standings,
+  { variable, tuner }: TuningData,
+  period: "day" | "run",
+): Headline {
+  const { agents, best, untuned, unit } = standings;
+  const [who, subject] = [TUNER_TITLES[tuner], nameSubject(variable)];
+  const fixed = `A fixed ${subject} of ${formatValue(variable, best?.value ?? variable.value)}`;
+  const [own, ofBest, ofUntuned] = [agents.lost, best?.lost ?? 0, untuned?.lost ?? 0];
+  const lost = (count: number): string => describeLoss(unit, count);
+  const fewer = (less: number, more: number): string => describeLead(unit, less, more);
+  const both = `It ${lost(ofBest)}, and ${who.toLowerCase()} ${own === 0 ? "none" : formatCount(own)}.`;
+  const againstUntuned = `${who} ${lost(own)}, against ${ofUntuned === 0 ? "none" : formatCount(ofUntuned)} without tuning.`;
+  // Where a user's service loses nothing either way, the agents' work shows only in the tuned metric.
+  const tuned =
+    own + ofUntuned === 0 && standings.rule == null
+      ? compareGoals(standings).find(({ isTuned }) => isTuned)
+      : undefined;
+  const headlines: Readonly<Record<Verdict, readonly [Headline["tone"], string, string]>> = {
+    pending: [
+      "pending",
+      untuned?.lost == null ? `${who} ${lost(own)}.` : againstUntuned,
+      "Fixed values are being tried…",
+    ],
+    "tuning harms": ["bad", "Tuning did harm here.", againstUntuned],
+    "agents break a constraint": [
+      "bad",
+      "Tuning did harm here.",
+      `${who} broke a constraint that holds without tuning.`,
+    ],
+    "agents keep a constraint": [
+      "good",
+      `The best fixed ${subject} breaks a constraint.`,
+      `${who} kept it, and ${lost(own)}.`,
+    ],
+    "fixed keeps a constraint": [
+      "warning",
+      `${fixed} is ahead so far.`,
+      `It keeps a constraint that ${who.toLowerCase()} broke.`,
+    ],
+    "fixed is enough": tuned
+      ? [
+          "neutral",
+          `${fixed} meets the objectives too.`,
+          `${who}${who.endsWith("s") ? "'" : "'s"} ${tuned.text}.`,
+        ]
+      : ["neutral", `${fixed} is enough here.`, both],
+    "fixed is ahead": [
+      "warning",
+      `${fixed} is ahead so far.`,
+      `It ${fewer(ofBest, own)} than ${who.toLowerCase()}.`,
+    ],
+    tie: ["neutral", `${fixed} does about as well.`, both],
+    "agents are ahead": [
+      "good",
+      `${who} are ahead.`,
+      `They ${fewer(own, ofBest)} than the best fixed ${subject}.`,
+    ],
+    "no fixed value suits": [
+      "good",
+      `No fixed ${subject} suits this ${period}.`,
+      `${who} ${fewer(own, ofBest)} than the best one.`,
+    ],
+  };
+  const [tone, ...sentences] = headlines[verdict];
+  return { tone, sentences };
+}

@@ -1,0 +1,32 @@
+// The path has each version with its cause, and the evidence follows the selected decision.
+
+import { expect, test } from "vitest";
+import { openTuned, workFeature } from "../../../dev/testkit/sim/tuned-platform.ts";
+import { createTuningView } from "./tuning-view.ts";
+
+test("a forced value and its rollback each have their cause and their evidence", async () => {
+  const tuned = await openTuned([workFeature()], {
+    faults: "at 3 s: force size = 90",
+    parameters: { nodes: 3 },
+  });
+  const read = (params = {}) => createTuningView().render(tuned.run, { playing: false }, params).data;
+  tuned.at(9);
+  const { variable, path, evidence } = read();
+  expect(variable.name).toBe("size");
+  expect(path.map(({ cause, value }) => [cause, value])).toEqual([
+    ["start", 20],
+    ["forced", 90],
+    ["rollback", 20],
+  ]);
+  expect(path[1].atS).toBeCloseTo(3, 0);
+  expect(evidence).toMatchObject({ isUsersRequest: true, status: { isTrouble: true } });
+  expect(read({ decision: "2" }).evidence).toMatchObject({
+    version: 2,
+    search: { candidate: { place: [90] } },
+  });
+  expect(read({ variable: "no such variable", decision: "x" }).variable.name).toBe("size");
+  expect(read({ variable: "momentum" })).toMatchObject({
+    variable: { name: "momentum" },
+    path: [{ cause: "start" }],
+  });
+});
