@@ -18,7 +18,7 @@ test("opens running, invites to kill the leader, and says what that did with the
   expect(after.outcome?.pending).toBe(false);
   expect(after.term).toBeGreaterThan(before.term);
   await expect(page.locator(".topic-outcome")).toContainText(
-    /became the leader of term \d+, .*(ms|s) after the leader process was killed/,
+    /Raft process was killed\. n\d became the leader of term \d+ after .*(ms|s)/,
   );
   await expect(page.getByRole("button", { name: "Kill the leader" })).toHaveCount(0);
 });
@@ -66,9 +66,7 @@ test("a person's proposal is measured, voted on and decided", async ({ page }) =
   await openPaused(page, "#/run/learning-cluster?lens=variables&t=1");
   await inPage(page, 'session.act({ kind: "propose", target: "learning_rate", value: 0.03 })');
   const { outcome } = await seek(page, 3);
-  expect(outcome?.text).toMatch(
-    /Your proposal for learning_rate = \S+ was accepted .* \([1-9]\d* for, \d+ against\)/,
-  );
+  expect(outcome?.text).toMatch(/You proposed .* accepted it\. The vote was [1-9]\d* for, \d+ against/);
   expect(outcome?.pending).toBe(false);
 });
 

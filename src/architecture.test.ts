@@ -263,16 +263,8 @@ describe("the codebase", () => {
   it("loads the worker's first download with only these parts of the platform", () => {
     expect(eagerImportsFrom("src/host/sim.worker.ts", "src/platform/")).toMatchInlineSnapshot(`
       [
-        "src/analysis/narration/outcome-cluster.ts imports src/platform/foundation/consensus/index.ts",
-        "src/analysis/narration/outcome-cut.ts imports src/platform/foundation/consensus/index.ts",
-        "src/analysis/narration/outcome-election.ts imports src/platform/foundation/election/index.ts",
-        "src/analysis/narration/outcome-log.ts imports src/platform/foundation/consensus/index.ts",
-        "src/analysis/narration/outcome-majority.ts imports src/platform/foundation/consensus/index.ts",
-        "src/analysis/narration/outcome-variables.ts imports src/platform/foundation/consensus/index.ts",
-        "src/analysis/narration/outcome-variables.ts imports src/platform/mabeam/variables/index.ts",
-        "src/analysis/narration/outcome.ts imports src/platform/foundation/consensus/index.ts",
-        "src/analysis/narration/request-tracking.ts imports src/platform/mabeam/coordination/index.ts",
-        "src/analysis/narration/request-tracking.ts imports src/platform/mabeam/variables/index.ts",
+        "src/analysis/faults/aftermath.ts imports src/platform/foundation/consensus/index.ts",
+        "src/analysis/faults/aftermath.ts imports src/platform/foundation/election/index.ts",
         "src/analysis/run/elections.ts imports src/platform/foundation/consensus/index.ts",
         "src/analysis/run/input-note.ts imports src/platform/foundation/consensus/index.ts",
         "src/analysis/run/input-note.ts imports src/platform/foundation/distributed-supervision/index.ts",
@@ -281,6 +273,7 @@ describe("the codebase", () => {
         "src/analysis/run/run.ts imports src/platform/foundation/telemetry/index.ts",
         "src/analysis/run/samples.ts imports src/platform/foundation/consensus/index.ts",
         "src/analysis/run/samples.ts imports src/platform/foundation/telemetry/index.ts",
+        "src/analysis/run/successor.ts imports src/platform/foundation/consensus/index.ts",
         "src/host/views/run-facts.ts imports src/platform/foundation/consensus/index.ts",
       ]
     `);

@@ -2,12 +2,12 @@
 
 import { expect, test } from "vitest";
 import { readNewestSecond } from "../analysis/cluster/traffic.ts";
+import { describeOutcome } from "../analysis/faults/outcome.ts";
 import { formatLatency } from "../analysis/figures/numbers.ts";
 import { findPeriods, notableSinceUs } from "../analysis/incident/harm.ts";
 import { explainHarm } from "../analysis/incident/measured-causes.ts";
 import { readIncident, readIncidents } from "../analysis/incident/read-incident.ts";
 import { actionText } from "../analysis/narration/action-descriptions.ts";
-import { outcomeOf } from "../analysis/narration/outcome.ts";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { Run } from "../analysis/run/run.ts";
 import { variableWords, withTitles } from "../analysis/tuning/variable-wording.ts";
@@ -236,9 +236,7 @@ test("recorded text and actions get the titles that exist", () => {
   const run = new Run(settingsOf(scenario, { faults: plan.map((line) => `at 1 s: ${line}`) }));
   run.advance(2_000_000, Number.POSITIVE_INFINITY);
   const [note] = run.notes;
-  expect(outcomeOf(run.world, note, [], { outcome: { status: "done" } }).text).toBe(
-    "Done: configure “Doors open” = false.",
-  );
+  expect(describeOutcome(run, note).text).toBe("Done: configure “Doors open” = false.");
   expect(run.notes.slice(1).map(({ record }) => actionText(run.world, record.action))).toEqual([
     "propose cart limit = 3",
     "freeze cart limit",

@@ -13,6 +13,7 @@
 import type { InputInContext } from "../analysis/console/input-context.ts";
 import { roleOf } from "../analysis/run/action-role.ts";
 import type { Run } from "../analysis/run/run.ts";
+import { whyMissed } from "../analysis/run/successor.ts";
 import { describeError } from "../engine/base/index.ts";
 import { consoleSessionOf, needsConsole } from "../engine/world/console.ts";
 import { parseAction } from "../engine/world/input.ts";
@@ -147,6 +148,8 @@ export class RunHost implements WorkerApi {
     const given = await this.#withInputs([{ action }], (driver) => {
       const parsed = parseAction(action, driver.run.world.actions);
       if (!parsed.ok) return parsed;
+      const missed = whyMissed(driver.run, action);
+      if (missed !== undefined) return refuse(missed);
       const reply = driver.act(parsed.value, forUs);
       if (reply.ok && roleOf(driver.run.world, parsed.value) !== "order")
         this.#pacer.holdAt(reply.value.atUs);

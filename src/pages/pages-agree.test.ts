@@ -1,6 +1,8 @@
 // The pages agree with each other under faults, and what they say of the past stays.
+
 import { expect, test } from "vitest";
-import { outcomeOf } from "../analysis/narration/outcome.ts";
+import { describeOutcome } from "../analysis/faults/outcome.ts";
+import { describeRequest } from "../analysis/incident/request-outcome.ts";
 import { isYourProposal, withAuthor } from "../analysis/run/proposers.ts";
 import { Run } from "../analysis/run/run.ts";
 import { openRun, optionsFor } from "../dev/testkit/sim/open-run.ts";
@@ -27,20 +29,20 @@ test("an incomplete cut is named whole, with the agents that moved, and leaves a
 }, () => {
   const run = openRun("platform", 42, { checks: false });
   const { world } = run;
-  const told = () => outcomeOf(world, run.notes.at(-1) ?? expect.unreachable(), run.inputEffects);
+  const told = () => describeOutcome(run, run.notes.at(-1) ?? expect.unreachable());
   run.advance(1_000_000, ALL);
   giveInput(world, { kind: "propose", target: "batch_size", value: 128 });
   run.advance(3_000_000, ALL);
   const [vote] = readProposals(world.nodes).filter(({ by }) => by === "user");
   expect(vote?.votes.filter(({ evaluation }) => evaluation !== null)).toHaveLength(5);
   expect(isYourProposal(run, vote?.id ?? "")).toBe(true);
-  expect(told().tone).toBe(vote?.state === "rejected" ? "warning" : "good");
+  expect(describeRequest(run)?.tone).toBe(vote?.state === "rejected" ? "warning" : "good");
   for (const target of ["n1-n3", "n1-n4", "n2-n3", "n2-n4"]) giveInput(world, { kind: "cut_link", target });
   run.advance(7_000_000, ALL);
   expect(told()).toMatchObject({
     tone: "warning",
     text: expect.stringMatching(
-      /^n1 and n2 cannot reach n3 and n4, but the cut is incomplete: both sides reach n5\. .*\(3 of 5\).* 2 agents restarted on .* fenced\.$/,
+      /^The links n1-n3, n1-n4, n2-n3 and n2-n4 were cut\. .*\(3 of 5\).* 2 agents restarted on .* fenced\.$/,
     ),
   });
   expect(readStatus(world)).toMatchObject({ word: "Degraded", cause: "n3 and n4 are cut off" });

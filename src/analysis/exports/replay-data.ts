@@ -6,8 +6,8 @@ import { describeExpectedFailure } from "../../engine/world/checks.ts";
 import { tryReading } from "../../engine/world/console-errors.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { type Journal, journalOf } from "../../engine/world/journal.ts";
+import { describeOutcome } from "../faults/outcome.ts";
 import { narrate } from "../narration/narrate.ts";
-import { outcomeOf } from "../narration/outcome.ts";
 import { eventIdText } from "../narration/why.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
@@ -57,11 +57,7 @@ export function replayData(run: Run, hidesValues = false): ReplayData {
   const nameOf = (pid: Pid): string => names(pid.node, pid.serial);
   const moments = momentsOf(run, nameOf, hidesValues);
   const note = hidesValues ? undefined : run.notes.at(-1);
-  const outcome =
-    note &&
-    tryReading(world, () =>
-      outcomeOf(world, note, run.inputEffects, { nameOf, outcome: statusOf(run, note) }),
-    );
+  const outcome = note && tryReading(world, () => describeOutcome(run, note));
   const phases = nodePhases(run);
   const { attachments: _embedded, ...journal } = journalOf(world);
   return {

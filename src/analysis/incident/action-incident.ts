@@ -1,7 +1,7 @@
 /** The incident that one action began: its response, its time of recovery, its cure and its cost. */
 
 import { readMetric } from "../../platform/cluster/index.ts";
-import { outcomeOf } from "../narration/outcome.ts";
+import { describeOutcome } from "../faults/outcome.ts";
 import { observedSpec } from "../run/action-role.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
@@ -139,7 +139,7 @@ function ownOutcome(run: Run, { note, role }: FollowedAction): readonly Response
   if (run.notes.at(-1)?.number !== note.number) return [];
   if (role !== "order" && !run.world.scenario.messages?.outcome?.(run.world, note.record, run.inputEffects))
     return [];
-  const { text, pending, isAcknowledgement } = outcomeOf(run.world, note, run.inputEffects);
+  const { text, pending, isAcknowledgement } = describeOutcome(run, note);
   return isAcknowledgement || pending
     ? []
     : [{ kind: "report", atUs: note.record.atUs, text, isFailure: false }];

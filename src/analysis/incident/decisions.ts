@@ -109,6 +109,9 @@ export function readDecision(run: Run, timed: TimedProposal): ResponseOf<"decisi
     changes: changesOf(run, proposal),
     outcome: isOpen ? "open" : ended,
     isReturn: timed.isReturn,
+    ...(proposal.changes.some(({ value, proposedValue = value }) => proposedValue !== value) && {
+      isAmended: true,
+    }),
     decidedBy,
     tally: decidedBy === "protocol" && protocol === "majority" && !isOpen ? countVotes(proposal, vote) : null,
     ...measuredFor(run, proposal),

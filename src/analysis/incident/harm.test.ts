@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { findPeriods, findSettledUs, isOver, notableSinceUs } from "./harm.ts";
 import { readImpact } from "./impact.ts";
+import { findLoadChange } from "./measured-causes.ts";
 
 /**
  * The failures of each second, of 1,000 requests. "late" is a second without any that misses the objective. In a "full" one,
@@ -15,7 +16,7 @@ function clientsWith(...counts: readonly (number | "late" | "full")[]) {
     return {
       ...{ atS: at + 1, sent: 1_000, succeeded: Math.min(capacity, 1_000 - failed), failed },
       ...{ capacity, agreedCapacity: capacity },
-      ...(count === "late" ? { late: 90, p95Ms: 151 } : { late: 0, p95Ms: 150 }),
+      ...(count === "late" ? { late: 200, p95Ms: 151 } : { late: 0, p95Ms: 150 }),
     };
   });
   return { seconds, objectiveMs: 150 };
@@ -82,7 +83,7 @@ test("harm that begins after the result belongs to the fault for as long as that
   const counts = [50, 0, 0, 7, "late", 0, 9];
   expect(impactOf(counts, { atUs: 0, settledUs: 2e6, overUs: 6e6 })).toMatchObject({
     ...{ failed: 50, harmEndUs: 1e6, harmNow: null },
-    later: { failed: 7, late: 90, lastUs: 5e6 },
+    later: { failed: 7, late: 200, lastUs: 5e6 },
   });
   expect(impactOf(counts, { atUs: 0, settledUs: 2e6, overUs: Infinity }).harmNow).toBe("failures");
 });
@@ -144,3 +145,31 @@ test.each([
     );
   },
 );
+
+test("a second that misses the objective by chance is no harm while its period meets it", () => {
+  const withLate = (...counts: readonly number[]) => {
+    const { seconds, objectiveMs } = clientsWith(...counts.map(() => 0));
+    const late = seconds.map((one, at) => ({ ...one, late: counts[at], p95Ms: counts[at] > 50 ? 160 : 140 }));
+    return findPeriods({ seconds: late, objectiveMs }).flatMap((one) => one.seconds.map(({ atS }) => atS));
+  };
+  expect(withLate(20, 30, 70, 20, 10, 90, 30, 60)).toEqual([]);
+  expect(withLate(20, 30, 300, 70, 10)).toEqual([3, 4]);
+  expect(withLate(20, 70, 70, 70)).toEqual([3, 4]);
+});
+
+test("the change of the load is the newest one, and its rate is one that was sent", () => {
+  const changeIn = (...rates: readonly number[]) =>
+    findLoadChange(
+      rates.map((sent, at) => ({ atS: at + 1, sent })),
+      0,
+      Infinity,
+    );
+  expect(changeIn(1_000, 1_000, 1_000, 45, 45, 45, 196, 196, 196)).toMatchObject({
+    fromPerSecond: 45,
+    toPerSecond: 196,
+  });
+  expect(changeIn(45, 45, 45, 45, 45, 196, 196)).toMatchObject({ fromPerSecond: 45, toPerSecond: 196 });
+  expect(changeIn(200, 200, 200, 200, 50, 50, 50)).toMatchObject({ fromPerSecond: 200, toPerSecond: 50 });
+  expect(changeIn(1_000, 1_000, 1_000, 200, 200, 90, 200, 200, 200)).toBeUndefined();
+  expect(changeIn(100, 110, 95, 105, 90, 100)).toBeUndefined();
+});

@@ -1,6 +1,7 @@
 /** What counts as harm to clients, and how harmed seconds form periods. */
 
 import { SECOND_US } from "../../engine/base/index.ts";
+import { sumBy } from "../../engine/numeric/index.ts";
 import { failedShareOf } from "../cluster/picture-data.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 
@@ -25,6 +26,8 @@ export interface Harm {
 const RELAPSE_US = 2 * SECOND_US;
 /** Without an action, less than this is no incident. */
 const NOTABLE = { failed: 3, share: 0.01, seconds: 3 } as const;
+/** The share of late answers that a p95 objective allows, the share that one second may have by chance, and the period that is judged. */
+const LATE = { allowed: 0.05, slight: 0.15, seconds: 10 } as const;
 /** Time for a new value to reach every node, and to be measured there. */
 export const MEASURED_AFTER_US = 300_000;
 
@@ -32,9 +35,24 @@ export function endUsOf({ atS }: TrafficSecond): number {
   return atS * SECOND_US;
 }
 
-/** Whether a request failed in this second, or the latency objective was missed. */
-export function isHarmed({ objectiveMs, errorBudget = 0 }: Clients, second: TrafficSecond): boolean {
-  return failedShareOf(second) > errorBudget || (second.p95Ms ?? 0) > objectiveMs;
+/** Whether a request failed in this second, or the latency objective was missed by more than chance explains. */
+export function isHarmed(clients: Clients, second: TrafficSecond): boolean {
+  if (failedShareOf(second) > (clients.errorBudget ?? 0)) return true;
+  return (second.p95Ms ?? 0) > clients.objectiveMs && !isWithinObjective(clients, second);
+}
+
+/** Whether the second misses the objective only slightly, and meets it together with the calm seconds before it. */
+function isWithinObjective({ seconds, errorBudget = 0 }: Clients, second: TrafficSecond): boolean {
+  const isCalm = (one: TrafficSecond): boolean =>
+    one.late <= LATE.slight * one.succeeded && failedShareOf(one) <= errorBudget;
+  if (second.late === 0 || !isCalm(second)) return false;
+  const end = seconds.lastIndexOf(second) + 1;
+  const recent = seconds.slice(Math.max(0, end - LATE.seconds), end);
+  const calm = recent.slice(recent.findLastIndex((one) => !isCalm(one)) + 1);
+  return (
+    calm.length > 1 &&
+    sumBy(calm, ({ late }) => late) <= LATE.allowed * sumBy(calm, ({ succeeded }) => succeeded)
+  );
 }
 
 /**

@@ -99,7 +99,7 @@ export interface TimelineBar {
   /** Null while the fault stands, or a command awaits its result. */
   readonly toUs: number | null;
   /** Its repairs, its cure and other consequences, in a few words each. Those that are awaited have no time, and come last. */
-  readonly steps: readonly { readonly atUs: number | null; readonly text: string }[];
+  readonly steps: readonly { readonly atUs: number | null; readonly text: string; readonly isCure?: true }[];
 }
 
 /** A `check` puts some nodes back to the old value, to see whether a change does harm. */
@@ -269,6 +269,8 @@ export interface Decision {
   readonly outcome: "open" | "accepted" | "rejected" | "undecided";
   /** Whether the agents go back to values that were in force before. */
   readonly isReturn: boolean;
+  /** Present if the agents decided on other values than those proposed. */
+  readonly isAmended?: true;
   /** The rule that decided, or `protocol`. */
   readonly decidedBy: Priority;
   /** Null unless a count of votes decided. */

@@ -18,7 +18,7 @@ const RATE_SECONDS = 3;
 /** A user's service may have long queues, which hide an overload for a while. */
 const BACKLOG_SECONDS = 12;
 
-/** The change of the clients' request rate between two times; undefined if it is small, or within the noise of random arrivals. */
+/** The newest change of the clients' request rate between two times; undefined if all are small, or within the noise of random arrivals. */
 export function findLoadChange(
   seconds: readonly TrafficSecond[],
   fromUs: number,
@@ -28,10 +28,22 @@ export function findLoadChange(
   const rates = seconds.filter((one) => one.sent > 0 && endUsOf(one) > fromUs && endUsOf(one) <= toUs);
   if (rates.length < RATE_SECONDS + lastSeconds) return undefined;
   const meanOf = (some: readonly TrafficSecond[]): number => sumBy(some, ({ sent }) => sent) / some.length;
-  const [from, to] = [meanOf(rates.slice(0, RATE_SECONDS)), meanOf(rates.slice(-lastSeconds))];
-  const [low, high] = [Math.min(from, to), Math.max(from, to)];
-  const isClear = high >= LOAD_FACTOR * low && high - low > 3 * Math.sqrt(high);
-  return isClear ? { kind: "load", fromPerSecond: from, toPerSecond: to } : undefined;
+  const differ = (a: number, b: number): boolean => {
+    const [low, high] = [Math.min(a, b), Math.max(a, b)];
+    return high >= LOAD_FACTOR * low && high - low > 3 * Math.sqrt(high);
+  };
+  // A step within the last seconds would make their mean a rate that the clients never sent.
+  const isSteady = !rates.slice(-lastSeconds).some(({ sent }) => differ(sent, rates.at(-1)?.sent ?? 0));
+  const last = rates.slice(isSteady ? -lastSeconds : -1);
+  const to = meanOf(last);
+  const earlier = rates.slice(0, -last.length);
+  const steps = earlier.flatMap(({ sent }, at) =>
+    differ(sent, to) ? { sent, mean: meanOf(earlier.slice(Math.max(0, at + 1 - RATE_SECONDS), at + 1)) } : [],
+  );
+  const from = steps.findLast(({ mean }) => differ(mean, to))?.mean;
+  // A dip or a burst that is too short to move a mean may have come last.
+  if (from === undefined || (steps.at(-1)?.sent ?? to) > to !== from > to) return undefined;
+  return { kind: "load", fromPerSecond: from, toPerSecond: to };
 }
 
 /** Finds a rise of the traffic to near the capacity, if the harm began with one. */

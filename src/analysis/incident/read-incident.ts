@@ -138,12 +138,10 @@ function chooseIncident(history: History): Incident | null {
   return incident.status === "routine" ? { ...incident, previous: told } : incident;
 }
 
-/** When an incident's cards stopped changing. Infinite while it goes on, or while a fault stands that needs a cure. */
+/** When an incident's cards stopped changing. Infinite while it goes on or a fault needs a cure, and for a timeline. */
 function findFinalUs(history: History, { endUs, phase, responses, impact, timeline }: Incident): number {
-  if (endUs === null || phase !== null || findRemaining(history).length > 0) return Infinity;
-  const lastUs = Math.max(endUs, impact?.later?.lastUs ?? 0, ...responses.map(({ atUs }) => atUs ?? 0));
-  // A timeline takes about twice as long to read.
-  return lastUs + (timeline ? READING_US : 0);
+  if (timeline || endUs === null || phase !== null || findRemaining(history).length > 0) return Infinity;
+  return Math.max(endUs, impact?.later?.lastUs ?? 0, ...responses.map(({ atUs }) => atUs ?? 0));
 }
 
 /**

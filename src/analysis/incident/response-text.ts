@@ -116,6 +116,11 @@ function decisionSentences(decision: Decision, incident: Incident): readonly str
   const { cause, phase } = incident;
   const trials = findResponse(incident, "trials");
   const isOwn = !team && cause.kind === "action" && cause.action.kind === "propose";
+  if (isOwn && decision.isAmended && (outcome === "accepted" || outcome === "rejected"))
+    return [
+      `The agents amended it to ${settingsText(changes)}, and ${outcome} that.`,
+      ...reasonSentences(decision),
+    ];
   const values = isOwn ? "it" : settingsText(changes);
   const agents = trials ? "They" : "The agents";
   if (team?.steps) return describeSteps(team, reasonSentences(decision));

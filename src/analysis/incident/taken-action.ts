@@ -92,7 +92,7 @@ export function canAffectClients({ world }: Run, { note, dip }: ActionEffects): 
 }
 
 /** The node of the process that an action has hit, or -1. */
-export function nodeOfProcess({ note, nodes }: Pick<TakenAction, "note" | "nodes">): number {
+function nodeOfProcess({ note, nodes }: Pick<TakenAction, "note" | "nodes">): number {
   return nodes.findIndex((_, node) => note.pid?.startsWith(`<${nodeName(node)}.`));
 }
 

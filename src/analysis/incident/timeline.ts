@@ -87,7 +87,7 @@ function readBar({ run }: History, { action }: Member, record: Incident, own: Re
     ...own
       .filter(({ kind }) => isOwn || !/^(trials|decision|rollback|tuning_off|votes_dropped)$/.test(kind))
       .map((one) => ({ atUs: one.atUs, text: describeStep(one, record) })),
-    ...(cure ? [{ atUs: cure.atUs, text: inLowerCase(cure.text) }] : []),
+    ...(cure ? [{ atUs: cure.atUs, text: inLowerCase(cure.text), isCure: true as const }] : []),
     ...(dip && fall ? [{ atUs: dip.lowestUs, text: inLowerCase(fall.slice(0, -1)) }] : []),
     ...(dip?.recovered ? [{ atUs: dip.recovered.atUs, text: "the score recovered" }] : []),
   ].sort(compareTimes);

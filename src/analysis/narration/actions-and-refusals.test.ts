@@ -7,9 +7,9 @@ import { giveInput } from "../../engine/world/give-input.ts";
 import type { Action } from "../../engine/world/input.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
 import { en } from "../../scenarios/ml/parallel-search/text/en.ts";
+import { describeOutcome } from "../faults/outcome.ts";
 import { describeInput } from "./action-descriptions.ts";
 import { tellEvent } from "./narrate.ts";
-import { outcomeOf } from "./outcome.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 
@@ -46,7 +46,7 @@ describe("killing the leader", () => {
     run.advance(5_000_000, ALL);
     const note = run.notes[0];
     if (note === undefined) throw new Error("the input was not noted");
-    return outcomeOf(run.world, note, run.domain.since(note.domainFrom)).text;
+    return describeOutcome(run, note, run.domain.since(note.domainFrom)).text;
   });
 
   test("gives one duration", () => {
@@ -64,12 +64,12 @@ describe("a refused proposal", () => {
     run.advance(2_000_000, ALL);
     const note = run.notes.at(-1);
     if (note === undefined) throw new Error("the input was not noted");
-    return outcomeOf(run.world, note, run.inputEffects).text;
+    return describeOutcome(run, note).text;
   };
 
   test("says why, to the end of the reason", () => {
     expect(refusal(0.01, true)).toEqual(
-      "The proposal was refused: learning_rate is frozen: an operator allows no new proposals on it.",
+      "Refused “propose learning_rate = 0.01”: learning_rate is frozen: an operator allows no new proposals on it.",
     );
     expect(refusal(7)).toMatch(/: learning_rate must be between \S+ and \S+; 7 is above\.$/);
   });

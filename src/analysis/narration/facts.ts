@@ -17,12 +17,6 @@ export function textOf<Event extends AnyEvent>(event: Event, name: FieldOf<Event
   return value === undefined || value === null ? "?" : formatTerm(value, 60);
 }
 
-/** The reason for a refusal, without its final full stop. */
-export function reasonOf(event: AnyEvent<string, { readonly reason: Term }>): string {
-  const reason = field(event, "reason");
-  return typeof reason === "string" ? reason.replace(/\.$/, "") : textOf(event, "reason");
-}
-
 export function numberOf<Event extends AnyEvent>(event: Event, name: FieldOf<Event>): number {
   const value = field(event, name);
   return typeof value === "number" ? value : Number.NaN;

@@ -3,10 +3,10 @@ import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { EVENT_KIND, Pid, type TraceRecord } from "../../engine/kernel/index.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
+import { describeOutcome } from "../faults/outcome.ts";
 import { foldChain, foldOf, UNFOLD_STEP } from "./fold-chain.ts";
 import { LEVELS } from "./level.ts";
 import { narrate, tellEvent } from "./narrate.ts";
-import { outcomeOf } from "./outcome.ts";
 import { ProcessNames } from "./process-names.ts";
 import { tellRecord } from "./tell-record.ts";
 import { whyChain } from "./why.ts";
@@ -184,11 +184,11 @@ describe("outcomes", () => {
     run.advance(2_050_000, ALL);
     const note = run.notes[0];
     if (note === undefined) throw new Error("the input was not noted");
-    expect(outcomeOf(run.world, note, run.domain.since(note.domainFrom)).pending).toBe(true);
+    expect(describeOutcome(run, note, run.domain.since(note.domainFrom)).pending).toBe(true);
     run.advance(5_000_000, ALL);
-    const outcome = outcomeOf(run.world, note, run.domain.since(note.domainFrom));
+    const outcome = describeOutcome(run, note, run.domain.since(note.domainFrom));
     expect(outcome.pending).toBe(false);
-    expect(outcome.text).toMatch(/^n\d became the leader of term \d+, [\d.]+ (ms|s) after n\d crashed/);
+    expect(outcome.text).toMatch(/crashed\. n\d became the leader of term \d+ after [\d.]+ (ms|s)\./);
   });
 
   test("where a service elects the leader, the sentence is about that one", () => {
@@ -198,15 +198,15 @@ describe("outcomes", () => {
     const textAt = (atUs: number, target: string): string => {
       run.advance(atUs, ALL);
       const note = run.notes.find(({ record }) => record.action.target === target);
-      return note === undefined ? "" : outcomeOf(run.world, note, run.domain.since(note.domainFrom)).text;
+      return note === undefined ? "" : describeOutcome(run, note, run.domain.since(note.domainFrom)).text;
     };
     expect(textAt(2_510_000, "n1")).toBe(
-      "n1 crashed. n2, n3, n4 and n5 are still a majority (4 of 5) and can commit. mailer stopped running.",
+      "Machine n1 crashed. n2, n3, n4 and n5 are still a majority (4 of 5) and can commit. mailer stopped running.",
     );
     // The script crashes n5 at 3 s.
-    expect(textAt(3_050_000, "n5")).toContain("get no more heartbeats");
+    expect(textAt(3_050_000, "n5")).toContain("wait for their election timeouts");
     expect(textAt(5_000_000, "n5")).toMatch(
-      /^n4 was elected leader of term 8, 401 ms after n5 crashed\. .* (restarted|stopped)/,
+      /n5,? crashed\. n4 became the leader of term 8 after 401 ms\. .* (restarted|stopped)/,
     );
   });
 
@@ -219,7 +219,7 @@ describe("outcomes", () => {
     run.advance(2_100_000, ALL);
     const note = run.notes[0];
     if (note === undefined) throw new Error("the input was not noted");
-    const { text } = outcomeOf(run.world, note, run.domain.since(note.domainFrom));
+    const { text } = describeOutcome(run, note, run.domain.since(note.domainFrom));
     expect(text).toContain("are still a majority (4 of 5)");
   });
 
@@ -233,11 +233,11 @@ describe("outcomes", () => {
       return [1_610_000, 1_950_000, 3_200_000].map((atUs) => {
         run.advance(atUs, ALL);
         const note = run.notes.at(-1);
-        return note === undefined ? "" : outcomeOf(run.world, note, run.domain.since(note.domainFrom)).text;
+        return note === undefined ? "" : describeOutcome(run, note, run.domain.since(note.domainFrom)).text;
       });
     };
     expect(texts(3)).toEqual([
-      expect.stringMatching(/on its way/),
+      expect.stringMatching(/^You proposed/),
       expect.stringMatching(/^A majority agreed after [\d.]+ ms. All trainers switch/),
       expect.stringMatching(/^All 4 trainers changed to batch_size 128 simultaneously, [\d.]+ ms after/),
     ]);
@@ -252,7 +252,7 @@ describe("outcomes", () => {
     run.advance(400_000, ALL);
     const note = run.notes[0];
     if (note === undefined) throw new Error("the input was not noted");
-    const { text, pending } = outcomeOf(run.world, note, run.domain.since(note.domainFrom));
+    const { text, pending } = describeOutcome(run, note, run.domain.since(note.domainFrom));
     expect(pending).toBe(false);
     expect(text).toMatch(
       /was restarted by its supervisor .* later as <n1\.\d+> \(restart 1 of 4 allowed in 10 s\)/,

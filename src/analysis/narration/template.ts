@@ -95,7 +95,7 @@ function plainNumber(value: number): string {
 }
 
 /** What a proposal sets: an event names several variables and their values in the same order, with commas. */
-export function settingsText(event: AnyEvent, names: VariableNames): string {
+function settingsText(event: AnyEvent, names: VariableNames): string {
   const variables = formatTerm(field(event, "variable"), 200).split(", ");
   const value = field(event, "value");
   const values = variables.length === 1 ? [value] : formatTerm(value, 200).split(", ");

@@ -8,8 +8,6 @@
 import type { EventName } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 
-export const REFUSALS_KEPT = 500;
-
 /** The event groups that outcome texts use, and how many events of each are kept. */
 const KEPT: Readonly<Record<string, number>> = {
   otp: 500,
@@ -18,7 +16,7 @@ const KEPT: Readonly<Record<string, number>> = {
   placement: 500,
   trainer: 200,
   variables: 500,
-  "variables.proposal_refused": REFUSALS_KEPT,
+  "variables.proposal_refused": 500,
   raft: 200,
   "raft.committed": 500,
 } satisfies Partial<Record<EventName | NamespaceOf<EventName>, number>>;

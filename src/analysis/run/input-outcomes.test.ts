@@ -4,8 +4,8 @@ import { sendFromOutside } from "../../engine/kernel/index.ts";
 import { reportDone, reportRefused } from "../../engine/world/outcomes.ts";
 import { inputFacts } from "../../host/input-facts.ts";
 import { defineScenario, defineServer, noreply, serverChild, started } from "../../index.ts";
-import { outcomeOf } from "../narration/outcome.ts";
-import { outcomesOf, statusOf } from "./input-outcomes.ts";
+import { describeOutcome } from "../faults/outcome.ts";
+import { outcomesOf } from "./input-outcomes.ts";
 import { Run } from "./run.ts";
 
 /** Answers a request after 100 ms, and then again with the opposite, which must not count. */
@@ -44,8 +44,7 @@ function open() {
 }
 
 const statuses = (run) => outcomesOf(run).map(({ status }) => status);
-const headline = (run) =>
-  outcomeOf(run.world, run.notes.at(-1), [], { outcome: statusOf(run, run.notes.at(-1)) });
+const headline = (run) => describeOutcome(run, run.notes.at(-1));
 
 it("an action is pending until its first report, also after a rewind", () => {
   const run = open();

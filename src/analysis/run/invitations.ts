@@ -4,7 +4,6 @@ import { nodeName } from "../../engine/base/index.ts";
 import type { Action } from "../../engine/world/faults/action.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
-import type { Say } from "../narration/say-outcome.ts";
 
 declare module "../../engine/world/scenario.ts" {
   interface Scenario {
@@ -20,19 +19,19 @@ export interface SuggestedAction {
 }
 
 /** Undefined while there is nothing to suggest. Must not touch the world. */
-export type Invite = (world: World, say: Say) => SuggestedAction | undefined;
+export type Invite = (world: World) => SuggestedAction | undefined;
 
-export const inviteToKillLeader: Invite = ({ nodes }, say) => {
+export const inviteToKillLeader: Invite = ({ nodes }) => {
   const leader = readLeader(nodes);
   if (leader === undefined) return undefined;
   return {
     target: nodeName(leader.node),
-    label: say("invite_kill_leader", {}),
+    label: "Kill the leader",
     action: { kind: "kill_process", target: leader.process.pid.toString(), reason: "kill" },
   };
 };
 
-export const inviteToCutMinority: Invite = ({ nodes, network }, say) => {
+export const inviteToCutMinority: Invite = ({ nodes, network }) => {
   const leader = readLeader(nodes);
   const isCut = nodes.some((a) => nodes.some((b) => a !== b && network.isCut(a.index, b.index)));
   if (leader === undefined || isCut) return undefined;
@@ -40,7 +39,7 @@ export const inviteToCutMinority: Invite = ({ nodes, network }, say) => {
   const other = nodeName((leader.node + 1) % nodes.length);
   return {
     target: node,
-    label: say("invite_cut_off", { node, other }),
+    label: `Cut off ${node} and ${other}`,
     action: { kind: "partition", target: "network", group: [node, other] },
   };
 };

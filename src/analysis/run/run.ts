@@ -218,7 +218,10 @@ export class Run {
       world.runUntil(this.#sampleDueUs, 1);
       this.#sampleUpTo(this.#sampleDueUs);
     }
-    return world.step();
+    const hasStepped = world.step();
+    // The last event of a whole second completes that second, as it does in `advance`.
+    if (world.nowUs === this.#sampleDueUs && world.nextTimeUs() > world.nowUs) this.#sampleUpTo(world.nowUs);
+    return hasStepped;
   }
 
   /** Handles events until one adds a trace record, which is what a user sees as one step. */

@@ -1,9 +1,12 @@
 // A click on a process that has just been restarted applies to its replacement.
+
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { readSupervisor, type Strategy } from "../../engine/otp/index.ts";
+import { giveInput } from "../../engine/world/give-input.ts";
+import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import { Timeline } from "../timeline/timeline.ts";
-import { successorOf } from "./successor.ts";
+import { successorOf, whyMissed } from "./successor.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 const SOON_US = 300_000;
@@ -55,4 +58,15 @@ test("so have siblings that were restarted with it", () => {
 test("who has nobody in its place is refused as before", () => {
   const { press } = openStrategies();
   expect(press("<n1.9999>")).toMatchObject({ ok: false, error: expect.stringContaining("is not alive") });
+});
+
+test("a click that was aimed at the leader misses once that node no longer leads", () => {
+  const run = openRun("consensus-five", 1);
+  run.advance(1_000_000, ALL);
+  const target = run.world.nodes[readLeader(run.world.nodes)?.node ?? -1]?.name ?? "";
+  const click = { kind: "crash_node", target, aimedAtLeader: target } as const;
+  expect(whyMissed(run, click)).toBeUndefined();
+  giveInput(run.world, { kind: "pause_node", target });
+  run.advance(2_000_000, ALL);
+  expect(whyMissed(run, click)).toContain(`${target} is no longer the leader`);
 });

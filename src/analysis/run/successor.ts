@@ -4,6 +4,7 @@ import type { DeclaredEvents } from "../../engine/kernel/index.ts";
 import { parsePid } from "../../engine/world/faults/targets.ts";
 import { findProcess } from "../../engine/world/find-process.ts";
 import type { Action } from "../../engine/world/input.ts";
+import { readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
 import type { Run } from "./run.ts";
 
 /** The fields of a supervisor's event about a child that exited or was restarted. */
@@ -32,6 +33,16 @@ export function aimedAtLiving(run: Pick<Run, "world" | "domain">, action: Action
   const successor = successorOf(run, target);
   const isAlive = successor !== undefined && findProcess(run.world, successor) !== undefined;
   return isAlive ? ({ ...action, target: successor } as Action) : action;
+}
+
+/** Why a click that was aimed at the leader has come too late; undefined if it has not. */
+export function whyMissed({ world }: Pick<Run, "world">, { aimedAtLeader }: Action): string | undefined {
+  if (
+    aimedAtLeader === undefined ||
+    world.nodes[readQuorumStatus(world)?.leader ?? -1]?.name === aimedAtLeader
+  )
+    return undefined;
+  return `That missed: ${aimedAtLeader} is no longer the leader, so nothing was done.`;
 }
 
 /** For a restart that names no predecessor. Dynamic children may share an id, but their restarts always name one. */

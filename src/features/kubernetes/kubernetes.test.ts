@@ -1,7 +1,7 @@
 // Rollouts and drains against the real Raft members, probes and back-off, and the autoscaler.
 
 import { expect, test } from "vitest";
-import { outcomeOf } from "../../analysis/narration/outcome.ts";
+import { describeOutcome } from "../../analysis/faults/outcome.ts";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
@@ -51,7 +51,7 @@ test("each rollout has its own outcome, so a safe one is not blamed for an earli
     { isOver: true, quorumLostUs: summary.quorumLostUs },
     { isOver: true, quorumLostUs: 0 },
   ]);
-  expect(outcomeOf(run.world, run.notes.at(-1), []).text).toBe(
+  expect(describeOutcome(run, run.notes.at(-1), []).text).toBe(
     "Raft's quorum held during the rollout with the Raft probe.",
   );
 });

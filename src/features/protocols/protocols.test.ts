@@ -2,7 +2,7 @@
 // they are counted; everywhere else they follow the agents' measurements. An accepted change is `active` during its probation.
 
 import { describe, expect, test } from "vitest";
-import { outcomeOf } from "../../analysis/narration/outcome.ts";
+import { describeRequest } from "../../analysis/incident/request-outcome.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
@@ -85,8 +85,8 @@ describe("deciding differently from a majority", () => {
     expect(majority.rate.value).toBe(0.02);
     expect(refined.rate.value).toBeGreaterThan(0.04);
     const { run } = refined;
-    expect(outcomeOf(run.world, run.notes[0], run.inputEffects).text).toContain(
-      `a learning rate of 0.02 was amended to a learning rate of ${refined.rate.value} and accepted`,
+    expect(describeRequest(run).text).toContain(
+      `amended it to a learning rate of ${refined.rate.value}, and accepted that`,
     );
     expect(refined.changes[0].proposedValue).toBe(0.02);
     expect(refined.result.rounds.at(-1).quality).toBeGreaterThan(refined.result.rounds[0].quality);

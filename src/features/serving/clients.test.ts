@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { readClusterPicture } from "../../analysis/cluster/read-picture.ts";
-import { outcomeOf } from "../../analysis/narration/outcome.ts";
+import { describeOutcome } from "../../analysis/faults/outcome.ts";
 import { describeIncident } from "../../dev/testkit/incident-words.ts";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/play-features.ts";
 import { readAlertHistory, readServerState, readStatus } from "../../platform/cluster/index.ts";
@@ -44,7 +44,7 @@ test("a partition spares the clients' links unless it names their node", () => {
   expect(servingAt(5.9)).toMatchObject({ failed: 0, late: 0 });
   expect(Math.max(...received()) - Math.min(...received())).toBeLessThan(8);
   expect(readClusterPicture(run)).toMatchObject({ nodes: { length: 3 }, cuts: { length: 2 } });
-  expect(outcomeOf(run.world, run.notes.at(-1), run.inputEffects).text).not.toContain("n4");
+  expect(describeOutcome(run, run.notes.at(-1)).text).not.toContain("n4");
   servingAt(8);
   const [, before] = received();
   expect(servingAt(8.9).failed).toBeGreaterThan(0);

@@ -1,7 +1,7 @@
 // Requests from outside the cluster while Kubernetes replaces the pods that serve them.
 
 import { expect, test } from "vitest";
-import { outcomeOf } from "../../analysis/narration/outcome.ts";
+import { describeOutcome } from "../../analysis/faults/outcome.ts";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/play-features.ts";
 
 /** Requests wait long for their batch, so that a pod always has some in flight. */
@@ -25,7 +25,7 @@ test.each([1, 2])("a rollout with the Raft probe loses no request (seed %i)", (s
   // The load does not drop while a pod is away: 800 requests are expected, with a standard deviation of 28.
   expect(serving.succeeded - before).toBeGreaterThan(700);
   expect(run.checks.firstViolation).toBeUndefined();
-  expect(outcomeOf(run.world, run.notes.at(-1), []).text).toContain("held and no request failed");
+  expect(describeOutcome(run, run.notes.at(-1), []).text).toContain("held and no request failed");
 });
 
 test.each(["with the port probe", "without a probe"])(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { outcomeOf } from "../../analysis/narration/outcome.ts";
+import { describeOutcome } from "../../analysis/faults/outcome.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { campaignSetup } from "../../catalog/seeded-bug-setup.ts";
@@ -55,7 +55,7 @@ describe("releases", () => {
   ])("a %s version is rolled back within 3 s, and no request fails", (flaw, reason) => {
     const run = open(`at 4 s: deploy a ${flaw} model`);
     const { versions, stable, failed } = advance(run, 7);
-    expect(outcomeOf(run.world, run.notes.at(-1), run.inputEffects).text).toContain("was rolled back");
+    expect(describeOutcome(run, run.notes.at(-1)).text).toContain("was rolled back");
     expect(versions.find(({ score }) => score === null)).toMatchObject({
       status: "rolled_back",
       reason: expect.stringMatching(reason),
@@ -141,9 +141,7 @@ describe("requests", () => {
         ],
       },
     });
-    expect(outcomeOf(run.world, run.notes.at(-1), run.inputEffects).text).toBe(
-      `The model predicted ${label}.`,
-    );
+    expect(describeOutcome(run, run.notes.at(-1)).text).toBe(`The model predicted ${label}.`);
     const { inputs } = parseJournal(JSON.stringify(journalOf(run.world)), run.world.actions).value;
     const replay = open("", {}, { inputs });
     replay.advance(run.world.nowUs, Number.POSITIVE_INFINITY);

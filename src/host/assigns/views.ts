@@ -207,8 +207,6 @@ export interface Outcome {
   readonly id: string;
   readonly atUs: number;
   readonly text: string;
-  /** When the event that the sentence reports happened, if that is later than the input at `atUs`. */
-  readonly eventAtUs?: number;
   /** True while the system is still reacting: the sentence is not final. */
   readonly pending: boolean;
   readonly tone: OutcomeTone;

@@ -1,10 +1,9 @@
 /** The run as a whole: transport, narration, invariant lights, the invitation, and what the last intervention did. */
 
 import { listRecent } from "../../analysis/faults/fault.ts";
-import { outcomeOf } from "../../analysis/narration/outcome.ts";
-import { type Say, sayOutcome } from "../../analysis/narration/say-outcome.ts";
+import { describeOutcome, type OutcomeText } from "../../analysis/faults/outcome.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
-import { isScripted } from "../../analysis/run/input-note.ts";
+import { type InputNote, isScripted } from "../../analysis/run/input-note.ts";
 import { statusOf } from "../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Violation } from "../../engine/world/checkers/checker.ts";
@@ -13,7 +12,7 @@ import { tryReading } from "../../engine/world/console-errors.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import type { InvariantLight, Invitation, NarrationLine, Outcome, RunAssigns } from "../assigns/views.ts";
 import type { Driving, LiveView } from "../live-view.ts";
-import { levelOf, namesOf } from "./names.ts";
+import { levelOf } from "./names.ts";
 import { createNews } from "./news.ts";
 import { runFacts } from "./run-facts.ts";
 
@@ -45,7 +44,7 @@ function render(run: Run, driving: Driving, narration: readonly NarrationLine[])
     narration,
     invariants: lightsOf(run),
     inputs: inputsOf(run),
-    invitation: tryReading(run.world, () => invitationOf(run, sayOutcome)) ?? null,
+    invitation: tryReading(run.world, () => invitationOf(run)) ?? null,
     outcome: tryReading(run.world, () => outcomeNow(run)) ?? null,
   };
 }
@@ -101,30 +100,25 @@ function inputsOf(run: Run): RunAssigns["inputs"] {
 }
 
 /** Suggested once, before the first intervention, and only while its target is there. */
-function invitationOf(run: Run, say: Say): Invitation | null {
+function invitationOf(run: Run): Invitation | null {
   const { world } = run;
   if (run.notes.some(({ number }) => number > (world.scenario.script?.length ?? 0))) return null;
-  return world.scenario.invitation?.(world, say) ?? null;
+  return world.scenario.invitation?.(world) ?? null;
 }
 
 function outcomeNow(run: Run): Outcome | null {
   const note = run.notes.at(-1);
   if (note === undefined) return null;
-  const { nameOf } = namesOf(run);
-  const status = statusOf(run, note);
-  const { isAcknowledgement, ...outcome } = outcomeOf(run.world, note, run.inputEffects, {
-    nameOf,
-    outcome: status,
-  });
-  const isYours = !isScripted(run.world, note);
+  const outcome = describeOutcome(run, note);
   // The scenario's description says more than the echo of a command that the user did not give.
-  if (isAcknowledgement && !isYours) return null;
+  return outcome.isAcknowledgement && isScripted(run.world, note) ? null : toOutcome(run, note, outcome);
+}
+
+export function toOutcome(run: Run, note: InputNote, { text, pending, tone }: OutcomeText): Outcome {
   return {
-    id: `input ${note.number}`,
-    atUs: note.record.atUs,
-    ...outcome,
-    tone: outcome.tone ?? (outcome.pending ? "pending" : "neutral"),
-    ...(status.status === "refused" && { isRefusal: true }),
-    isYours,
+    ...{ id: `input ${note.number}`, atUs: note.record.atUs, text, pending },
+    tone: tone ?? (pending ? "pending" : "neutral"),
+    ...(statusOf(run, note).status === "refused" && { isRefusal: true }),
+    isYours: !isScripted(run.world, note),
   };
 }

@@ -159,7 +159,9 @@ function Bars({
   return lanes.flatMap((lane, depth) =>
     lane.map((bar) => {
       const [from, to] = [scale(bar.fromUs), scale(bar.toUs)];
-      const steps = [...(bar.title === title ? [] : [bar.title]), ...bar.steps.map(({ text }) => text)];
+      // A note begins where its bar does, so it leaves out the cure, which is the bar's end.
+      const responses = bar.steps.flatMap(({ text, isCure }) => (isCure ? [] : text));
+      const steps = [...(bar.title === title ? [] : [bar.title]), ...responses];
       const parts = steps.length > 0 ? steps : [bar.text];
       const hasRoom = isAlone || (lanes.length === 1 && to - from >= LABELLED_SHARE);
       return (
@@ -244,7 +246,10 @@ function Harm({ seconds, scale }: Pick<Timeline, "seconds"> & { readonly scale: 
 }
 
 /** The timeline names no cause. A second run without one of its faults shows what that has cost. */
-function CompareButton({ bars }: Pick<Timeline, "bars">): ReactNode {
+export function CompareButton({
+  bars,
+  className,
+}: Pick<Timeline, "bars"> & { readonly className?: string }): ReactNode {
   const [isOpen, setIsOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const comparison = useComparison();
@@ -268,6 +273,7 @@ function CompareButton({ bars }: Pick<Timeline, "bars">): ReactNode {
     <>
       <button
         ref={button}
+        className={className}
         type="button"
         aria-haspopup="menu"
         aria-expanded={isOpen}

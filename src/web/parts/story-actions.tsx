@@ -5,6 +5,7 @@ import { ensure } from "../../engine/base/index.ts";
 import { commandsOnDashboard } from "../figures/dashboard-run.ts";
 import type { TopicCommands } from "../picture/contract.ts";
 import { ReadOnlyRun } from "../picture/page-topic.tsx";
+import { useExactPress } from "../picture/use-exact-press.ts";
 import { SessionContext } from "../shell/session-context.tsx";
 import { runStore } from "../state/hooks.ts";
 import type { StoryCard } from "./story-cards.tsx";
@@ -32,13 +33,11 @@ interface PlayButtonProps {
 export function PlayButton({ label, isPrimary, leavesClock, onPress }: PlayButtonProps): ReactNode {
   const commands = useRunCommands();
   const isEnabled = onPress !== null && commands !== undefined;
-  const press = (): void => {
-    if (!isEnabled) return;
-    onPress();
-    const { run } = runStore.getState().assigns;
-    if (!leavesClock && run?.playing === false && run.seekPercent === null)
-      commands().transport({ kind: "play" });
-  };
+  const press = useExactPress({
+    label,
+    onPress: isEnabled ? onPress : undefined,
+    leavesClock: leavesClock === true,
+  });
   return (
     <button
       type="button"

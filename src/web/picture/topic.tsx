@@ -1,10 +1,9 @@
 /** The top of a page: the outcome in one sentence, one primary button, and a picture. The rest is one click further. */
-import { type MouseEvent, type ReactNode, use, useEffect, useState } from "react";
+import { type MouseEvent, type ReactNode, useEffect, useState } from "react";
 import { IncidentLine } from "../shell/incident-line.tsx";
-import { SessionContext } from "../shell/session-context.tsx";
-import { runStore } from "../state/hooks.ts";
 import type { TopicAction, TopicOutcome } from "./contract.ts";
 import { Badge, type Sign } from "./shapes.tsx";
+import { useExactPress } from "./use-exact-press.ts";
 import "./picture.css";
 import "./topic.css";
 
@@ -50,14 +49,7 @@ export function Topic({ controls, onUse, children, ...bar }: TopicProps): ReactN
 export function TopicBar(props: Omit<TopicProps, "children" | "onUse">): ReactNode {
   const { outcome, question, action, controls, incident = <IncidentLine /> } = props;
   const tone = question === undefined ? outcome.tone : "neutral";
-  const session = use(SessionContext);
-  const press = (): void => {
-    if (action.onPress === undefined) return;
-    action.onPress();
-    const { run } = runStore.getState().assigns;
-    if (!action.leavesClock && run?.playing === false && run.seekPercent === null)
-      void session?.transport({ kind: "play" });
-  };
+  const press = useExactPress(action, !action.leavesClock);
   return (
     <div className="topic-bar" data-tone={tone}>
       <OutcomeSign tone={tone} />

@@ -108,8 +108,7 @@ function OutcomeSentence(props: { readonly outcome: Outcome; readonly hint: stri
     <p className="headline-outcome" data-pending={outcome.pending} data-tone={outcome.tone} role="status">
       <Icon name={ICONS[outcome.tone]} size={18} />
       <span>
-        <span className="hint headline-time data">{formatTime(outcome.eventAtUs ?? outcome.atUs)}</span>{" "}
-        {text}
+        <span className="hint headline-time data">{formatTime(outcome.atUs)}</span> {text}
         {hint === "" ? null : <b> {hint}</b>}
       </span>
     </p>

@@ -95,6 +95,8 @@ export type ActionOf<K extends ActionKind> = {
     readonly target: string;
     /** The number of the student in a live class who gave it. It changes only how the action is told. */
     readonly student?: number;
+    /** The node that a button took for the leader. The worker refuses the action if it no longer is, and does not record this. */
+    readonly aimedAtLeader?: string;
   } & ActionsByKind[Kind];
 }[K];
 

@@ -156,6 +156,10 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     whySkipped: (world, { groups }) => whyNoOtherSide(world, groups),
     whyRefused: (_, { groups }) => whyOverlapping(groups),
     apply: (world, { groups }, inputSeq) => setCuts(world, waysBetween(world, groups), true, inputSeq),
+    narration: {
+      en: ({ groups }, who) =>
+        `${who} split the network into ${groups.map((one) => one.join(", ")).join(" | ")}`,
+    },
   }),
   defineAction({
     ...inNetwork,
@@ -169,6 +173,7 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     whySkipped: (world, { groups }) => whyNoOtherSide(world, groups),
     whyRefused: (_, { groups }) => whyOverlapping(groups),
     apply: (world, { groups }, inputSeq) => setCuts(world, waysBetween(world, groups), false, inputSeq),
+    narration: { en: ({ groups }, who) => `${who} reconnected ${groups.flat().join(", ")}` },
   }),
   defineAction({
     ...inNetwork,

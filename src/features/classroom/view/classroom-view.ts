@@ -1,6 +1,6 @@
 /** The view behind a live class's activities: the ballot, the answers to drawings, and the outcome of a student's fault. */
 
-import { outcomeOf } from "../../../analysis/narration/outcome.ts";
+import { describeOutcome } from "../../../analysis/faults/outcome.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { type Node, readObservations } from "../../../engine/kernel/index.ts";
 import type { ClassroomAssigns, DrawingResult } from "../../../host/assigns/classroom.ts";
@@ -72,7 +72,8 @@ function drawingsOf({ notes, world }: Run): ClassroomAssigns["drawings"] {
 /** The run's own outcome is that of the last input, which may be another student's drawing by now. */
 function createFaultReader(): (run: Run, faultUs: number) => ClassroomAssigns["fault"] {
   let told = { atUs: -1, toldUs: 0, text: "" };
-  return ({ notes, world, domain }, faultUs) => {
+  return (run, faultUs) => {
+    const { notes, world, domain } = run;
     const note = notes
       .slice(-NOTES_READ)
       .findLast(
@@ -82,7 +83,11 @@ function createFaultReader(): (run: Run, faultUs: number) => ClassroomAssigns["f
     const { atUs } = note.record;
     if (world.nowUs >= atUs + faultUs) return { atUs, text: null };
     if (told.atUs !== atUs || world.nowUs >= told.toldUs + RETOLD_EVERY_US)
-      told = { atUs, toldUs: world.nowUs, text: outcomeOf(world, note, domain.since(note.domainFrom)).text };
+      told = {
+        atUs,
+        toldUs: world.nowUs,
+        text: describeOutcome(run, note, domain.since(note.domainFrom)).text,
+      };
     return { atUs, text: told.text };
   };
 }

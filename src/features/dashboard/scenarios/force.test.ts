@@ -1,7 +1,7 @@
 // `force`: a user's change without a vote, from the plan line to what the pages and the summary say of it.
 
 import { expect, test } from "vitest";
-import { outcomeOf } from "../../../analysis/narration/outcome.ts";
+import { describeRequest } from "../../../analysis/incident/request-outcome.ts";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { playFeatures } from "../../../dev/testkit/sim/play-features.ts";
 import { inspectProposal } from "../../../host/views/inspect-variable.ts";
@@ -28,10 +28,10 @@ test("a forced value needs no vote, is on probation, and is rolled back when it 
   };
   expect(summaryAt(5.2).variables).toMatchObject({ learning_rate: { value: 1 }, momentum: { value: 0.99 } });
   expect(card()).toEqual(["on probation", { place: [1, 0.99], standing: "forced" }]);
-  const banner = () => outcomeOf(run.world, run.notes[0], run.inputEffects);
+  const banner = () => describeRequest(run);
   expect(banner()).toMatchObject({
     pending: true,
-    text: expect.stringMatching(/was forced .* on probation/),
+    text: expect.stringMatching(/^You forced .* checking whether it does harm/),
   });
   expect(readHistory(run, ["learning_rate", "momentum"]).markers.map(({ label }) => label)).toEqual([
     "lr 1, momentum 0.99",
@@ -43,7 +43,7 @@ test("a forced value needs no vote, is on probation, and is rolled back when it 
   expect(card()).toEqual(["rolled back", { place: [1, 0.99], standing: "rolled back" }]);
   expect(banner()).toMatchObject({
     tone: "warning",
-    text: expect.stringMatching(/was forced, did harm, and was rolled back after .*: a learning rate of 0.1/),
+    text: expect.stringMatching(/rolled back to a learning rate of 0.1.* measured the harm/),
   });
   const id = createSearchReading()(run, {}).proposal;
   const { subtitle, facts } = inspectProposal({ run, timeline: undefined, params: {} }, id);

@@ -4,7 +4,6 @@ import { summaryIn } from "../../../analysis/catalog.ts";
 import { inBaseUnit } from "../../../analysis/exports/prometheus-names.ts";
 import { scrape } from "../../../analysis/exports/scrape.ts";
 import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
-import { countedBallots } from "../../../analysis/tuning/vote-wording.ts";
 import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
@@ -30,7 +29,6 @@ import {
   type Preset,
   readBaselines,
   readBestModel,
-  readInterestVote,
   readSessions,
   readSource,
   replayEqualsLive,
@@ -77,7 +75,6 @@ const WITHOUT_FEATURES: Scenario = {
   sample: takePlatformSample,
   sampleTelemetry: takeTelemetrySample,
   affectsTraining: (nodes, variable) => readSource(nodes, variable) === "training",
-  countBallots: (nodes, proposal) => countedBallots(readInterestVote(nodes, proposal)),
   scrape: (world) => scrape(world, inBaseUnit),
   summarize(nodes, given) {
     const { parameters, resources } = given;

@@ -1,7 +1,7 @@
 // What the Pods page shows of real rollouts.
 
 import { expect, test } from "vitest";
-import { outcomeOf as headlineOf } from "../../../analysis/narration/outcome.ts";
+import { describeOutcome } from "../../../analysis/faults/outcome.ts";
 import { playPreset } from "../../../dev/testkit/sim/play-preset.ts";
 import { manifest } from "../manifest.ts";
 import { createPodsView } from "../view/pods-view.ts";
@@ -36,7 +36,7 @@ test("once Kubernetes reports the end of a rollout, the headline does not call i
   let seconds = 2.1;
   while (at(seconds).data.isRollingOut && seconds < 12) seconds += 0.1;
   expect(run.domain.withArchive().some(({ name }) => name === "k8s.rollout_finished")).toBe(true);
-  expect(headlineOf(run.world, run.notes.at(-1), []).text).toMatch(
+  expect(describeOutcome(run, run.notes.at(-1), []).text).toMatch(
     /^Kubernetes has finished the rollout.* not all Raft voters/,
   );
 });

@@ -1,6 +1,6 @@
 /** What came of a request through the security console, for the status line. */
 
-import { final, waiting } from "../../../analysis/narration/outcome-text.ts";
+import { final, waiting } from "../../../analysis/faults/aftermath.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { describeAction } from "../../../engine/world/input.ts";
 import type { Messages } from "../../../engine/world/messages.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { outcomeOf } from "../../../analysis/narration/outcome.ts";
+import { describeOutcome } from "../../../analysis/faults/outcome.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
@@ -107,7 +107,7 @@ test.each([
   const options = optionsFor("serving", 1, { ...SMALL, requestsPerSecond: 0 });
   const run = new Run({ ...options, inputs: scriptOf(`at 1200 ms: ${words}`, ALL_ACTIONS.specs) });
   advance(run, 1.5);
-  expect(outcomeOf(run.world, run.notes.at(-1), run.inputEffects).text).toContain(cause);
+  expect(describeOutcome(run, run.notes.at(-1)).text).toContain(cause);
   expect(readRegistry(run.world.nodes).labelled).toBeUndefined();
 });
 

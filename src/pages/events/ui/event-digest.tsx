@@ -1,7 +1,10 @@
 /** The incidents and decisions of the run. A row expands into its events, and an event leads to its causes. */
+
 import type { ComponentProps, ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import type { PageProps } from "../../../web/page.ts";
+import { CompareButton } from "../../../web/parts/incident-timeline.tsx";
+import { useUi } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
@@ -58,12 +61,13 @@ export function EventDigest(props: PageProps<"events"> & { readonly digest: Dige
 }
 
 function Steps({
-  row: { events, proposal },
+  row: { events, proposal, bars },
   explain,
 }: {
   readonly row: DigestRow;
   readonly explain: (id: string) => void;
 }): ReactNode {
+  const hasTools = useUi(({ display }) => !display.lock.includes("tools"));
   if (events === null) return null;
   return (
     <ol className="digest-steps">
@@ -77,6 +81,11 @@ function Steps({
           )}
         </li>
       ))}
+      {bars && hasTools && (
+        <li>
+          <CompareButton bars={bars} className="button" />
+        </li>
+      )}
       {proposal !== null && (
         <li>
           <Button onPress={() => openPage("coordination", { proposal })}>Show the vote</Button>

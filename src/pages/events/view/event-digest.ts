@@ -2,7 +2,12 @@
 
 import { incidentCards } from "../../../analysis/incident/cards.ts";
 import { lacksFailover } from "../../../analysis/incident/cluster-responses.ts";
-import { countsHarm, findResponse, type Incident } from "../../../analysis/incident/incident.ts";
+import {
+  countsHarm,
+  findResponse,
+  type Incident,
+  type TimelineBar,
+} from "../../../analysis/incident/incident.ts";
 import { readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { field } from "../../../analysis/narration/facts.ts";
 import { isRoutine } from "../../../analysis/narration/narrate.ts";
@@ -28,6 +33,8 @@ export interface DigestRow {
   readonly proposal: string | null;
   /** Oldest first. Null unless the row is expanded. */
   readonly events: readonly EventRow[] | null;
+  /** Present in an expanded row of overlapping faults. */
+  readonly bars?: readonly TimelineBar[];
 }
 
 export interface Digest {
@@ -99,6 +106,7 @@ export function readDigest(run: Run, params: ViewParams): Digest {
       ...{ id: group.id, atUs: group.atUs, kind: group.kind, text: textOf(run, group, level) },
       proposal: proposals.find(({ id }) => id === group.proposal)?.id ?? null,
       events: group.id === open ? eventsOf(run, group, level) : null,
+      ...(group.id === open && group.incident?.timeline && { bars: group.incident.timeline.bars }),
     })),
   };
 }

@@ -53,6 +53,10 @@ export const FaultButtons = memo(function FaultButtons({
   );
 });
 
+function aimAction({ action, leader }: Offer): Action | null {
+  return action === null || leader === undefined ? action : { ...action, aimedAtLeader: leader };
+}
+
 interface OfferButtonProps extends Pick<FaultButtonsProps, "act">, Pick<Offers, "isStarting"> {
   readonly offer: Offer;
   readonly isPrimary: boolean;
@@ -60,7 +64,7 @@ interface OfferButtonProps extends Pick<FaultButtonsProps, "act">, Pick<Offers, 
 
 /** Pressed while the cluster starts, it waits for its target. */
 function OfferButton({ offer, act, isStarting, isPrimary }: OfferButtonProps): ReactNode {
-  const { title, description, action } = offer;
+  const [{ title, description }, action] = [offer, aimAction(offer)];
   const { onPress } = useEarlyPress(
     { label: title, onPress: action ? () => act(action) : undefined },
     isStarting && action === null,
@@ -90,12 +94,10 @@ interface FaultMenuProps extends Omit<FaultButtonsProps, "offers"> {
 function FaultMenu({ repairs, faults, act, slowMotion }: FaultMenuProps): ReactNode {
   const [isOpen, setIsOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
-  const entryOf = ({ title, description, action }: Offer) => ({
-    title,
-    description,
-    isDisabled: action === null,
-    run: () => void (action && act(action)),
-  });
+  const entryOf = (offer: Offer) => {
+    const [{ title, description }, action] = [offer, aimAction(offer)];
+    return { title, description, isDisabled: action === null, run: () => void (action && act(action)) };
+  };
   const pace = slowMotion && {
     title: `Turn slow motion ${slowMotion.isWanted ? "off" : "on"}`,
     description: "Whether time slows by itself after your actions",

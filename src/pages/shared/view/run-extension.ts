@@ -2,10 +2,12 @@
 
 import { lacksFailover } from "../../../analysis/incident/cluster-responses.ts";
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
+import { describeRequest } from "../../../analysis/incident/request-outcome.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { tryReading } from "../../../engine/world/console-errors.ts";
 import type { ClusterFacts, RequestFacts } from "../../../host/assigns/incident.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
+import { toOutcome } from "../../../host/views/run-view.ts";
 import {
   breachText,
   memberNodes,
@@ -23,8 +25,10 @@ export function createRunExtension(): ViewExtension<"run"> {
     const cluster = hasPlatform(run) && tryReading(run.world, () => readClusterFacts(run));
     if (!cluster) return {};
     const requests = tryReading(run.world, () => readRequestFacts(run));
+    const [note, request] = [run.notes.at(-1), tryReading(run.world, () => describeRequest(run))];
     return {
       cluster,
+      ...(note && request && { outcome: toOutcome(run, note, request) }),
       incident: tryReading(run.world, () => readIncident(run)) ?? null,
       ...(requests && { requests }),
     };

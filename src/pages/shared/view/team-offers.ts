@@ -6,7 +6,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { labelAgent, listedUpTo, nodeName } from "../../../engine/base/index.ts";
 import { readMistake, readOwnAgents, readStatus } from "../../../platform/cluster/index.ts";
 import {
-  crashOfLeader,
+  aimAtLeader,
   killOffer,
   listOtherCures,
   type Offer,
@@ -74,7 +74,7 @@ export function teamOffers(
       {
         title: "Crash the Raft leader",
         description: "The node that leads the platform, not a leader among your agents",
-        action: crashOfLeader(picture),
+        ...aimAtLeader(picture),
       },
       ...(slow.isReverse ? [] : [slow]),
     ],

@@ -55,7 +55,6 @@ export {
   verdictByStakes,
 } from "./stakes.ts";
 export { structuredText } from "./structured.ts";
-export { takesProposals } from "./taker.ts";
 export type {
   FloatSpec,
   IntegerSpec,

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { explain } from "../../../../analysis/explanation/explain.ts";
 import { incidentText } from "../../../../analysis/incident/cards.ts";
 import { readIncident } from "../../../../analysis/incident/read-incident.ts";
-import { outcomeOf as outcomeOfInput } from "../../../../analysis/narration/outcome.ts";
+import { describeRequest } from "../../../../analysis/incident/request-outcome.ts";
 import { ballotOf } from "../../../../analysis/tuning/vote-wording.ts";
 import { playFeatures, SMALL_SERVICE } from "../../../../dev/testkit/sim/play-features.ts";
 import { createNews } from "../../../../host/views/news.ts";
@@ -140,8 +140,8 @@ test("the narration of a rejected proposal counts false ballots as they were cor
   const liars = ["agent_01", "agent_03"].map((agent) => `at 1 s: make ${agent} forging`);
   const { run, data } = vote("majority", [3, 8], ...liars);
   expect([data.shown.for, data.shown.against]).toEqual([6, 4]);
-  const { text } = outcomeOfInput(run.world, run.notes.at(-1), run.inputEffects);
-  expect(text).toMatch(/was rejected .*\(4 for, 6 against\)/);
+  const { text } = describeRequest(run);
+  expect(text).toMatch(/rejected it\. The vote was 4 for, 6 against/);
 });
 
 test.each([

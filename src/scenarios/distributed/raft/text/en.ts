@@ -20,13 +20,3 @@ export const en = {
     operator: "{node} now trains with {variable} = {value}.",
   },
 } satisfies MessagesFor<typeof TRAINER_EVENTS>;
-
-export const TRAINER_OUTCOMES = {
-  some_switched: "{some} of {count} trainers use {variable} {value}…",
-  all_switched: "All {count} trainers changed to {variable} {value} {together}, {after} after the proposal.",
-  at_once: "simultaneously",
-  apart: "within {time} of each other",
-  change_agreed: "A majority agreed after {after}. All trainers switch {later} later…",
-  change_refused:
-    "The change has been refused {times} times so far: without a quorum, {variable} cannot change.",
-} as const;

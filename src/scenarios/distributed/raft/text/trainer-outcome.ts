@@ -1,13 +1,12 @@
 /** The outcome of a proposal to the trainers: agreed, refused, or in use by how many. */
 
+import { final, waiting } from "../../../../analysis/faults/aftermath.ts";
+import type { OutcomeText } from "../../../../analysis/faults/outcome.ts";
 import { numberOf, spanText, textOf } from "../../../../analysis/narration/facts.ts";
-import { final, type OutcomeText, waiting } from "../../../../analysis/narration/outcome-text.ts";
-import { sayFrom } from "../../../../analysis/narration/say-outcome.ts";
 import type { DeclaredEvents, EventName } from "../../../../engine/kernel/index.ts";
 import { type AnyEvent, type DomainEvent, eventsNamed } from "../../../../engine/world/domain-log.ts";
 import type { InputRecord } from "../../../../engine/world/input.ts";
 import type { World } from "../../../../engine/world/world.ts";
-import { TRAINER_OUTCOMES } from "./en.ts";
 
 type TrainerEvent = Extract<EventName, `trainer.${string}`>;
 
@@ -18,7 +17,6 @@ export function trainerOutcome(
   events: readonly DomainEvent[],
 ): OutcomeText | undefined {
   if (action.kind !== "propose") return undefined;
-  const say = sayFrom(TRAINER_OUTCOMES);
   const variable = action.target;
   // An earlier proposal may still be taking effect: its events carry another value.
   const wanted = "value" in action ? String(action.value) : "";
@@ -34,16 +32,24 @@ export function trainerOutcome(
   if (first !== undefined && last !== undefined) {
     const value = textOf(first, "value");
     if (switched.length < count)
-      return waiting(say("some_switched", { some: switched.length, count, variable, value }));
+      return waiting(`${switched.length} of ${count} trainers use ${variable} ${value}…`);
     const apartUs = last.atUs - first.atUs;
-    const together = apartUs === 0 ? say("at_once", {}) : say("apart", { time: spanText(apartUs) });
+    const together = apartUs === 0 ? `simultaneously` : `within ${spanText(apartUs)} of each other`;
     const after = spanText(last.atUs - atUs);
-    return final(say("all_switched", { count, variable, value, together, after }), "good");
+    return final(
+      `All ${count} trainers changed to ${variable} ${value} ${together}, ${after} after the proposal.`,
+      "good",
+    );
   }
   if (agreed !== undefined) {
     const [after, later] = [spanText(agreed.atUs - atUs), spanText(numberOf(agreed, "fromUs") - agreed.atUs)];
-    return waiting(say("change_agreed", { after, later }));
+    return waiting(`A majority agreed after ${after}. All trainers switch ${later} later…`);
   }
   const times = about("trainer.change_refused").length;
-  return times === 0 ? undefined : final(say("change_refused", { times, variable }), "warning");
+  return times === 0
+    ? undefined
+    : final(
+        `The change has been refused ${times} times so far: without a quorum, ${variable} cannot change.`,
+        "warning",
+      );
 }

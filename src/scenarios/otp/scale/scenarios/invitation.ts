@@ -4,7 +4,7 @@ import type { Invite } from "../../../../analysis/run/invitations.ts";
 
 const TOWN_BUILT_US = 5_200_000;
 
-export const inviteToKillDistrict: Invite = ({ nodes, nowUs }, say) => {
+export const inviteToKillDistrict: Invite = ({ nodes, nowUs }) => {
   const names = nodes[0]?.names;
   if (names === undefined || nowUs < TOWN_BUILT_US) return undefined;
   let count = 0;
@@ -14,7 +14,7 @@ export const inviteToKillDistrict: Invite = ({ nodes, nowUs }, say) => {
   if (target === undefined) return undefined;
   return {
     target,
-    label: say("invite_kill", { name }),
+    label: `Kill ${name}`,
     action: { kind: "kill_process", target, reason: "kill" },
   };
 };

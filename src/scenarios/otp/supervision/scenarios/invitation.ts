@@ -5,13 +5,13 @@ import type { Node } from "../../../../engine/kernel/index.ts";
 import { findProcess } from "../../../../engine/world/find-process.ts";
 import { readTree } from "../../../../engine/world/read-tree.ts";
 
-export const inviteToCrashWorker: Invite = (world, say) => {
+export const inviteToCrashWorker: Invite = (world) => {
   const row = readTree(world.nodes[0] as Node).rows.find(({ path }) => path.endsWith("one_for_all/b"));
   const target = row?.process?.pid.toString();
   if (target === undefined || findProcess(world, target) === undefined) return undefined;
   return {
     target,
-    label: say("invite_crash", { name: "b" }),
+    label: "Crash worker b",
     action: { kind: "kill_process", target, reason: "crash" },
   };
 };

@@ -8,13 +8,13 @@ import { type Action, describeAction } from "../../engine/world/input.ts";
 import { readTree } from "../../engine/world/read-tree.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
 import { Run } from "../run/run.ts";
-import { outcomeOf } from "./outcome.ts";
+import { describeOutcome } from "./outcome.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 
 function told(run: Run): string {
   const note = run.notes.at(-1);
-  return note === undefined ? "" : outcomeOf(run.world, note, run.inputEffects).text;
+  return note === undefined ? "" : describeOutcome(run, note).text;
 }
 
 /** The final outcome text of each scripted input before `untilUs`. */
@@ -39,51 +39,32 @@ test("figure 8 is told as what it shows: an entry on a majority that nobody was 
   expect(lastWords(openRun("figure-8", 1), 7_000_000)).toMatchObject({
     "0.2 s: let n1 stand for election": "n1 was elected and leads in term 1, 40 ms later.",
     "1 s: cut the links n1 > n3, n1 > n4, n1 > n5":
-      "n1 cannot reach n3, n4 and n5, but the cut is incomplete: both sides reach n2. The leader n1 no longer reaches a majority. The others will elect a new one…",
+      "The links n1-n3, n1-n4 and n1-n5 were cut. No leader reaches a majority, and the nodes wait for their election timeouts…",
     "1.1 s: propose colour = blue":
       "The write of blue is entry 2 on n1 and n2 (2 of 5), and not committed yet…",
-    "2.6 s: heal every link": "A quorum is available, but no leader has been elected yet…",
+    "2.6 s: heal every link":
+      "The script healed every link. A quorum is available, but no leader has been elected yet…",
     "4 s: let n5 stand for election":
       "n5 was elected and leads in term 4, 40 ms later. n5 has overwritten entry 2 of term 1: it had reached 3 of 5 servers but was never committed or acknowledged.",
     "6 s: restart node n1":
-      "All 5 nodes agree again 140 ms later: every log holds entry 3. n5 has overwritten 2 entries that were never committed or acknowledged.",
+      "The script restarted n1. All 5 nodes agree again 140 ms later: every log holds entry 3. n5 has overwritten 2 entries that were never committed or acknowledged.",
   });
 });
 
-test("where a service elects a leader, that one is meant, and the log's is told apart", () => {
+test("where a service elects a leader, that one is meant", () => {
   const run = new Run(optionsFor("cluster-services", 42, {}));
   run.advance(2_000_000, ALL);
-  expect(told(run)).toMatch(/\. n2 is still the leader\. The Raft log has its own leader: n5\.$/);
+  expect(told(run)).toMatch(/\. n2 is still the leader\.$/);
   run.advance(9_000_000, ALL);
-  expect(told(run)).toMatch(/n1, n2 and n3 .* can commit\. n2 is still the leader\.$/);
-});
-
-test("a proposal that the guard has taken back says so, and why", () => {
-  const run = new Run(optionsFor("variable-rollback", 42, {}));
-  run.advance(3_000_000, ALL);
-  expect(told(run)).toBe(
-    "The proposal for learning_rate = 0.55 was accepted 212 ms later (6 for, 4 against).",
-  );
-  run.advance(5_000_000, ALL);
-  expect(told(run)).toBe(
-    "The proposal for learning_rate = 0.55 was accepted, then rolled back by the guard after 2.29 s, because 3 agents trained clearly worse with it: learning_rate = 0.002 again.",
-  );
-});
-
-test("a proposal on the smaller side of a cut is not said to be on its way", () => {
-  const run = openRun("partition-3-2", 42);
-  run.advance(9_000_000, ALL);
-  expect(told(run)).toBe(
-    "n1 has the proposal for learning_rate but cannot reach a majority to decide on it…",
-  );
+  expect(told(run)).toMatch(/n1, n2 and n3 .* can commit\.$/);
 });
 
 test("an outcome is still the same when the log of events has long forgotten its beginning", () => {
-  const run = having("learning-cluster", 2_000_000, () => ({ kind: "crash_node", target: "n3" }), 500_000);
+  const run = having("consensus-five", 2_000_000, () => ({ kind: "crash_node", target: "n3" }), 500_000);
   giveInput(run.world, { kind: "restart_node", target: "n3" });
   run.advance(4_000_000, ALL);
   const text = told(run);
-  expect(text).toMatch(/^All 5 nodes agree again/);
+  expect(text).toMatch(/^You restarted n3\. All 5 nodes agree again/);
   const chatter = { atUs: 4_000_000, node: 0, seq: 1, name: "raft.committed", data: { index: 9_999 } };
   for (let i = 0; i < 10_000; i++) run.domain.add({ ...chatter, seq: i });
   expect(told(run)).toBe(text);
@@ -99,7 +80,7 @@ describe("a process that is killed", () => {
 
   test("where no supervisor looks after it stays dead", () => {
     expect(told(having("who-noticed", 500_000, kill("test_cleaner"), 500_000))).toBe(
-      "test_cleaner has exited. It has no supervisor, so it is not restarted.",
+      "test_cleaner has exited, and no supervisor has restarted it.",
     );
   });
 
@@ -113,21 +94,21 @@ describe("a process that is killed", () => {
     const events = run.inputEffects.map((event) =>
       event.name === "placement.copy_started" ? { ...event, data: { ...event.data, id: "agent_02" } } : event,
     );
-    expect(outcomeOf(run.world, run.notes.at(-1), events).text).not.toContain("new copy");
+    expect(describeOutcome(run, run.notes.at(-1), events).text).not.toContain("new copy");
   });
 
   test("is not blamed for a supervisor elsewhere that gives up", () => {
     const run = having("supervision-strategies", 5_300_000, kill("temporary"), 500_000);
     expect(run.inputEffects.some(({ name }) => name === "otp.restart_intensity_reached")).toBe(true);
-    expect(told(run)).toBe("temporary exited with reason killed, and its supervisor does not restart it.");
+    expect(told(run)).toBe("temporary exited with reason killed, and its supervisor has not restarted it.");
   });
 });
 
 describe("a cut", () => {
-  test("that leaves the leader a majority in reach names it; one that does not, too", () => {
+  test("that leaves the leader a majority in reach names it; one that does not, the new leader", () => {
     const cutOff = (count: number): Run =>
       having(
-        "partition-3-2",
+        "consensus-five",
         2_000_000,
         ({ world }) => {
           const leader = readLeader(world.nodes)?.node ?? 0;
@@ -141,20 +122,20 @@ describe("a cut", () => {
         900_000,
       );
     expect(told(cutOff(2))).toMatch(
-      /^n3 cannot reach n4 and n5, but the cut is incomplete: both sides reach n1 and n2\. .* are still a majority \(3 of 5\) and can commit\.$/,
+      /^The links n\d-n\d and n\d-n\d were cut\. .* are still a majority \(3 of 5\) and can commit\.$/,
     );
-    expect(told(cutOff(3))).toMatch(/\. The old leader n\d no longer reaches a majority and cannot commit/);
+    expect(told(cutOff(4))).toMatch(/\. n\d became the leader of term 2 after [\d.]+ ms\.$/);
   });
 
   test("where nothing is decided together only parts the sides, and names taken twice are told when it heals", () => {
     const run = openRun("split-heal-registry", 42);
     run.advance(5_000_000, ALL);
     expect(told(run)).toBe(
-      "The network is partitioned. The partitions run independently: n1, n2 and n3 | n4 and n5.",
+      "The script cut n4, n5 off from the rest. The partitions run independently: n1, n2 and n3 | n4 and n5.",
     );
     run.advance(11_000_000, ALL);
     expect(told(run)).toBe(
-      "The nodes are connected again. 3 names were registered twice: each newer registration was dropped.",
+      "The script reconnected n4, n5. 3 names were registered twice: each newer registration was dropped.",
     );
   });
 
@@ -162,7 +143,7 @@ describe("a cut", () => {
     const run = openRun("bully-election", 42);
     run.advance(14_000_000, ALL);
     expect(told(run)).toBe(
-      "The network is partitioned: n1, n2 and n3 cannot reach n4 and n5. n3 and n5 each consider themselves the leader.",
+      "The script cut n4, n5 off from the rest. n3 and n5 each consider themselves the leader.",
     );
   });
 });
@@ -172,17 +153,17 @@ test("a leader that is suspended is replaced; a server that stands against one t
     kind: "suspend_process",
     target: String(readLeader(world.nodes)?.process.pid),
   });
-  expect(told(having("learning-cluster", 2_000_000, suspend, 20_000))).toMatch(
+  expect(told(having("consensus-five", 2_000_000, suspend, 20_000))).toMatch(
     /wait for their election timeouts…$/,
   );
-  expect(told(having("learning-cluster", 2_000_000, suspend, 1_500_000))).toMatch(
-    /wait in its mailbox\. The leader has changed once since: n\d leads now, in term 2\.$/,
+  expect(told(having("consensus-five", 2_000_000, suspend, 1_500_000))).toMatch(
+    /^You suspended consensus\. n\d became the leader of term 2 after/,
   );
   const stand = ({ world }: Run): Action => {
     const other = ((readLeader(world.nodes)?.node ?? 0) + 1) % 5;
     return { kind: "campaign", target: `n${other + 1}` };
   };
-  expect(told(having("learning-cluster", 2_000_000, stand, 1_000_000))).toMatch(
+  expect(told(having("consensus-five", 2_000_000, stand, 1_000_000))).toMatch(
     /^n\d was not elected: the others still follow n\d\.$/,
   );
 });
@@ -190,5 +171,5 @@ test("a leader that is suspended is replaced; a server that stands against one t
 test("a link that comes and goes: whether the leader has stayed", () => {
   const run = openRun("flapping-link", 1);
   run.advance(6_000_000, ALL);
-  expect(told(run)).toMatch(/^Done: flap n1 - n2 .*\. n1 is still the leader\.$/);
+  expect(told(run)).toMatch(/^The link n1-n2 began to go down and up\. n1 is still the leader\.$/);
 });
