@@ -169,6 +169,21 @@ const OF_LIVE_VARIABLES: readonly SeededBug[] = [
     ],
     seed: LIGHT_SEED,
   },
+  {
+    id: "tuning_gives_up",
+    component: "tuning coordinator",
+    description: "Once every candidate has failed in an outage, the search does not start again.",
+    invariant: "Lasting outage",
+    checker: "tuning_keeps_trying",
+    scenario: "platform",
+    // No batch is answered so soon.
+    parameters: { ...UNBATCHED, latencyObjectiveMs: 10 },
+    plan: [
+      ...["inference_timeout_ms", "inference_pool_size"].map((name) => `at 10 s: freeze ${name}`),
+      "at 100 s: heal every link",
+    ],
+    seed: LIGHT_SEED,
+  },
 ];
 
 export const TUNING_SEEDED_BUGS: readonly SeededBug[] = [

@@ -16,22 +16,29 @@ export const CONDITIONS = {
   slow: { traffic: 1, slowdown: 5 },
 };
 
-/** @type {(seed: number, set: readonly string[]) => Promise<Parameters<typeof openPlan>[0]>} */
-async function presetPlan(seed, set) {
+/** @type {(scenario: string, seed: number, set: readonly string[]) => Promise<Parameters<typeof openPlan>[0]>} */
+async function presetPlan(scenario, seed, set) {
   const values = new Map(Object.entries({ seed: String(seed), ...(set.length > 0 && { set: set.join() }) }));
-  const plan = await planOf({ positional: ["platform"], values, flags: new Set(["preset"]) });
+  const plan = await planOf({ positional: [scenario], values, flags: new Set(["preset"]) });
   if (!plan.ok) throw new Error(plan.error);
   return plan.value;
 }
 
 /**
- * `mabeam run platform --preset`, with steady traffic unless `set` is given. Only a run that tunes has its invariants checked.
+ * `mabeam run platform --preset`, or a scenario like it, with steady traffic unless `set` is given.
+ * Only a run that tunes has its invariants checked.
  *
- * @param {{ seed: number, isTuning: boolean, batchSize?: number | undefined, set?: readonly string[] }} options
+ * @param {{ scenario?: string | undefined, seed: number, isTuning: boolean, batchSize?: number | undefined, set?: readonly string[] }} options
  */
-export async function openLanding({ seed, isTuning, batchSize, set = ["trafficPattern=steady"] }) {
+export async function openLanding({
+  scenario = "platform",
+  seed,
+  isTuning,
+  batchSize,
+  set = ["trafficPattern=steady"],
+}) {
   await loadSimd();
-  const plan = await presetPlan(seed, [
+  const plan = await presetPlan(scenario, seed, [
     ...set,
     ...(isTuning ? [] : ["tuning=off"]),
     ...(batchSize === undefined ? [] : [`maxBatchSize=${batchSize}`]),

@@ -1,4 +1,5 @@
 // Sudden changes of the landing page's traffic, and how many requests may be late or fail in them.
+import { traffic } from "./days.mjs";
 
 /**
  * @typedef {object} SurgePlan
@@ -11,7 +12,7 @@
  */
 
 /** Steady traffic, and training that is cheap to simulate. */
-const LIGHT = [
+export const LIGHT = [
   "trafficPattern=steady",
   "examplesPerTask=16",
   "networkVariables=off",
@@ -21,9 +22,6 @@ const LIGHT = [
   "trialEveryTasks=1000",
   "taskEveryMs=1000",
 ];
-
-/** @type {(atS: number, perSecond: number) => string} */
-const traffic = (atS, perSecond) => `at ${atS} s: generate ${perSecond} inference requests per second`;
 
 /** @type {readonly SurgePlan[]} */
 export const SURGE_PLANS = [

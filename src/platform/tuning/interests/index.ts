@@ -1,7 +1,7 @@
 /** The agents' interests: who speaks for which, how a trial moves each, and the votes that follow. */
 
 export { effectsOf, isClearEffect, maySpill } from "./measure-effects.ts";
-export { hasMoved, isJudgedFor, nearsLimit, outcomeOf, positionsOf, trendsOf } from "./positions.ts";
+export { hasMoved, isJudgedFor, outcomeOf, positionsOf, trendsOf } from "./positions.ts";
 export { interpolatedLoss } from "./prior-losses.ts";
 export { effectText, levelText, metricText, stanceText } from "./stance-text.ts";
 export {

@@ -11,12 +11,10 @@ import {
 } from "../model/index.ts";
 import { isClearEffect } from "./measure-effects.ts";
 import { NOTHING_UNNOTICED, type Position, type TrialOutcome } from "./stances.ts";
-import { excessOverLimit, findInterest, interestStateOf, limitOf } from "./team.ts";
+import { findInterest, interestStateOf, limitOf } from "./team.ts";
 
 /** A veto needs little proof, so its loss informs later trials only from so many standard errors. */
 const VETOED_Z = 1.5;
-/** The share of its limit within which an interest is close to it. */
-const NEAR_LIMIT = 0.5;
 
 /** Whether the trial was judged by this interest's metric. One that names no interest was judged by its study's objective. */
 export function isJudgedFor(
@@ -58,21 +56,6 @@ export function trendsOf(tuning: Tuning, interest: Interest, from: Values, to: V
     );
     return signs.every((sign) => sign === signs[0]) ? (signs[0] ?? 0) : 0;
   });
-}
-
-/** Whether the move is known to harm the interest that is nearest to its limit, if that is close. */
-export function nearsLimit(loop: Loop, tuning: Tuning, agreed: Values, values: Values): boolean {
-  const last = tuning.trials.findLast(({ effects, isWide }) => effects !== undefined && isWide === undefined);
-  const [nearest] = loop.interests
-    .flatMap((interest) => {
-      const level = last?.effects?.[interest.id]?.[last.vote === "accepted" ? "candidate" : "current"];
-      return level === undefined
-        ? []
-        : { interest, excess: excessOverLimit(interest, limitOf(tuning, interest), level) };
-    })
-    .filter(({ excess }) => excess > -NEAR_LIMIT)
-    .toSorted((a, b) => b.excess - a.excess);
-  return nearest !== undefined && trendsOf(tuning, nearest.interest, agreed, values).includes(-1);
 }
 
 export function positionsOf(loop: Loop, tuning: Tuning, trial: Trial, effects: Effects): readonly Position[] {

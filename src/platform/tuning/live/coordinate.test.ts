@@ -25,7 +25,12 @@ test("the windows of another study's trial are no part of a node's past", () => 
     changes: [{ variable: "size", baseValue: 4, value: 8 }],
   };
   const view = { variables: { size: SIZE, pool: POOL }, [TUNING]: NO_TUNING };
-  const launch = stepTrial({ systemTimeUs: () => 10_000_000 }, LOOP, { view, trial, heard, waitedUs: 0 });
+  const launch = stepTrial({ systemTimeUs: () => 10_000_000, hasDefect: () => false }, LOOP, {
+    view,
+    trial,
+    heard,
+    waitedUs: 0,
+  });
   expect(launch.before.map(({ node }) => node)).toEqual([0, 2]);
 });
 
@@ -88,3 +93,19 @@ test.each([
     expect(command?.kind).toBe(starts ? "launch" : undefined);
   },
 );
+
+test("a return to the good values starts before the nodes of earlier trials have settled", () => {
+  const heard = [0, 7_000_000, 7_000_000].map((size, node) => ({
+    node,
+    windows: [{ startUs: 9_500_000, endUs: 10_000_000, point: { size: 8 }, changedUs: { size }, values: {} }],
+  }));
+  const changes = [{ variable: "size", baseValue: 8, value: 4 }];
+  const trial = { number: 1, study: "size", purpose: "search", startedUs: null, leased: [], changes };
+  const memory = { ...newMemory({ size: 8 }), settleUs: 9_000_000 };
+  const studies = { size: { ...studyOf(NO_TUNING, "size"), memory } };
+  const view = { variables: { size: SIZE }, [TUNING]: { ...NO_TUNING, studies } };
+  const ctx = { systemTimeUs: () => 10_000_000, draw: () => 1, hasDefect: () => false };
+  const situation = { view, trial: { ...trial, patienceUs: 9_000_000 }, heard, waitedUs: 0 };
+  const loop = { ...LOOP, nodes: 3, studies: [LOOP.studies[0]] };
+  expect(stepTrial(ctx, loop, situation)?.kind).toBe("launch");
+});

@@ -21,16 +21,20 @@ import { observationAt, pointOf, type Scene } from "./scene.ts";
 /** After so many joint trials from the same values, a linear model is taken not to fit. */
 const JOINT_TRIALS_MAX = 3;
 
-/** A gain that nobody opposed, and whose vote a change of conditions has prevented. It is tried again before anything new. */
+/** An unopposed gain in any interest's trial, whose vote a change of conditions has prevented. It is tried again before anything new. */
 export function interruptedGain({ speaker, history, agreed, sampler }: Scene): Values | undefined {
   if (speaker === undefined) return undefined;
   const isSuperseded = ({ number, changes }: Trial): boolean =>
     history.some((one) => one.number > number && one.effects && isSameChange(one.changes, changes));
+  const { interest } = speaker;
+  const isGain = (one: Trial): boolean =>
+    one.interest === interest.id
+      ? one.verdict === "better"
+      : one.interest !== undefined && hasMoved(one, interest) && Number(one.pooled?.gain) > 0;
   const won = history.findLast(
     (one) =>
-      one.verdict === "better" &&
+      isGain(one) &&
       one.proposal === null &&
-      one.interest === speaker.interest.id &&
       includesValues(agreed, valuesOf(one.changes, "baseValue")) &&
       !isSuperseded(one) &&
       !positionsOf(sampler.loop, sampler.view[TUNING], one, one.effects ?? {}).some(isOpposing),

@@ -87,6 +87,7 @@ test.each([
   ["at peak load avoids the way that has harmed it", 80, LOST, SPEAKER, [40], true],
   ["at peak load stops after a harmful candidate", 80, HARMED, SPEAKER, [], true],
   ["past its limit goes on at peak load", 80, HARMED, { ...SPEAKER, isPastLimit: true }, [40, 60], true],
+  ["above the load of a cure avoids the way that has harmed it", 40, LOST, SPEAKER, [40], true],
   ["under a lower load goes on in full steps", 800, HARMED, SPEAKER, [40, 60], false],
 ])("an interest %s", (_what, load, trial, speaker, sizes, hasHalfSteps) => {
   const { isOpen, isCautious } = landscapeOf(
@@ -105,15 +106,6 @@ test.each([
   expect(landscapeOf({ trials: [...flat, joint] }, { ...SPEAKER, hasLimit: true }).dimensions).toHaveLength(
     count,
   );
-});
-
-test.each([
-  [28, 80, 0],
-  [25, 80, 4],
-  [28, 20, 4],
-])("a miss since %i s of values that have cured a load of %i gets %i candidates", (sinceS, load, count) => {
-  const missed = { misses: { ...MILD, isSevere: true }, missedUs: sinceS * S };
-  expect(plannedSizes({ ...missed, cures: [{ load, values: { size: 50 } }] })).toHaveLength(count);
 });
 
 test.each([
@@ -168,6 +160,8 @@ function speakerOf(known, interests) {
 test.each([
   ["is tried first", wonFor(0.3, 0), 13],
   ["is left if another interest would oppose it", wonFor(0.3, -0.3), 75],
+  ["is tried first if another interest's trial found it", { ...wonFor(0.3, 0), interest: "cost" }, 13],
+  ["is left if it was only another interest's gain", { ...wonFor(0, 0.3), interest: "cost" }, 75],
   ["is left if it has had its vote", { ...wonFor(0.3, 0), proposal: 4 }, 75],
 ])("a winner from before a change of load %s", (_what, fields, size) => {
   const sampler = speakerOf({ trials: [trialOf(13, { ...fields, epoch: 0, basis: {} })] }, [SPEED, COST]);
@@ -220,16 +214,11 @@ test.each([
   expect(landscapeOf({ trials }, { ...SPEAKER, hasLimit: true }).dimensions).toHaveLength(count);
 });
 
-test.each([
-  ["wait in a surge", true, 10, false],
-  ["are tried once another repair has failed", true, 26, true],
-  ["are tried at once without a surge", false, 10, true],
-])("good values that near a limit %s", (_what, followsLoad, startedS, isTried) => {
-  const good = { values: { size: 13 }, missed: [] };
-  const trials = [trialOf(45, { ...wonFor(0, -0.3), verdict: "worse", startedUs: startedS * S })];
-  const missed = { misses: { ...MILD, isSevere: true, followsLoad }, missedUs: 25 * S };
-  const sampler = speakerOf({ ...missed, trials, goods: [good], previous: good }, [{ ...COST, limit: 101 }]);
-  expect(planLive(sampler, study, []).tryValues.size === 13).toBe(isTried);
+test("an overload tries values that cost an interest its reserve, because slower machines may need them", () => {
+  const trials = [trialOf(45, { ...wonFor(0, -0.3), verdict: "worse" })];
+  const missed = { misses: { ...MILD, isSevere: true, followsLoad: true }, missedUs: 25 * S };
+  const plan = planLive(speakerOf({ ...missed, trials }, [{ ...COST, limit: 101 }]), study, []);
+  expect([plan.tryValues, ...plan.further].map(({ size }) => size)).toEqual([80, 20, 40, 60]);
 });
 
 test.each([

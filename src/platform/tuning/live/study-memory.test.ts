@@ -1,9 +1,8 @@
 import { expect, test } from "vitest";
 import { newMemory } from "../memory/index.ts";
 import { NO_TUNING, studyOf, TUNING } from "../model/index.ts";
-import { LATENCY, roundsOf, STUDY, windowsOf } from "../testkit/index.ts";
+import { LATENCY, STUDY } from "../testkit/index.ts";
 import { applyAssessment, openSearch } from "./study-memory.ts";
-import { conclude } from "./verdicts.ts";
 
 const SIZE = { spec: { name: "size", type: "integer", initial: 2, min: 1, max: 32 }, value: 8, version: 2 };
 const MISSED = { slos: ["answered"], isSevere: false };
@@ -51,13 +50,10 @@ function assessed(draft, development, misses) {
   return draft.state[TUNING];
 }
 
-test.each([
-  [95, undefined],
-  [20, [{ size: 2 }]],
-])("in a surge, with an interest at %i that the good values harm, the way back is %j", (current, targets) => {
-  const effects = { cost: { gain: -0.5, error: 0.01, current } };
+test("in a surge, the good values are tried again even if they take an interest near its limit", () => {
+  const effects = { cost: { gain: -0.5, error: 0.01, current: 95 } };
   const { studies } = assessed(draftOf({}, [{ ...TRIAL, verdict: "worse", effects }]), "load", MISSED);
-  expect(studies.size.memory.regression?.targets).toEqual(targets);
+  expect(studies.size.memory.regression?.targets).toEqual([{ size: 2 }]);
 });
 
 test("a repair is not tried once the miss is over, whether it was asked for before or after that", () => {
@@ -73,38 +69,6 @@ test("a repair is not tried once the miss is over, whether it was asked for befo
   draft.loop.studies[0].constraints = STUDY.constraints;
   expect(ask()).toHaveLength(1);
 });
-
-test.each([
-  [0.85, 0.4, true, 0],
-  [0.85, 0.4, false, 1],
-  [0.85, -0.4, true, 1],
-  [0.05, 0.4, true, 1],
-])(
-  "bad events above %f, a gain of %f, a change in the outage (%s): %i failures",
-  (old, gain, hasChanged, count) => {
-    const readings = {
-      before: windowsOf(4, 100),
-      during: roundsOf(3, () => [60, 100]),
-      after: [],
-      stop: null,
-    };
-    const trial = {
-      ...TRIAL,
-      verdict: null,
-      proposal: null,
-      readings,
-      pooled: { gain },
-      leased: [0],
-      nodes: [],
-    };
-    const draft = draftOf({ misses: { ...MISSED, isSevere: true }, changedUs: Number(hasChanged) }, [trial]);
-    conclude(draft, trial, {
-      verdict: "harmful",
-      finding: { kind: "slo", old, next: 1, isElsewhere: false },
-    });
-    expect(draft.state[TUNING].studies.size.memory.failures).toHaveLength(count);
-  },
-);
 
 test.each([
   [600, null],

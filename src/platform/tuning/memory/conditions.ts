@@ -8,9 +8,9 @@ import {
   isAtOrBeyond,
   isOlderOutage,
   isSameLoad,
+  mayPassByItself,
   returnTarget,
 } from "./failures.ts";
-
 import {
   DELAY_MAX_US,
   HOLD_US,
@@ -24,8 +24,10 @@ import {
   withoutTarget,
 } from "./remember.ts";
 
-/** A miss that comes so soon after a new load is put down to it. */
+/** A miss that comes so soon after a rise of the load is put down to it. */
 const FOLLOWS_LOAD_US = 4_000_000;
+/** How long after a repair the windows still show the backlog of its outage. */
+const DRAINING_US = 1_000_000;
 /** A recovery that takes longer than this shows an effect that is slow. */
 const SLOW_RECOVERY_US = 3_500_000;
 /** A failure that is younger than this outlasts a new level, which it may have caused, and which may soon be over. */
@@ -47,15 +49,7 @@ function afterMiss(before: Memory, nowUs: number): Memory {
     regression: isWaiting ? before.regression : null,
   };
   if (missedWith === null || areSameValues(missedWith, values)) return memory;
-  // The load cannot explain a miss of values that have done well under it, so that miss may have passed by itself.
-  const hasCoped = memory.goods.some(
-    (one) =>
-      areSameValues(one.values, missedWith) &&
-      one.missed.length === 0 &&
-      one.load !== null &&
-      isSameLoad(one.load, load),
-  );
-  if (misses.followsLoad && hasCoped) return memory;
+  if (mayPassByItself(before, missedWith)) return memory;
   // A cure that had to be taken further had fallen short, and has done no harm of its own.
   const hasFallenShort = before.failures.some(
     (one) =>
@@ -65,18 +59,13 @@ function afterMiss(before: Memory, nowUs: number): Memory {
       isAtOrBeyond({ values: missedWith, from: one.values }, values),
   );
   const isLate = !misses.followsLoad && !isWaiting && misses.followsChange && !hasFallenShort;
-  // A candidate that failed on the way to the cure had not gone too far, and must not rule the cure out.
-  const failures = memory.failures.filter((one) => one.atUs < before.missedUs || !isAtOrBeyond(one, values));
-  const cured = withFailure(
-    { ...memory, failures },
-    {
-      values: missedWith,
-      from: values,
-      kind: isLate ? "late" : "overload",
-      atUs: nowUs,
-      ...(!misses.followsLoad && !hasFallenShort && { slos: misses.slos }),
-    },
-  );
+  const cured = withFailure(memory, {
+    values: missedWith,
+    from: values,
+    kind: isLate ? "late" : "overload",
+    atUs: nowUs,
+    ...(!misses.followsLoad && !hasFallenShort && { slos: misses.slos }),
+  });
   // A cure may cost some of the objective, which is no regression, unless tuning itself had caused the miss.
   const goods =
     isWaiting || isLate
@@ -186,8 +175,9 @@ function afterLoad(before: Memory, study: Study, assessment: Assessment, nowUs: 
   const holdUs = isBack
     ? Math.max(HOLD_US.first, Math.min(HOLD_US.max, awayUs + HOLD_US.margin))
     : before.holdUs;
-  // Harm that is slow to fade would mislead every trial, and the good values are as safe in a surge as they were before.
-  const isFading = awaitsRecovery(ended) && nowUs - ended.changedUs > SLOW_RECOVERY_US;
+  // An outage that is still fading after a return, or draining after its repair, would look like a new surge.
+  const isDraining = isOlderOutage(ended) && nowUs - ended.changedUs < DRAINING_US;
+  const isFading = isDraining || (awaitsRecovery(ended) && misses.isSevere);
   const isSurge = load > known && assessment.misses?.isSevere === true && !isFading;
   const mayHideHarm = before.changedUs !== 0 && isChangeRecent(before, nowUs) && known > 0;
   const memory: Memory = {
@@ -198,9 +188,9 @@ function afterLoad(before: Memory, study: Study, assessment: Assessment, nowUs: 
     // The window that has shown a surge is the only one that its trials can start from.
     quietUs: isSurge ? nowUs - 600_000 : nowUs,
     ...(isSurge && { regression: null }),
-    misses: isSurge ? NO_MISSES : { ...ended.misses, isSevere: false },
+    misses: isSurge ? NO_MISSES : { ...ended.misses, isSevere: isFading },
   };
-  return load > known ? withMisses(memory, assessment, true, nowUs) : memory;
+  return load > known && !isFading ? withMisses(memory, assessment, true, nowUs) : memory;
 }
 
 function afterLevel(memory: Memory, nowUs: number): Memory {
@@ -246,9 +236,9 @@ function afterProof(memory: Memory, { loss }: Assessment): Memory {
   };
 }
 
-function afterRecovery(before: Memory, { loss }: Assessment, followsLoad: boolean, nowUs: number): Memory {
+function afterRecovery(before: Memory, { loss }: Assessment, isNewLoad: boolean, nowUs: number): Memory {
   // A recovery that comes with a new load does not show how long a change takes.
-  const tookUs = followsLoad ? 0 : nowUs - before.changedUs;
+  const tookUs = isNewLoad ? 0 : nowUs - before.changedUs;
   const isSlow = tookUs > SLOW_RECOVERY_US;
   // Harm that is slow to come and quick to go leaves no settling time to learn. If it has missed an SLO, a lease could not end it in time.
   const failures = before.failures.map((one) =>
@@ -290,6 +280,14 @@ function afterFutileReturn(before: Memory, nowUs: number): Memory {
   };
 }
 
+/** An outage under a new load is a new problem. It ends the miss that an earlier change was repairing, and a rise ends the wait for a recovery. */
+function beforeOutage(memory: Memory, { cause, sinceUs }: Study, isRise: boolean): Memory {
+  const { misses, missedUs, changedUs } = memory;
+  if (awaitsRecovery(memory)) return isRise ? { ...memory, regression: null } : memory;
+  const isNew = cause === "load" && !misses.isSevere && missedUs < Math.min(changedUs, sinceUs);
+  return isNew ? { ...memory, misses: NO_MISSES, missedWith: null } : memory;
+}
+
 /** The memory after the coordinator has reported this development. */
 export function afterDevelopment(
   before: Memory,
@@ -302,8 +300,11 @@ export function afterDevelopment(
   if (development === "load_measured") return withLoad(before, assessment);
   if (development === "eased") return { ...before, misses: { ...before.misses, isSevere: false } };
   if (development === "changed") return before;
-  const followsLoad = study.cause === "load" && nowUs - study.sinceUs < FOLLOWS_LOAD_US;
-  const memory = withMisses(before, assessment, followsLoad && before.misses.slos.length === 0, nowUs);
+  const isNewLoad = study.cause === "load" && nowUs - study.sinceUs < FOLLOWS_LOAD_US;
+  const isRise = before.rise !== undefined && nowUs - before.rise.atUs < FOLLOWS_LOAD_US;
+  const past =
+    development === "missed" && assessment.misses?.isSevere ? beforeOutage(before, study, isRise) : before;
+  const memory = withMisses(past, assessment, isRise && past.misses.slos.length === 0, nowUs);
   switch (development) {
     case "baseline":
       return afterBaseline(memory, assessment);
@@ -324,18 +325,16 @@ export function afterDevelopment(
     case "level":
       return afterLevel(memory, nowUs);
     case "recovered":
-      return afterRecovery({ ...memory, misses: before.misses }, assessment, followsLoad, nowUs);
+      return afterRecovery({ ...memory, misses: before.misses }, assessment, isNewLoad, nowUs);
     case "not_recovered":
       return afterFutileReturn(memory, nowUs);
     case "proven":
       return afterProof(memory, assessment);
-    case "aged":
-      return {
-        ...memory,
-        baseline: null,
-        visits: [],
-        failures: memory.failures.filter(({ atUs }) => atUs > study.sinceUs),
-      };
+    case "aged": {
+      const { clusterWin: _outdated, ...kept } = memory;
+      const failures = memory.failures.filter(({ atUs }) => atUs > study.sinceUs && !memory.misses.isSevere);
+      return { ...kept, baseline: null, visits: [], failures };
+    }
     default:
       return memory;
   }

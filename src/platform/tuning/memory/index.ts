@@ -1,7 +1,7 @@
 /** What a live study remembers: failures, good values, cures, and how slowly its changes show. */
 
 export { afterDevelopment, isNewlySevere } from "./conditions.ts";
-export { mayMissBeOver, newsOf, settledReadings, settleUsOf, type Watch } from "./developments.ts";
+export { mayMissPass, newsOf, settledReadings, settleUsOf, type Watch } from "./developments.ts";
 export {
   areSameValues,
   awaitsRecovery,
@@ -27,7 +27,6 @@ export {
   afterChange,
   afterTrial,
   followsRise,
-  isChangeRecent,
   newMemory,
   withRise,
   withSettling,

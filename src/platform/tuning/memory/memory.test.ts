@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ANSWERED, roundsOf, STUDY, windowsOf } from "../testkit/index.ts";
 import { afterDevelopment } from "./conditions.ts";
-import { newsOf } from "./developments.ts";
+import { mayMissPass, newsOf } from "./developments.ts";
 import {
   awaitsRecovery,
   failuresNow,
@@ -11,7 +11,7 @@ import {
   slosAtRisk,
   weakNodeFor,
 } from "./failures.ts";
-import { afterChange, afterTrial, newMemory } from "./remember.ts";
+import { afterChange, afterTrial, newMemory, withRise } from "./remember.ts";
 
 const S = 1_000_000;
 const SEVERE = { slos: ["answered"], isSevere: true };
@@ -23,7 +23,7 @@ const trialOf = (baseValue, value, fields) => ({
   ...fields,
 });
 
-function told(memory, atS, development, fields = {}) {
+function told(memory, atS, development, fields = {}, study = {}) {
   const assessment = {
     loss: lossOf(100),
     excess: 0,
@@ -34,7 +34,7 @@ function told(memory, atS, development, fields = {}) {
   };
   return afterDevelopment(
     memory,
-    { load: memory.load, observations: [], sinceUs: 0 },
+    { load: memory.load, observations: [], sinceUs: 0, ...study },
     { development, assessment },
     atS * S,
   );
@@ -75,7 +75,7 @@ test("a cure is remembered for its load, held after it, and recalled when it ret
   expect(calm.holdUntilUs).toBe(45 * S);
   expect(isRuledOut(calm, { size: 4 })).toBe(false);
   const recalledAt = (load) => recalledCure(surge(changed(calm, 48, 4), 60, load));
-  expect([400, 800, 2_000].map(recalledAt)).toEqual([{ size: 16 }, { size: 16 }, undefined]);
+  expect([300, 400, 800, 2_000].map((load) => recalledAt(load)?.size)).toEqual([undefined, 16, 16, 16]);
 });
 
 test("late harm leads back past values that did well only briefly, and its delay is learnt", () => {
@@ -109,6 +109,30 @@ test("a miss long after a change leads first to the last values that had proved 
   expect(missed.regression.targets).toEqual([{ size: 16 }, { size: 4 }]);
 });
 
+/** What the coordinator has in hand at 20 s, with eight windows at this level. */
+function watchOf(memory, level) {
+  const readings = windowsOf(8, level).map((one) => ({
+    ...one,
+    point: memory.values,
+    agoUs: 4.5 * S - one.endUs,
+  }));
+  const known = { epoch: 1, sinceUs: 0, load: 80, observations: [] };
+  const times = { triedUs: 15 * S, nowUs: 20 * S };
+  return {
+    study: STUDY,
+    slos: [ANSWERED],
+    known,
+    memory,
+    agreed: memory.values,
+    readings,
+    hasSearched: true,
+    ...times,
+  };
+}
+
+const developmentIn = (memory, level, fields = {}) =>
+  newsOf({ ...watchOf(memory, level), ...fields })?.development;
+
 const CHANGED = told(changed(START, 5, 16), 9, "baseline", { loss: lossOf(50) });
 
 const returnedWith = (patienceS) => ({
@@ -126,14 +150,7 @@ test.each([
   ["a worse level soon after a change", CHANGED, 80, "regressed"],
   ["harm that came with a slight rise of the load", afterRise(60, 150), 150, "regressed"],
   ["a worse level that a rise of the load explains", afterRise(20, 150), 150, undefined],
-  ["an outage in which the good values are untried", OUTAGE, { ms: 300, bad: 30 }, "regressed"],
-  [
-    "an outage that they have not ended",
-    OUTAGE,
-    { ms: 300, bad: 30 },
-    undefined,
-    [{ values: { size: 4 }, excess: 1 }],
-  ],
+  ["an outage that the good values have not ended", OUTAGE, { ms: 300, bad: 30 }, undefined],
   [
     "an outage that is older than the change",
     { ...OUTAGE, missedUs: 4 * S },
@@ -147,20 +164,8 @@ test.each([
     "level",
   ],
   ["a better level soon after a change", CHANGED, 30, "level"],
-])("the coordinator sees %s", (_what, memory, level, expected, observations = []) => {
-  const readings = windowsOf(8, level).map((one) => ({
-    ...one,
-    point: memory.values,
-    agoUs: 4.5 * S - one.endUs,
-  }));
-  const watch = {
-    study: STUDY,
-    slos: [ANSWERED],
-    known: { epoch: 1, sinceUs: 0, load: 80, observations },
-    memory,
-    agreed: memory.values,
-  };
-  expect(newsOf({ ...watch, readings, hasSearched: true, nowUs: 20 * S })?.development).toBe(expected);
+])("the coordinator sees %s", (_what, memory, level, expected) => {
+  expect(developmentIn(memory, level)).toBe(expected);
 });
 
 const UNNAMED_LOAD = { ...STUDY, load: null };
@@ -305,9 +310,12 @@ test.each([
 });
 
 test("a miss that outlasts its spike does not rule out the values that did well before it", () => {
-  const spike = told(START, 10, "load", { load: 800, misses: SEVERE });
-  const over = told(changed(told(spike, 12, "load", { load: 80, misses: SEVERE }), 13, 16), 16, "met");
-  expect([isRuledOut(over, { size: 4 }), over.cures]).toEqual([false, []]);
+  const spike = told(told(START, 10, "load", { load: 800, misses: SEVERE }), 12, "load", {
+    load: 80,
+    misses: SEVERE,
+  });
+  const over = told(changed(told(spike, 12.5, "missed", { misses: SEVERE }), 13, 16), 16, "met");
+  expect([isRuledOut(over, { size: 4 }), over.cures, over.goods[0].values]).toEqual([false, [], { size: 4 }]);
 });
 
 test("an outage soon after the cure of a mild miss leads back to the values from before it", () => {
@@ -394,4 +402,62 @@ test.each([
   const trial = trialOf(4, 5, { verdict: "harmful", finding: { kind: "slo", slo: "other" } });
   const memory = { ...afterTrial(START, trial, 5 * S), misses, missedUs: missedS * S };
   expect(isRuledOut(memory, { size: 8 })).toBe(isOut);
+});
+
+/** The load changes, and most nodes miss the objective a second later. */
+function outageAfterLoad(memory, atS, load) {
+  const loaded = withRise(told(memory, atS, "load", { load, misses: null }), memory.load, atS * S);
+  return told(loaded, atS + 1, "missed", { misses: SEVERE }, { cause: "load", sinceUs: atS * S });
+}
+
+test.each([
+  [800, true],
+  [20, false],
+])("a load that goes from 80 to %i explains the next miss: %s", (load, expected) => {
+  expect(outageAfterLoad(START, 10, load).misses.followsLoad).toBe(expected);
+});
+
+const SURGE = told(START, 10, "load", { load: 800, misses: SEVERE });
+
+test("an outage under a new load is a new miss, although the end of the last one was never seen", () => {
+  const failed = afterTrial(SURGE, trialOf(4, 2, { verdict: "harmful", finding: { kind: "slo" } }), 11 * S);
+  const slow = outageAfterLoad(changed(failed, 12, 16), 15, 200);
+  expect([slow.missedUs, slow.misses.followsLoad, failuresNow(slow)]).toEqual([16 * S, false, []]);
+});
+
+test("a cure is remembered although the load rises while its backlog drains", () => {
+  const draining = told(changed(SURGE, 12, 16), 12, "load", { load: 1_200, misses: SEVERE });
+  expect(told(draining, 14, "met").cures).toEqual([{ load: 1_200, values: { size: 16 } }]);
+});
+
+test("a surge ends the wait for a recovery", () => {
+  const regression = { targets: [{ size: 4 }], isReturning: true, delayUs: 30 * S, patienceUs: 30 * S };
+  const waiting = changed({ ...CHANGED, regression }, 20, 4);
+  expect([waiting, outageAfterLoad(waiting, 25, 800)].map(awaitsRecovery)).toEqual([true, false]);
+  expect(developmentIn(waiting, { ms: 300, bad: 30 })).toBe("missed");
+});
+
+test.each([
+  ["starts again after 10 s without a trial", 36, 9, "aged"],
+  ["waits after a recent trial", 36, 15, "baseline"],
+  ["rests if few requests are bad", 12, 9, "baseline"],
+])("the search in an outage %s", (_what, bad, triedS, expected) => {
+  const memory = { ...START, baseline: null, misses: SEVERE, missedUs: 5 * S };
+  expect(developmentIn(memory, { ms: 300, bad }, { triedUs: triedS * S })).toBe(expected);
+});
+
+test("a search that starts again in an outage rules nothing out", () => {
+  const failed = afterTrial(SURGE, trialOf(4, 8, { verdict: "harmful", finding: { kind: "slo" } }), 11 * S);
+  const again = told(failed, 30, "aged", { misses: SEVERE });
+  expect([failed, again].map((memory) => isRuledOut(memory, { size: 8 }))).toEqual([true, false]);
+});
+
+test.each([
+  ["starts at once in an outage", 36, 19.9, false],
+  ["leaves a smaller miss time to pass", 12, 19.9, true],
+  ["starts if that miss lasts", 12, 18, false],
+  ["waits once the miss is in doubt", 0, 18, true],
+])("a wide trial %s", (_what, bad, missedS, waits) => {
+  const memory = { ...START, misses: SEVERE, missedUs: missedS * S };
+  expect(mayMissPass(watchOf(memory, { ms: 300, bad }))).toBe(waits);
 });

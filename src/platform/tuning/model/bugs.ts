@@ -26,6 +26,7 @@ export const TUNING_BUGS = {
   ignoresOtherNodes: "tuning_ignores_other_nodes",
   countsEarlierRequests: "tuning_counts_earlier_requests",
   repeatsLosers: "tuning_repeats_losers",
+  givesUp: "tuning_gives_up",
   /** No scenario of the catalog has a warm-up, coupled settings or silent losses, so a test shows these three with features of its own. */
   judgesWarmUp: "tuning_judges_warm_up",
   forgetsDirection: "tuning_forgets_direction",

@@ -2,6 +2,7 @@
 import { advice } from "./advice.mjs";
 import { changingLoad } from "./changing-load.mjs";
 import { control } from "./control.mjs";
+import { drawnDays, givenDay } from "./days.mjs";
 import { faults } from "./faults.mjs";
 import { generated } from "./generated.mjs";
 import { generatedInterests } from "./generated-interests.mjs";
@@ -42,6 +43,8 @@ export const ROWS = [
   changingLoad,
   faults,
   surges,
+  givenDay,
+  drawnDays,
   interests,
   visitor,
   generated,

@@ -20,6 +20,7 @@ import {
   stopsHarmEarly,
   trialOnMinority,
 } from "./live-trials.ts";
+import { keepsTrying } from "./outages.ts";
 import { avoidsKnownHarm, changeIsWatched, restoresModel, rollbackHasControl } from "./probation.ts";
 import { searchLearns } from "./search.ts";
 
@@ -48,5 +49,6 @@ export const TUNING_CHECKERS: readonly Checker[] = [
   winHidesNoHarm,
   judgesLastingEffect,
   searchLearns,
+  keepsTrying,
   ordersTakeEffect,
 ];
