@@ -18,14 +18,10 @@ import {
   TUNING_BUGS,
 } from "../../../tuning/model/index.ts";
 
-/** A winner on all nodes keeps the rest of its lease for the vote, because a moment on the old values could restart the outage. */
-function awaitsVote(view: LoopView, { isClusterWide, verdict, basis, leaseUntilUs }: Trial): boolean {
-  return (
-    isClusterWide === true &&
-    verdict === "better" &&
-    areCurrent(view, basis) &&
-    view[TUNING].nowUs < leaseUntilUs
-  );
+/** A winner in an outage keeps the rest of its lease for the vote, because a moment on the old values would fill the queues again. */
+function awaitsVote(view: LoopView, { isWide, verdict, basis, leaseUntilUs }: Trial): boolean {
+  const isWinner = isWide === true && verdict === "better";
+  return isWinner && areCurrent(view, basis) && view[TUNING].nowUs < leaseUntilUs;
 }
 
 function leasedTrial(ctx: Context, view: LoopView): Trial | undefined {
