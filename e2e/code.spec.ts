@@ -91,7 +91,7 @@ test("a policy and an objective run on their pages, and a built-in scenario leav
   await expect
     .poll(() => inPage(page, "runStore.getState().assigns.roadmap?.report.rows.length"))
     .toBeGreaterThan(0);
-  for (const view of ["consensus", "sequence", "density", "coordination", "events"])
+  for (const view of ["decision-log", "sequence", "processes", "coordination", "events"])
     expect(
       await inPage(page, `client.mount({ view: "${view}", params: { level: "novice" } })`),
     ).toMatchObject({ ok: true });

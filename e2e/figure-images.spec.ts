@@ -173,13 +173,12 @@ for (const [half, theme] of (["light", "dark"] as const).entries())
     expect(compared).toBeGreaterThan(5);
   });
 
-test("charts and canvases can be saved too, and a page without a figure says so", async ({ page }) => {
+test("charts can be saved too, and a page without a figure says so", async ({ page }) => {
   await openPaused(page, "#/run/learning-cluster?lens=telemetry&seed=7&t=3");
   const chart = page.locator("figure.chart:has(.recharts-wrapper)");
   await expect(chart.nth(1)).toBeVisible();
   const label = (await chart.first().getAttribute("aria-label")) ?? "";
   const svg = (await save(page, "SVG", label)).toString();
-  const files = [svg];
   expect(svg).toContain(`>${label}</text>`);
   for (const text of await chart.first().locator("svg text").allTextContents()) expect(svg).toContain(text);
   await chooseFromMenu(page, "Share", /^PNG/);
@@ -189,18 +188,10 @@ test("charts and canvases can be saved too, and a page without a figure says so"
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Share" })).toBeFocused();
 
-  for (const lens of ["density"]) {
-    await inPage(page, `uiStore.setState({ lens: "${lens}" })`);
-    await expect(page.locator(`.${lens}-frame canvas`)).toBeVisible();
-    await advance(page, 0.1);
-    files.push((await save(page, "SVG", "")).toString());
-  }
-  for (const file of files) {
-    const [librsvg, resvg] = [render(file, "librsvg"), render(file, "resvg")];
-    const whole = { x: 0, y: 0, width: resvg.width, height: resvg.height };
-    expect(inkOf(resvg, whole)).toBeGreaterThan(1_000);
-    expect(mismatch(librsvg, resvg, whole)).toBeLessThan(MISMATCH_MAX);
-  }
+  const [librsvg, resvg] = [render(svg, "librsvg"), render(svg, "resvg")];
+  const whole = { x: 0, y: 0, width: resvg.width, height: resvg.height };
+  expect(inkOf(resvg, whole)).toBeGreaterThan(1_000);
+  expect(mismatch(librsvg, resvg, whole)).toBeLessThan(MISMATCH_MAX);
 
   await inPage(page, `uiStore.setState({ lens: "processes" })`);
   await expect(page.getByRole("grid")).toBeVisible();

@@ -1,7 +1,7 @@
 // Keyboard-only use of every page: Tab enters it, arrows move, Enter opens, and a list or table offers the same content.
 
 import { expect, type Locator, type Page } from "playwright/test";
-import { inPage, openPage, waitForRun } from "./page.ts";
+import { openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 
 /** Exceeds the number of tab stops on a page, so an element not focused after this many presses is unreachable. */
@@ -78,11 +78,9 @@ test("supervision, processes and events are lists already: arrows move, Enter op
   await tabTo(page, page.getByRole("button", { name: "State", exact: true }));
   await press(page, "Enter");
   await opened(page, /<n\d\.\d+>/);
-  await tabTo(page, page.getByLabel("View", { exact: true }));
-  await press(page, "End");
-  await tabTo(page, page.getByRole("treegrid").getByRole("row"));
-  await press(page, "ArrowDown", "ArrowDown", "Enter");
-  await opened(page, /<n\d\.\d+>|Node n\d/);
+  await tabTo(page, page.getByRole("button", { name: "Details", exact: true }));
+  await press(page, "Enter");
+  await tabTo(page, page.getByLabel("Exit reason"));
   await enter(page, "3");
   await tabTo(page, page.getByRole("grid", { name: "Processes" }));
   await press(page, "ArrowDown", "ArrowDown", "Enter");
@@ -91,26 +89,6 @@ test("supervision, processes and events are lists already: arrows move, Enter op
   await tabTo(page, page.getByRole("grid", { name: "Events, newest first" }));
   await press(page, "ArrowDown", "Enter");
   await expect(page.getByRole("complementary", { name: "Why it happened" })).toBeVisible();
-});
-
-// million.spec.ts covers keyboard navigation from a million processes down to one.
-test("pictures: consensus and density are walked in, and have tables", async ({ page }) => {
-  await openAtRest(page, "learning-cluster", 4);
-  for (const [key, picture, button, table] of [
-    ["9", "Server logs", "Tables", page.getByRole("region", { name: "Entries" })],
-    ["7", "Process map", "Table", page.getByRole("region", { name: "Process map as tables" })],
-  ] as const) {
-    await enter(page, key);
-    await tabTo(page, page.getByRole("application", { name: picture }));
-    const selection = () => inPage(page, "uiStore.getState().selection");
-    const before = await selection();
-    await press(page, "End", "ArrowLeft", "Enter");
-    if (key !== "7") await expect.poll(selection, `${picture}: something is selected`).not.toBe(before);
-    await enter(page, key);
-    await tabTo(page, page.getByRole("button", { name: button, exact: true }));
-    await press(page, "Enter");
-    await expect(table).toBeVisible();
-  }
 });
 
 test("variables are read at a moment, and telemetry's charts by samples and as a table", async ({ page }) => {

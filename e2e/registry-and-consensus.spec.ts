@@ -10,7 +10,12 @@ import { advance, advanceUntil, openPaused, pressToPlay } from "./virtual-time.t
 
 const cards = (page: Page) => page.getByRole("list", { name: "What happened" });
 const button = (page: Page, name: string | RegExp) => page.getByRole("main").getByRole("button", { name });
-const lookups = (page: Page) => page.getByRole("region", { name: /^Look up/ }).getByRole("definition");
+const lookups = (page: Page) =>
+  page
+    .getByRole("region", { name: /^Look up/ })
+    .getByRole("listitem")
+    .first()
+    .getByRole("definition");
 
 test("a killed agent is found again, and a vote survives its leader", { tag: "@gate" }, async ({ page }) => {
   await openPaused(page, "");
@@ -31,21 +36,20 @@ test("a killed agent is found again, and a vote survives its leader", { tag: "@g
   await advance(page, 1);
   await pressToPlay(button(page, "Crash the leader"));
   await advanceUntil(cards(page), { text: "The vote survived." });
-  await expect(page.locator(".log-table [data-followed=true] .log-copy").first()).toHaveText(/^Propose \w/);
+  await expect(page.locator(".decision-log [data-tone=vote]").first()).toHaveText(/^Propose\w/);
   await pressToPlay(button(page, "Cut off the leader"));
   await advanceUntil(cards(page), { text: "could not commit" });
+  await advanceUntil(cards(page), { text: "Your proposal went to the new leader, and the agents" });
   await pressToPlay(button(page, "Heal the network"));
   await advanceUntil(cards(page), { text: "overwritten" });
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
 
-  const followed = page.locator(".log-table [data-followed=true] button").first();
-  const label = (await followed.textContent()) ?? "";
-  await followed.press("Enter");
+  const proposal = button(page, /^Propose /).last();
+  const name = (await proposal.locator("title").textContent()) ?? "";
+  await proposal.press("Enter");
   await button(page, "Raft entry").press("Enter");
-  await expect(followed).toHaveText(label);
+  await expect(button(page, name)).toBeVisible();
   await expect(page).toHaveURL(/proposal/);
-  await button(page, "Show every entry").press("Enter");
-  await expect(page.getByRole("main", { name: "Replication page" })).toBeVisible();
 });
 
 test("a user's Elixir project has lanes in its sandbox", async ({ page }, info) => {

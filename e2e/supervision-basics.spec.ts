@@ -2,7 +2,7 @@
 
 import { expect } from "playwright/test";
 import { axeFindings } from "./axe.ts";
-import { openPage } from "./page.ts";
+import { inPage, openPage } from "./page.ts";
 import { test } from "./test.ts";
 import { openPaused, seek } from "./virtual-time.ts";
 
@@ -45,20 +45,35 @@ test("the inspector of a supervisor leads to its children", async ({ page }) => 
   await expect(inspector.getByRole("heading", { level: 2 })).toHaveText("one_for_all");
 });
 
-test("beside the inspector, the tree still shows the names of the cluster whole", async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await openPage(page, "#/run/learning-cluster?t=1&lens=supervision");
-  await page.getByLabel("View", { exact: true }).selectOption("Table");
-  const name = page.locator(".tree-label", { hasText: /^process_registry$/ }).first();
-  await name.click();
-  await expect(page.getByRole("complementary", { name: "Inspector" })).toContainText("process_registry");
-  await expect.poll(() => name.evaluate((label) => label.scrollWidth - label.clientWidth)).toBe(0);
+test("the tree opens on an ordinary worker, and the Registry card breaks no name or pid", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPaused(page, "#/run/platform?t=1.5&lens=supervision");
+  await expect(page.locator(".process-tree")).toContainText("foundation would start telemetry again.");
+  await inPage(page, `session.act({ kind: "kill_process", target: "n1:placement_sup", reason: "kill" })`);
+  await seek(page, 2.5);
+  const words = page.getByRole("region", { name: "Registry" }).locator("b, dd");
+  await expect(words.first()).toHaveText("placement_sup");
+  const lineCounts = await words.evaluateAll((all) =>
+    all.map((word) => {
+      const range = document.createRange();
+      range.selectNodeContents(word);
+      return range.getClientRects().length;
+    }),
+  );
+  expect(new Set(lineCounts)).toEqual(new Set([1]));
 });
 
 test("an agent's exit signal and restart are arrows between the processes that the cards name", async ({
   page,
 }) => {
   await openPaused(page, "#/run/platform?v=7&t=3&lens=supervision");
+  const pid = await inPage(
+    page,
+    `runStore.getState().assigns.supervision.order.map((id) => window.mabeam.runStore.getState().assigns.supervision.rows[id]).find((row) => row.label === "agent_01").pid`,
+  );
+  await inPage(page, `uiStore.setState({ selection: "${pid}", inspectorOpen: false })`);
   const tree = page.locator(".process-tree");
   await expect(tree).toContainText("distributed_supervisor would start agent_01 again.");
   await expect(tree.getByRole("treeitem", { name: /^flagged_servers/ })).toHaveCount(0);

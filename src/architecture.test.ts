@@ -35,7 +35,15 @@ const belowCli = [
 ];
 /** A standalone scenario has the shape and the rules of a feature. */
 const topic = "(features|scenarios/[^/]+)/[^/]+";
-const screen = ["qr", "react", "react-aria-components", "react-dom", "recharts", "zustand"];
+const screen = [
+  "@tanstack/react-virtual",
+  "qr",
+  "react",
+  "react-aria-components",
+  "react-dom",
+  "recharts",
+  "zustand",
+];
 
 const pageView = [...models, "feature", "catalog", "host", "shared view"];
 const pageUi = [...pageView, "web", "storage", "elixir files"];

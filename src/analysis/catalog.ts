@@ -75,8 +75,6 @@ export interface PageEntry {
   readonly unlistedIn?: readonly string[];
   /** It has no tab in a run that lists this other page. */
   readonly replacedBy?: string;
-  /** It has a tab only in a run with at least so many processes. */
-  readonly processesMin?: number;
 }
 
 /** Plain data only: the catalog loads every manifest, and the first load holds their outlines. */

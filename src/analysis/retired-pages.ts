@@ -8,6 +8,8 @@
 export const RETIRED_PAGES: ReadonlyMap<string, string> = new Map([
   // The Space-time canvas.
   ["spacetime", "sequence"],
+  // The Replication tab.
+  ["consensus", "decision-log"],
   // The process map.
   ["density", "processes"],
   // The feature still runs, and Events and Telemetry tell what it does.

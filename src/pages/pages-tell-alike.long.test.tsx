@@ -45,7 +45,7 @@ async function openLanding(atUs: number) {
 
 const PAGES = ["coordination", "agents", "serving"];
 /** These later tabs name lost nodes, but tell no incident. */
-const NODE_TABS = ["services", "cluster", "consensus"];
+const NODE_TABS = ["services", "cluster"];
 
 test("pages without cards state the present harm and lost nodes, each once", async () => {
   const { session, seek, run, open, expectOnEveryPage } = await openLanding(3_500_000);
@@ -77,8 +77,8 @@ test("pages without cards state the present harm and lost nodes, each once", asy
   await session.act({ kind: "crash_node", target: "n2" });
   await seek(17_500_000);
   await expectOnEveryPage([...PAGES, ...NODE_TABS], /n2 is (still )?down/);
-  await open("consensus");
-  expect(banner().text).not.toContain("behind");
+  await open("decision-log");
+  expect(textOf(".decision-log figcaption")).toContain("n2: crashed");
   await open("supervision");
   expect(textOf(".story-cards")).toContain("n2");
   fireEvent.change(screen.getByLabelText("View"), { target: { value: "restart" } });
@@ -103,8 +103,8 @@ test("a partition and a lost quorum read alike on every page", async () => {
     /The distributed supervisor restarted 4 processes on n\d.* at \d\.\d\d s\./,
   );
 
-  await open("consensus");
-  expect(textOf(".term-strip")).toMatch(/no heartbeat \d+ ms/);
+  await open("decision-log");
+  expect(textOf(".decision-log figcaption")).toMatch(/n1: cut off.* n2: cut off/);
   const elected = run()
     .domain.withArchive()
     .findLast(({ name }) => name === "raft.leader_elected");

@@ -214,7 +214,8 @@ export function forecastHeadline(full: Telling, subject = firstOf(full).name): r
   const failure = failedRestartIn(telling.exits);
   const why = failure?.holder?.isOld ? `, because the old ${failure.holder.name} still holds its name` : "";
   const escalation = top === undefined ? "" : `${top.name} exceeds its restart limit${why}. `;
-  return [`If ${subject} crashes, ${stops}`, `${escalation}${returnsText(telling)}`];
+  const verb = decideRestart("transient", firstOf(telling).reason) === "restart" ? "crashes" : "exits";
+  return [`If ${subject} ${verb}, ${stops}`, `${escalation}${returnsText(telling)}`];
 }
 
 function returnsText(telling: Telling): string {
@@ -242,14 +243,27 @@ function returnsText(telling: Telling): string {
   return `${inShort(lost)} ${lost.length === 1 ? "stays" : "stay"} down.`;
 }
 
+/** A registered name that a crash left without a holder. */
+export interface NameGap {
+  readonly name: string;
+  /** The process that lost it. */
+  readonly pid: Pid;
+  /** When it was registered again; null until then. */
+  readonly backUs: number | null;
+  /** Its longest time without a holder, once that is over. */
+  readonly lengthUs: number;
+}
+
 interface Circumstances {
+  /** The one that ends last comes first. */
+  readonly gaps?: readonly NameGap[];
   readonly isByUser: boolean;
   /** Whether what is not back by now is not about to come back. */
   readonly isSettled: boolean;
 }
 
 /** Problem, response and result, as far as they are known. */
-export function crashCards(full: Telling, { isByUser, isSettled }: Circumstances): CrashCard[] {
+export function crashCards(full: Telling, { isByUser, isSettled, gaps = [] }: Circumstances): CrashCard[] {
   const telling = withWholeRegistries(full);
   const { exits, nameOf, reasonText } = telling;
   const { name, reason, cause, by } = firstOf(telling);
@@ -266,7 +280,7 @@ export function crashCards(full: Telling, { isByUser, isSettled }: Circumstances
   return [
     { tone: "problem", title, ...((isOver || exits.length > 1 || reason !== "killed") && { detail }) },
     ...(response ? [{ tone: "response" as const, ...response }] : []),
-    ...(isOver && !isTruncated(telling) ? [resultCard(telling)] : []),
+    ...(isOver && !isTruncated(telling) ? [resultCard(telling, gaps)] : []),
   ];
 }
 
@@ -298,7 +312,7 @@ function responseCard(telling: Telling, isSettled: boolean): Omit<CrashCard, "to
   if (successor?.budget !== undefined)
     return {
       title: `${nameOf(successor.by)} restarted it.`,
-      detail: RULES[spec?.strategy ?? ""] ?? alone,
+      detail: `${firstOf(telling).failedRestart ? "An earlier attempt failed. " : ""}${RULES[spec?.strategy ?? ""] ?? alone}`,
     };
   if (successor !== undefined && !successor.isRefill)
     return { title: `${nameOf(successor.by)} started it again.` };
@@ -317,14 +331,28 @@ function responseCard(telling: Telling, isSettled: boolean): Omit<CrashCard, "to
     : undefined;
 }
 
-function resultCard(telling: Telling): CrashCard {
+function describeMissingNames(gaps: readonly NameGap[]): CrashCard | undefined {
+  const names = [...new Set(gaps.flatMap(({ name, backUs }) => (backUs === null ? name : [])))];
+  if (names.length === 0) return undefined;
+  return {
+    tone: "warning",
+    title: `A lookup does not find ${names.length > 2 ? pluralize(names.length, "name") : names.join(" or ")}.`,
+    detail: "The processes are back, but the registry lost its table.",
+  };
+}
+
+function resultCard(telling: Telling, gaps: readonly NameGap[]): CrashCard {
   const { exits } = telling;
   const first = firstOf(telling);
   const lost = exits.filter(isLost);
   const refill = refillText(exits, ["was", "were"]);
   if (lost.length === 0) {
+    const missing = describeMissingNames(gaps);
+    if (missing !== undefined) return missing;
+    const [gap] = gaps;
     const backUs =
-      exits.reduce((last, { successor }) => Math.max(last, successor?.atUs ?? 0), 0) - first.atUs;
+      exits.reduce((last, { successor }) => Math.max(last, successor?.atUs ?? 0), gap?.backUs ?? 0) -
+      first.atUs;
     const when = backUs === 0 ? "at once" : `in ${formatNumber(backUs, "µs")}`;
     if (refill !== undefined)
       return { tone: "good", title: `${capitalized(refill)}.`, detail: `Recovered ${when}.` };
@@ -332,9 +360,11 @@ function resultCard(telling: Telling): CrashCard {
       tone: "good",
       title: `${exits.length === 1 ? "Back" : "All back"} ${when}.`,
       detail:
-        first.address === undefined
-          ? "The new process has another pid."
-          : "The same name leads to the new process.",
+        gap !== undefined && gap.pid !== first.pid && gap.lengthUs > 0
+          ? `The name ${gap.name} had no holder for ${formatNumber(gap.lengthUs, "µs")}.`
+          : first.address === undefined
+            ? "The new process has another pid."
+            : "The same name leads to the new process.",
     };
   }
   const exited = new Set(exits.map(({ pid }) => pid));

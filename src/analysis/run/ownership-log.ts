@@ -15,10 +15,10 @@ import type { World } from "../../engine/world/world.ts";
  */
 export const NAMES_MAX = 20_000;
 /**
- * Latest holders that the Registry page keeps for a name on one node.
+ * Latest holders that the Registry page keeps for a name on one node. The failed restarts of one crash can be dozens.
  * @limit Size of a world
  */
-const HOLDERS_MAX = 8;
+const HOLDERS_MAX = 32;
 /** Jobs and sessions give up names all the time. Those must not evict a name that was lost in a fault. */
 const RELEASED_MAX = 200;
 

@@ -16,6 +16,8 @@ export interface NamePeriod {
   readonly state: "held" | "regained" | "free" | "lost" | "conflict";
   /** The holder that left at its start, if one did. */
   readonly left: { readonly pid: string; readonly node: string; readonly cause: EndCause } | null;
+  /** Set if its holder was started after a crash, and exited before a restart succeeded. It stands for this many such holders. */
+  readonly failedRestarts?: number;
 }
 
 export interface NameLane {
@@ -26,6 +28,14 @@ export interface NameLane {
   readonly group: string;
   /** The latest few, oldest first. */
   readonly periods: readonly NamePeriod[];
+}
+
+/** A lane of the Registry page's picture. */
+export interface LookupLane extends NameLane {
+  /** What its present holder does, in one sentence. */
+  readonly purpose?: string | undefined;
+  /** Of a cluster-wide name: what a lookup returns now, with the nodes on which it does. */
+  readonly answers?: readonly { readonly nodes: readonly string[]; readonly pid: string | null }[];
 }
 
 /** The latest time that a name lost a holder or had too many. */
@@ -39,15 +49,16 @@ export interface NameStory {
   readonly partition: "ongoing" | "healed" | null;
 }
 
-export interface ChosenName extends NameLane {
+export interface ChosenName extends LookupLane {
   readonly story: NameStory | null;
   /** The oldest of its present holders. */
   readonly holder: { readonly pid: string; readonly node: string; readonly isCutOff: boolean } | null;
   readonly isClusterWide: boolean;
   /** How many other names have several holders now. */
   readonly otherConflicts: number;
-  /** Of a cluster-wide name: what a lookup returns now, with the nodes on which it does. */
-  readonly answers: readonly { readonly nodes: readonly string[]; readonly pid: string | null }[];
+  readonly answers: NonNullable<LookupLane["answers"]>;
+  /** Other names of its node. Those that lost their holder at about the same time come first, by the length of their gap. */
+  readonly neighbours: readonly LookupLane[];
   readonly metadata: string;
 }
 

@@ -4,7 +4,7 @@ import type { CrashCard } from "../../analysis/crash/crash-words.ts";
 import type { NameLane } from "./registry.ts";
 
 /**
- * Every node's supervision tree, flattened for a tree grid, plus orphans and the details of the focused row. Parameters: `at`
+ * Every node's supervision tree, flattened, plus orphans and the details of the focused row. Parameters: `at`
  * (the focused row's id), `pid` (a process to list even among thousands), `forecast` (false for no preview),
  * `reason` (the previewed exit: `killed` or an exit reason).
  */
@@ -42,6 +42,8 @@ export interface CrashStory {
   readonly exited: readonly ExitedRow[];
   /** The row of the process that had the first one started again. */
   readonly restarter: string | null;
+  /** The pid of the process whose name was the last to get a holder again. */
+  readonly lastNamed?: string | undefined;
   readonly cards: readonly CrashCard[];
   /** In a session, a sentence on the other crashes of the same console entry. Their rows are at the end of `exited`. */
   readonly others?: string;
@@ -141,11 +143,8 @@ export interface SupervisionRow extends ProgramFacts {
   readonly restarts: number;
   /** The number of known incarnations, including the current one and those started by earlier incarnations of its supervisor. */
   readonly lives: number;
-  /** How the newest incarnations before the present one ended, oldest first, one letter each: see `RING`. */
-  readonly rings: string;
   /** When a delayed restart is due. */
   readonly dueUs: number | null;
-  readonly lastExit: { readonly atUs: number; readonly reason: string } | null;
   readonly budget: RestartBudget | null;
   /** The length of its mailbox, if messages are piling up. */
   readonly backlog?: number;
@@ -160,15 +159,12 @@ export interface SupervisionRow extends ProgramFacts {
   readonly hiddenTotal?: number;
 }
 
-/** How an incarnation ended: `own` by itself or by a signal to it alone; `along` with its supervisor's group or its node. */
-export const RING = { own: "o", along: "a" } as const;
-
 /** Restart intensity of a supervisor: used of allowed within the period. */
 export interface RestartBudget {
   readonly used: number;
   readonly max: number;
   readonly periodS: number;
-  /** Restarts that count or have just stopped counting, oldest first. OTP compares whole seconds of its clock. */
+  /** The restarts that count, oldest first. OTP compares whole seconds of its clock. */
   readonly restartsUs: readonly number[];
 }
 

@@ -22,7 +22,6 @@ import type { FeatureSummary } from "../../platform/cluster/index.ts";
 import type { TableBaselines } from "../../platform/mabeam/scoring/index.ts";
 import type { InputFacts } from "../input-facts.ts";
 import type { ConsoleAssigns } from "./console.ts";
-import type { DensityAssigns } from "./density.ts";
 import type { DiagnosisAssigns } from "./diagnosis.ts";
 import type { DistributionAssigns } from "./distribution.ts";
 import type { EventsAssigns } from "./events.ts";
@@ -35,14 +34,6 @@ import type { ExchangesAssigns, SequenceAssigns } from "./sequence.ts";
 import type { SupervisionAssigns } from "./supervision.ts";
 import type { TimelineAssigns } from "./timeline.ts";
 
-export type {
-  DensityAssigns,
-  DensityMeasure,
-  DensityProbe,
-  DensityProcess,
-  DensityScale,
-} from "./density.ts";
-export { DENSITY_MEASURES, DENSITY_STATE_STEP } from "./density.ts";
 export type { EventRow, EventsAssigns, Level, WhyAssigns, WhyFold, WhyStep } from "./events.ts";
 export type { InspectorAction, InspectorAssigns, InspectorSection } from "./inspector.ts";
 export type {
@@ -66,7 +57,7 @@ export type {
   SupervisionFocus,
   SupervisionRow,
 } from "./supervision.ts";
-export { RING } from "./supervision.ts";
+export {} from "./supervision.ts";
 export type {
   BranchAssigns,
   EventDensity,
@@ -302,7 +293,17 @@ export interface ProcessesAssigns {
 }
 
 export type ProcessColumn =
-  "pid" | "label" | "node" | "status" | "mailbox" | "oldestAgeMs" | "handled" | "busyPercent" | "restarts";
+  | "pid"
+  | "label"
+  | "node"
+  | "status"
+  | "mailbox"
+  | "oldestAgeMs"
+  | "handled"
+  | "busyPercent"
+  | "ageUs"
+  | "retained"
+  | "restarts";
 
 export interface ProcessRow {
   readonly pid: string;
@@ -314,6 +315,9 @@ export interface ProcessRow {
   readonly oldestAgeMs: number | null;
   readonly handled: number;
   readonly busyPercent: number;
+  readonly ageUs: number;
+  /** Messages, links, monitors, aliases and buffered replies. */
+  readonly retained: number;
   readonly restarts: number;
 }
 
@@ -324,7 +328,6 @@ export interface AssignsByView {
   readonly stage: StageAssigns;
   readonly supervision: SupervisionAssigns;
   readonly processes: ProcessesAssigns;
-  readonly density: DensityAssigns;
   readonly variables: VariablesAssigns;
   readonly telemetry: TelemetryAssigns;
   readonly output: {

@@ -33,9 +33,15 @@ const ROUNDS_MAX = 6;
 const AFTER_US = 200_000;
 const VOTE_KINDS = ["pre_vote", "request_vote", "vote_reply"];
 
-/** Reconstructs an election from its messages. `voters` are the servers whose votes count. */
-export function electionOf(run: Run, attempt: Attempt, voters: readonly number[]): ConsensusElection {
-  const said = saidBetween(run, attempt.startedUs, (attempt.electedUs ?? run.world.nowUs) + AFTER_US);
+/** Reconstructs an election from its messages. `voters` are the servers whose votes count, and `nextUs` is the start of the next one. */
+export function electionOf(
+  run: Run,
+  attempt: Attempt,
+  voters: readonly number[],
+  nextUs?: number,
+): ConsensusElection {
+  const endUs = attempt.electedUs ?? nextUs ?? run.world.nowUs;
+  const said = saidBetween(run, attempt.startedUs, endUs + AFTER_US);
   const rounds = roundsIn(said).filter(
     ({ term, kind, candidate }) =>
       term === attempt.term && (kind === "vote" || attempt.candidates.includes(candidate)),
@@ -45,7 +51,7 @@ export function electionOf(run: Run, attempt: Attempt, voters: readonly number[]
     term: attempt.term,
     startedUs: attempt.startedUs,
     winner,
-    title: titleOf(attempt),
+    title: titleOf(attempt, nextUs !== undefined),
     rounds: rounds.slice(-ROUNDS_MAX).map((asked) => roundOf(run, asked, said, voters)),
   };
 }
@@ -66,12 +72,12 @@ export function preElectionOf(run: Run, preVote: PreVote, voters: readonly numbe
   };
 }
 
-function titleOf({ term, leader, candidates }: Attempt): string {
+function titleOf({ term, leader, candidates }: Attempt, isOver: boolean): string {
   const names = candidates.map(nodeName).join(" and ");
   if (leader !== null) return `${nodeName(leader)} won term ${term}`;
   return candidates.length > 1
     ? `${names} split the vote in term ${term}`
-    : `${names} is a candidate in term ${term}`;
+    : `${names} ${isOver ? "did not win" : "is a candidate in"} term ${term}`;
 }
 
 function saidBetween(run: Run, fromUs: number, untilUs: number): Said[] {
@@ -200,9 +206,22 @@ function silence(run: Run, asked: Asked, later: readonly Said[], voter: number):
     (one) => one.node === voter && !one.isSent && one.peer === asked.candidate && isQuestion(one),
   );
   if (isHeard) return "it recently heard from a leader and ignores the request";
+  if (run.world.nowUs - asked.atUs > AFTER_US) return explainMissedRequest(run, asked, voter);
   const node = nodes[voter];
   if (node?.up !== true) return "it is down";
   if (network.isCut(asked.candidate, voter)) return "the link is cut";
   if (node.paused) return "it is paused";
   return "no reply yet";
+}
+
+/** A voter's present state says nothing about an earlier election, so this reads only what was recorded then. */
+function explainMissedRequest({ faults }: Run, { atUs, candidate }: Asked, voter: number): string {
+  for (const { effect, nodes, fromUs, toUs } of faults) {
+    if (fromUs > atUs || (toUs ?? atUs) < atUs) continue;
+    const [hasVoter, hasCandidate] = [voter, candidate].map((node) => nodes.includes(nodeName(node)));
+    if (effect === "partition" && hasVoter !== hasCandidate) return "the link was cut";
+    if (effect === "crash" && hasVoter) return "it was down";
+    if (effect === "pause" && hasVoter) return "it was paused";
+  }
+  return "the request did not reach it in time";
 }

@@ -1,10 +1,23 @@
 /** The data shared by all parts of one render of the consensus view, including the reference log that lanes are compared with. */
 
 import type { Run } from "../../analysis/run/run.ts";
-import { reachedFrom, readLeader, readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
+import {
+  type QuorumStatus,
+  readLeader,
+  readQuorumStatus,
+} from "../../platform/foundation/consensus/index.ts";
 import type { History } from "./history.ts";
-import type { Situation } from "./messages.ts";
 import type { ConfigurationReading, Lane } from "./reading.ts";
+
+interface Situation {
+  readonly network: Run["world"]["network"];
+  readonly configuration: ConfigurationReading;
+  /** The node index of the active leader. */
+  readonly leader: number | null;
+  readonly term: number;
+  /** Undefined while no server runs. */
+  readonly quorum: QuorumStatus | undefined;
+}
 
 export interface Context {
   readonly run: Run;
@@ -33,13 +46,11 @@ export function contextOf(run: Run, lanes: readonly Lane[], history: History): C
     history,
     lanes,
     situation: {
-      lanes,
       network,
       configuration,
       leader: leading?.node ?? null,
       term,
       quorum: readQuorumStatus(run.world),
-      reachedFrom: (id) => reachedFrom(run.world, id),
     },
     reference,
     committed: lanes.reduce((most, lane) => Math.max(most, lane.commitIndex), 0),

@@ -9,7 +9,6 @@
 import { numberOf } from "../../analysis/narration/facts.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
-import type { EventName } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 
 export interface Attempt {
@@ -38,8 +37,6 @@ export interface History {
   preVotes: PreVote[];
   /** Ascending in both fields. */
   commits: Commit[];
-  /** The newest event worth a sentence. */
-  news: DomainEvent | null;
   /** The number of domain events read so far, and the branch that they belong to. */
   read: number;
   branch: string;
@@ -49,7 +46,6 @@ const PRE_VOTES_MAX = 64;
 const COMMITS_MAX = 8_000;
 /** A pre-vote belongs to the election that its server starts within this time. */
 const ROUND_US = 1_500_000;
-const UNTOLD: readonly EventName[] = ["raft.committed", "raft.entry_applied"];
 
 const histories = new WeakMap<Run, History>();
 
@@ -81,7 +77,6 @@ function reread(known: History | undefined, run: Run, timeline: Timeline | undef
       marked(timeline, firstUs, run.world.nowUs),
     preVotes: [],
     commits: known?.commits.filter(({ atUs }) => isOld(atUs)) ?? [],
-    news: null,
     read: 0,
     branch,
   };
@@ -105,7 +100,6 @@ function fresh(term: number, startedUs: number): Attempt {
 function take(history: History, event: DomainEvent): void {
   if (!event.name.startsWith("raft.")) return;
   const { node, atUs } = event;
-  if (!UNTOLD.includes(event.name)) history.news = event;
   switch (event.name) {
     case "raft.pre_vote_started":
       history.preVotes.push({ node, atUs, term: numberOf(event, "term") || 0 });

@@ -152,9 +152,35 @@ export function periodsOf({ kind, holdings, records }: RecordedName): readonly N
   return periods.map((period, index) => ({ ...period, toUs: periods[index + 1]?.fromUs ?? null }));
 }
 
-export function laneOf(name: RecordedName): NameLane {
+/** The pids of the holders that came and went in a crash whose restart failed at first. */
+export function findFailedRestarts({ holdings }: RecordedName, { crashes }: Run): readonly string[] {
+  if (holdings.length < 2) return [];
+  return crashes.recent.flatMap(({ exits, serials }) => {
+    const endsUs = exits.flatMap(({ failedRestart, successor }) =>
+      failedRestart ? (successor ?? failedRestart).atUs : [],
+    );
+    const endUs = Math.max(...endsUs);
+    return holdings.flatMap(({ pid, start, end }) =>
+      pid.serial > (serials[pid.node] ?? 0) && start.atUs >= exits[0].atUs && end && end.atUs <= endUs
+        ? pid.toString()
+        : [],
+    );
+  });
+}
+
+/** Of several failed restarts in a row, a lane has only the last. */
+export function laneOf(name: RecordedName, run: Run): NameLane {
   const { id, label, group } = name;
-  return { id, label, group, periods: periodsOf(name).slice(-PERIODS_MAX) };
+  const failed = findFailedRestarts(name, run);
+  const periods: NamePeriod[] = [];
+  for (const period of periodsOf(name)) {
+    if (failed.includes(period.pids[0] ?? "")) {
+      const earlier = periods.at(-2)?.failedRestarts ?? 0;
+      if (earlier > 0) periods.splice(-2);
+      periods.push({ ...period, failedRestarts: earlier + 1 });
+    } else periods.push(period);
+  }
+  return { id, label, group, periods: periods.slice(-PERIODS_MAX) };
 }
 
 /** The lane of each of these processes' first name, whether it holds that name now or did earlier. */
@@ -166,5 +192,5 @@ export function lanesFor(run: Run, pids: readonly string[], countMax: number): r
   return [...new Set(found.values())]
     .filter((name) => name !== null)
     .slice(0, countMax)
-    .map(laneOf);
+    .map((name) => laneOf(name, run));
 }

@@ -27,7 +27,6 @@ const KINDS: readonly Kind[] = [
   { figure: "figure.picture", plot: ".picture-container > svg", legend: ".picture-legend li" },
   { figure: ".html-figure" },
   { figure: "figure.chart", plot: ".chart-sketch, .recharts-wrapper > svg", legend: ".chart-readout-value" },
-  { figure: ".density-frame", plot: "canvas" },
 ];
 
 interface Kind {
@@ -70,7 +69,6 @@ function plotOf(figure: Element, { plot }: Kind): Element | null {
 }
 
 function shapesOf(plot: Element): Shapes {
-  if (plot instanceof HTMLCanvasElement) return canvasShapes(plot);
   if (!(plot instanceof HTMLElement)) return svgShapes(plot as SVGSVGElement);
   const { x, y, width, height } = plot.getBoundingClientRect();
   return { x, y, width, height, markup: htmlContents(plot) };
@@ -80,12 +78,6 @@ function svgShapes(svg: SVGSVGElement): Shapes {
   const { width, height } = svg.getBoundingClientRect();
   const [x = 0, y = 0, ...size] = svg.getAttribute("viewBox")?.split(" ").map(Number) ?? [];
   return { x, y, width: size[0] ?? width, height: size[1] ?? height, markup: plainContents(svg) };
-}
-
-function canvasShapes(canvas: HTMLCanvasElement): Shapes {
-  const { clientWidth: width, clientHeight: height } = canvas;
-  const markup = `<image width="${width}" height="${height}" href="${canvas.toDataURL()}"/>`;
-  return { x: 0, y: 0, width, height, markup };
 }
 
 /** A file cannot be clicked. */

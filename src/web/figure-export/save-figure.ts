@@ -2,8 +2,7 @@
 
 /**
  * Text is set in Geist, which each SVG embeds. Programs that ignore embedded fonts, such as librsvg and resvg, use Arial instead.
- * The process map is saved as a bitmap,
- * and tables are not saved as images.
+ * Tables are not saved as images.
  *
  * | entry | file |
  * |---|---|

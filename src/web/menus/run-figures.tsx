@@ -1,10 +1,12 @@
-/** Run statistics: event count and rate, frame rate, and the state hash. */
-import { useEffect } from "react";
+/** Run statistics: event count and rate, frame rate, memory, and the state hash. */
+import { type ReactNode, useEffect } from "react";
 import { useSession } from "../shell/session-context.tsx";
 import { useAssigns, useRun } from "../state/hooks.ts";
 import { formatCount, formatNumber, formatTime } from "../widgets/format.ts";
 import { FrameRate } from "../widgets/frame-rate.tsx";
+import { useWorkerMemory } from "./use-worker-memory.ts";
 
+const BYTES_PER_MB = 1_000_000;
 const HASH_DIGITS = 8;
 
 export function RunFigures() {
@@ -28,6 +30,7 @@ export function RunFigures() {
         <dt>Frame rate</dt>
         <FrameRate />
       </div>
+      <Memory />
       {planted.length === 0 ? null : (
         <div title="This run has a deliberate bug that violates an invariant.">
           <dt>Seeded bugs</dt>
@@ -43,6 +46,19 @@ export function RunFigures() {
         </dd>
       </div>
     </dl>
+  );
+}
+
+/** Browsers report a worker's memory only to cross-origin isolated pages, and some never do. */
+function Memory(): ReactNode {
+  const memory = useWorkerMemory(useRun((run) => run.processes) ?? 0);
+  if (memory.kind !== "measured") return null;
+  const each = memory.bytesEach === undefined ? "" : `, ${formatNumber(memory.bytesEach, "B")} per process`;
+  return (
+    <div>
+      <dt>Worker memory</dt>
+      <dd className="data">{`${formatNumber(memory.bytes / BYTES_PER_MB, "MB")}${each}`}</dd>
+    </div>
   );
 }
 

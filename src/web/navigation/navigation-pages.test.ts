@@ -34,8 +34,8 @@ test.each(
     Overview: "overview",
     Agents: "agents data stage cluster",
     Decisions: "coordination",
-    Consensus: "consensus",
-    Supervisors: "supervision processes density",
+    Consensus: "decision-log",
+    Supervisors: "supervision processes",
     Telemetry: "services alerts telemetry",
     Events: "events sequence",
     Roadmap: "roadmap registry bottlenecks tests",
@@ -47,14 +47,13 @@ test.each(
   }
 });
 
-test("a dialog, a replaced page and the map of a small world have no tab", () => {
+test("a dialog and a replaced page have no tab", () => {
   const tabs = (title: string, ...args: Parameters<typeof navigationOf>) =>
     navigationOf(...args).find((page) => page.title === title)?.pageIds;
   const platform = { scenario: "platform" };
   expect(tabs("Agents", platform)).toEqual(["agents", "cluster"]);
   expect(tabs("Cluster", { scenario: "supervision-basics" })).toEqual(["stage"]);
   expect(tabs("Supervisors", platform)).toEqual(["supervision", "processes"]);
-  expect(tabs("Supervisors", platform, undefined, 1_000)).toContain("density");
 });
 
 test("the pages that a user's own team does not use are folded away, unless one is open", () => {
@@ -68,12 +67,12 @@ test("the pages that a user's own team does not use are folded away, unless one 
     shown(...args).filter((title) => !always.includes(title));
   expect(added({ hasVariables: true })).toEqual(["Decisions", "Tuning", "Consensus"]);
   expect(added({ hasServices: true })).toEqual(["Registry"]);
-  expect(added({}, "consensus")).toEqual(["Consensus"]);
+  expect(added({}, "decision-log")).toEqual(["Consensus"]);
   expect(navigationOf({ scenario: "platform" }).some(({ isFolded }) => isFolded)).toBe(false);
 });
 
 test("Good values stays listed on other pages once there is a search", () => {
-  expect(titles({ scenario: "platform" }, "overview", 0, true)).toEqual([...STANDARD, "Good values"]);
+  expect(titles({ scenario: "platform" }, "overview", true)).toEqual([...STANDARD, "Good values"]);
 });
 
 test("the landing run lists Serving only while that page is open", () => {

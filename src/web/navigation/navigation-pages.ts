@@ -55,25 +55,16 @@ function listUnusedPages({ features }: RunOutline): readonly string[] {
 export function navigationOf(
   run: RunOutline,
   open?: PageId,
-  processes: number = 0,
   hasResults: boolean = false,
 ): readonly NavigationPage[] {
   if (isSessionRun({ code: String(run.parameters?.[CODE_PARAMETER]) }))
     return playgroundNavigation(run, open);
   const applicable: readonly string[] = pagesOf(run);
-  const isUseful = ({
-    id,
-    isDialog,
-    keepsResults,
-    unlistedIn,
-    replacedBy = "",
-    processesMin = 0,
-  }: PageEntry): boolean =>
+  const isUseful = ({ id, isDialog, keepsResults, unlistedIn, replacedBy = "" }: PageEntry): boolean =>
     applicable.includes(id) &&
     !unlistedIn?.includes(run.scenario) &&
     (!isDialog || (hasResults && keepsResults === true)) &&
-    !applicable.includes(replacedBy) &&
-    processes >= processesMin;
+    !applicable.includes(replacedBy);
   const listed = PAGE_IDS.filter(
     (id) => id === open || id === firstPageOfRun(run) || isUseful(PAGE_ENTRIES[id]),
   );

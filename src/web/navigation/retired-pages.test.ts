@@ -6,7 +6,8 @@ import { resolveLink } from "../state/session-address.ts";
 import { PAGE_IDS } from "./index.ts";
 
 describe.each([...RETIRED_PAGES])("%s", (retired, replacement) => {
-  test("is replaced by a page that exists", () => {
+  test("is gone, and replaced by a page that exists", () => {
+    expect(PAGE_IDS).not.toContain(retired);
     expect(PAGE_IDS).toContain(replacement);
   });
 

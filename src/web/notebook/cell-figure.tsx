@@ -48,9 +48,7 @@ const PLAIN_ROW = {
   ...{
     restarts: 0,
     lives: 1,
-    rings: "",
     dueUs: null,
-    lastExit: null,
     budget: null,
     childCount: 0,
     hiddenCount: 0,

@@ -53,7 +53,7 @@ test("a scenario's own page is its overview", () => {
 test("a page that does not apply is listed while it is open", () => {
   show("who-gets-the-gpu");
   expect(pages()).not.toContain("Consensus");
-  act(() => uiStore.setState({ lens: "consensus" }));
+  act(() => uiStore.setState({ lens: "decision-log" }));
   expect(screen.getByRole("button", { current: "page" }).textContent).toBe("Consensus");
 });
 

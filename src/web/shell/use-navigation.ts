@@ -9,10 +9,8 @@ export function useNavigation(): readonly NavigationPage[] {
   const isLab = useRun((run) => isLabRun(run.parameters)) === true;
   const parameters = useRun((run) => run.parameters) ?? undefined;
   const open = useUi((state) => state.lens);
-  // Rounded, so that the navigation is not rendered for every process that starts.
-  const processes = useRun((run) => 1_000 * Math.floor(run.processes / 1_000)) ?? 0;
   const hasSearch = useUi((state) => state.searchedScenario === scenario);
-  return navigationOf({ scenario, features, isLab, parameters }, open, processes, hasSearch);
+  return navigationOf({ scenario, features, isLab, parameters }, open, hasSearch);
 }
 
 /** The title of the platform's standard page whose second or later tab is open, if one is. */

@@ -8,21 +8,21 @@
  * - The list scrolls by itself only after a key press, never because the data moved.
  * - Row indices count the whole list, not the window, so the scrollbar and aria-rowindex are accurate.
  */
+import { observeElementRect, useVirtualizer, type Virtualizer } from "@tanstack/react-virtual";
 import {
   type CSSProperties,
   type KeyboardEvent,
   type ReactNode,
+  type RefObject,
   useCallback,
   useEffect,
   useId,
   useLayoutEffect,
   useRef,
-  useState,
 } from "react";
 import { GridHeader } from "./grid-header.tsx";
-import { blockViewport, isRowKey, moveRow, scrollTopFor, type Viewport } from "./grid-keys.ts";
+import { isRowKey, moveRow } from "./grid-keys.ts";
 import { GridRow } from "./grid-row.tsx";
-import { windowOf } from "./virtual-rows.tsx";
 import "./data-grid.css";
 
 export interface GridColumn<R> {
@@ -65,22 +65,34 @@ export interface DataGridProps<R> {
 }
 
 export const GRID_HEADER_HEIGHT = 32;
-/** Rows kept above and below the blocks in sight. */
-const OVERSCAN = 2;
+/** Rows kept above and below those in sight. */
+const OVERSCAN = 6;
+/** The height that is assumed where there is no layout, as in a test or before the first render. */
+const UNMEASURED_HEIGHT = 600;
+
+type Rows = Virtualizer<HTMLDivElement, Element>;
 
 export function DataGrid<R>(props: DataGridProps<R>) {
   const { rowCount, rowHeight, active, columns } = props;
   const id = useId();
-  const { scroller, viewport, onScroll } = useViewport(props);
-  const { from, to } = windowOf(viewport, { count: rowCount, rowHeight, overscan: OVERSCAN });
+  const scroller = useRef<HTMLDivElement>(null);
+  const rows = useVirtualRows(props, scroller);
+  const indexes = rows.getVirtualIndexes();
+  const from = indexes[0] ?? 0;
+  const to = from + indexes.length;
   const { onWindow } = props;
   useEffect(() => onWindow?.(from, to - from), [from, to, onWindow]);
   const activeRow = active !== null && active >= from && active < to ? `${id}-${active}` : undefined;
-  const onKeyDown = useGridKeys(props, scroller);
+  const onKeyDown = useGridKeys(props, rows);
   const onPick = usePick(props);
   const style = { "--grid-row": `${rowHeight}px` } as CSSProperties;
   return (
-    <div className="data-grid" ref={scroller} onScroll={onScroll} style={style}>
+    <div
+      className="data-grid"
+      ref={scroller}
+      onScroll={(event) => props.onScrolled?.(event.currentTarget.scrollTop)}
+      style={style}
+    >
       <table
         // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a table may be a grid (ARIA in HTML), and this one has the keys.
         role="grid"
@@ -99,7 +111,7 @@ export function DataGrid<R>(props: DataGridProps<R>) {
         <GridHeader columns={columns} sort={props.sort} onSort={props.onSort} />
         <Spacer height={from * rowHeight} />
         <tbody>
-          {Array.from({ length: to - from }, (_, n) => from + n).map((index) => (
+          {indexes.map((index) => (
             <GridRow
               key={index}
               id={`${id}-${index}`}
@@ -139,52 +151,41 @@ function usePick<R>(props: DataGridProps<R>): (row: R, index: number) => void {
   }, []);
 }
 
-/** Tracks the viewport in blocks of rows, so that scrolling within a block causes no render. */
-function useViewport<R>({ topKey, onScrolled, rowHeight }: DataGridProps<R>) {
-  const scroller = useRef<HTMLDivElement>(null);
-  const [viewport, setViewport] = useState<Viewport>({ top: 0, height: 600 });
-  const measure = useCallback(() => {
-    const element = scroller.current;
-    if (element === null) return;
-    const next = blockViewport({ top: element.scrollTop, height: viewportHeight(element) }, rowHeight);
-    setViewport((viewport) =>
-      viewport.top === next.top && viewport.height === next.height ? viewport : next,
-    );
-  }, [rowHeight]);
-  useLayoutEffect(() => {
-    const element = scroller.current;
-    if (element === null) return undefined;
-    measure();
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, [measure]);
+function useVirtualRows<R>(
+  { rowCount, rowHeight, topKey }: DataGridProps<R>,
+  scroller: RefObject<HTMLDivElement | null>,
+): Rows {
+  const rows = useVirtualizer({
+    count: rowCount,
+    getScrollElement: () => scroller.current,
+    estimateSize: () => rowHeight,
+    overscan: OVERSCAN,
+    paddingStart: GRID_HEADER_HEIGHT,
+    scrollPaddingStart: GRID_HEADER_HEIGHT,
+    initialRect: { width: 0, height: UNMEASURED_HEIGHT },
+    observeElementRect: (instance, report) =>
+      observeElementRect(instance, ({ width, height }) =>
+        report({ width, height: height || UNMEASURED_HEIGHT }),
+      ),
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer caches sizes, and does not notice a new row height.
+  useLayoutEffect(() => rows.measure(), [rows, rowHeight]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key is the reason to go to the top, not an input.
-  useLayoutEffect(() => {
-    if (scroller.current !== null) scroller.current.scrollTop = 0;
-  }, [topKey]);
-  const onScroll = () => {
-    measure();
-    onScrolled?.(scroller.current?.scrollTop ?? 0);
-  };
-  return { scroller, viewport, onScroll };
+  useLayoutEffect(() => rows.scrollToOffset(0), [rows, topKey]);
+  return rows;
 }
 
-function useGridKeys<R>(props: DataGridProps<R>, scroller: { readonly current: HTMLDivElement | null }) {
+function useGridKeys<R>(props: DataGridProps<R>, rows: Rows) {
   const { active, rowCount, rowHeight, rowAt, onActive, onOpen, onKey } = props;
   return (event: KeyboardEvent<HTMLTableElement>) => {
     if (event.target !== event.currentTarget || event.ctrlKey || event.metaKey || event.altKey) return;
-    const element = scroller.current;
-    const height = element === null ? 600 : viewportHeight(element);
     if (isRowKey(event.key)) {
-      const page = Math.floor(height / rowHeight);
+      const page = Math.floor(((rows.scrollRect?.height ?? 0) - GRID_HEADER_HEIGHT) / rowHeight);
       const target = moveRow(active, event.key, { count: rowCount, page });
       event.preventDefault();
       event.stopPropagation();
       if (target === null) return;
-      const top =
-        element === null ? null : scrollTopFor(target, rowHeight, { top: element.scrollTop, height });
-      if (element !== null && top !== null) element.scrollTop = top;
+      rows.scrollToIndex(target);
       onActive(target);
     } else if (event.key === "Enter" || event.key === " ") {
       const row = active === null ? undefined : rowAt(active);
@@ -194,8 +195,4 @@ function useGridKeys<R>(props: DataGridProps<R>, scroller: { readonly current: H
       onOpen(row, active);
     } else onKey?.(event);
   };
-}
-
-function viewportHeight(element: HTMLElement): number {
-  return Math.max(0, (element.clientHeight || 600) - GRID_HEADER_HEIGHT);
 }

@@ -1,4 +1,4 @@
-/** Movement over the rows of a grid, as arithmetic: which row a key leads to, and which rows are in sight. */
+/** Movement over the rows of a grid, as arithmetic: which row a key leads to. */
 
 const STEPS = {
   ArrowUp: "previous",
@@ -34,26 +34,4 @@ export function moveRow(
     End: last,
   }[key];
   return Math.min(last, Math.max(0, target));
-}
-
-export interface Viewport {
-  readonly top: number;
-  readonly height: number;
-}
-
-const BLOCK_ROWS = 8;
-
-/** The viewport rounded outwards to whole blocks of rows. */
-export function blockViewport(viewport: Viewport, rowHeight: number): Viewport {
-  const block = BLOCK_ROWS * rowHeight;
-  const top = Math.floor(viewport.top / block) * block;
-  return { top, height: Math.ceil((viewport.top + viewport.height) / block) * block - top };
-}
-
-/** Where to scroll so that row `index` is in sight below a sticky header; null when it already is. */
-export function scrollTopFor(index: number, rowHeight: number, viewport: Viewport): number | null {
-  const top = index * rowHeight;
-  if (top < viewport.top) return top;
-  if (top + rowHeight > viewport.top + viewport.height) return top + rowHeight - viewport.height;
-  return null;
 }

@@ -3,8 +3,6 @@
  */
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { clusterFixture } from "./cluster.ts";
-import { consensusFixture } from "./consensus.ts";
-import { densityFixture } from "./density.ts";
 import { eventsFixture } from "./events.ts";
 import { FIXTURE_NOW_US } from "./facts.ts";
 import { inspectorFixture } from "./inspector.ts";
@@ -24,7 +22,6 @@ export function assignsFixture(nowUs: number = FIXTURE_NOW_US): AssignsByView {
     stage: stageFixture(nowUs),
     supervision: supervisionFixture(),
     processes: processesFixture(),
-    density: densityFixture(),
     variables: variablesFixture(),
     telemetry: telemetryFixture(nowUs),
     queues: { order: [], lanes: {}, timeS: [], series: {} },
@@ -44,7 +41,6 @@ export function assignsFixture(nowUs: number = FIXTURE_NOW_US): AssignsByView {
     timeline: timelineFixture(nowUs),
     sequence: sequenceFixture(nowUs),
     lab: { nowUs, lanes: [], observations: [], faults: [], violation: null },
-    consensus: consensusFixture(),
     cluster: clusterFixture(),
     inspector: inspectorFixture(),
   };

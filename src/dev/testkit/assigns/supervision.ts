@@ -1,7 +1,7 @@
 /**
  * The tree of each node, with one child that is being restarted.
  */
-import { RING, type SupervisionAssigns, type SupervisionRow } from "../../../host/assigns/views.ts";
+import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import { DOWN, NODES } from "./facts.ts";
 
 export function supervisionFixture(): SupervisionAssigns {
@@ -19,9 +19,7 @@ export function supervisionFixture(): SupervisionAssigns {
       autoShutdown: null,
       restarts: 0,
       lives: (row.restarts ?? 0) + 1,
-      rings: RING.own.repeat(row.restarts ?? 0),
       dueUs: null,
-      lastExit: null,
       budget: null,
       childCount: 0,
       hiddenCount: 0,
@@ -99,7 +97,6 @@ function addTree(add: AddRow, node: string, index: number): void {
     pid: `<${node}.14>`,
     ...worker,
     restarts: 1,
-    lastExit: { atUs: 8_120_000, reason: "killed" },
   });
   add({
     id: agents,
@@ -133,7 +130,6 @@ function addTree(add: AddRow, node: string, index: number): void {
       restart: "transient",
       shutdown: "5 s",
       restarts: index === 3 ? 2 : 0,
-      lastExit: index === 3 ? { atUs: 12_201_000, reason: "{badmatch, nan_gradient}" } : null,
     });
   }
 }

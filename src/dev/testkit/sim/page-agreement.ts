@@ -15,7 +15,7 @@ const VIEWS = [
   "overview",
   "agents",
   "cluster",
-  "consensus",
+  "decision-log",
   "services",
   "coordination",
   "telemetry",
@@ -91,7 +91,10 @@ export function randomFault(prng: Prng, nodes: number): readonly Action[] {
   return choices[prng.nextBelow(choices.length)] ?? [];
 }
 
-function compareQuorumAndHealth({ overview, services, consensus, run }: Pages, where: string): void {
+function compareQuorumAndHealth(
+  { overview, services, "decision-log": { log }, run }: Pages,
+  where: string,
+): void {
   const { health, quorum, running, agents } = overview.data?.figures ?? expect.unreachable();
   const rows = services.data?.services ?? [];
   expect(services.data?.health, where).toEqual(health);
@@ -99,13 +102,12 @@ function compareQuorumAndHealth({ overview, services, consensus, run }: Pages, w
     rows.filter(({ status }) => status === "healthy").length,
     rows.length,
   ]);
-  const side = consensus.sides.find(({ hasQuorum }) => hasQuorum);
-  expect(side !== undefined, where).toBe(quorum !== null && quorum.state !== "lost");
-  if (side === undefined) expect(health.word, where).toBe("Critical");
-  else expect(side.text, where).toContain(`${quorum?.members.length} of ${quorum?.voters.length} voters`);
-  if (side?.title === "All connected") expect(consensus.cuts, where).toEqual([]);
+  const { isLost, reached, voters } = log?.quorum ?? expect.unreachable();
+  expect(isLost, where).toBe(quorum === null || quorum.state === "lost");
+  if (isLost) expect(health.word, where).toBe("Critical");
+  else expect([reached, voters], where).toEqual([quorum?.members.length, quorum?.voters.length]);
   if (health.word === "Healthy")
-    expect([health.healthy, running, consensus.why], where).toEqual([health.total, agents, null]);
+    expect([health.healthy, running, log?.leader !== null], where).toEqual([health.total, agents, true]);
   const said = /majority \((\d+) of/.exec(run.outcome?.text ?? "")?.[1];
   if (said !== undefined) expect(Number(said), where).toBe(quorum?.members.length);
   if (/\b(cut|partitioned|crashed|paused)\b/.test(run.outcome?.text ?? ""))

@@ -5,7 +5,13 @@ import type { RunAssigns } from "../../../host/assigns/views.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import { counted } from "../../../web/widgets/words.ts";
-import type { DecisionLog, InterruptedVote, LogStory, StaleEntries } from "../view/consensus-assigns.ts";
+import type {
+  DecisionLog,
+  InterruptedVote,
+  LogStory,
+  OwnProposal,
+  StaleEntries,
+} from "../view/consensus-assigns.ts";
 import { crashAction, HEAL } from "./consensus-actions.ts";
 
 const NODES_MAX = 3;
@@ -91,7 +97,33 @@ function responseCard(log: DecisionLog, { election, vote, isOver }: LogStory): S
   };
 }
 
+function describeOwnProposal(own: OwnProposal): string {
+  if (own.state === "waiting") return "Your proposal is waiting for the log to commit it.";
+  if (own.state === "refused") return `Your proposal was refused: ${own.reason}.`;
+  const vote = {
+    open: "the agents are voting",
+    undecided: "the vote ended without a decision",
+    accepted: "the agents accepted it",
+    rejected: "the agents rejected it",
+  }[own.state];
+  return `Your proposal ${own.isOfNewLeader ? "went to the new leader" : "is in the log"}, and ${vote}.`;
+}
+
+/** The last card also says what became of the visitor's proposal, unless it is about that vote already. */
 export function cardsOf(log: DecisionLog, isViolated: boolean): readonly StoryCard[] {
+  const { own, story, leader } = log;
+  const cards = listLogCards(log, isViolated);
+  const last = cards.at(-1);
+  if (own === null || last === undefined || (story === null && leader !== null)) return cards;
+  const isTold =
+    "id" in own &&
+    story?.vote?.id === own.id &&
+    leader !== null &&
+    (story.effect !== "partition" || !staleCard(log, story));
+  return isTold ? cards : cards.with(-1, { ...last, detail: describeOwnProposal(own) });
+}
+
+function listLogCards(log: DecisionLog, isViolated: boolean): readonly StoryCard[] {
   const { story, quorum, leader, suggestion } = log;
   const electing: StoryCard = {
     tone: "response",

@@ -1,19 +1,23 @@
 /** The Consensus page: the decisions in the Raft log, which server has them, and what a failed leader does to them. */
 
-import { type ReactNode, use } from "react";
-import { type PageId, pagesOf } from "../../../web/navigation/index.ts";
+import { type CSSProperties, type ReactNode, use } from "react";
+import { useWidth } from "../../../web/charts/use-width.ts";
+import { pagesOf } from "../../../web/navigation/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { PlayButton, useRunCommands, withWhy } from "../../../web/parts/story-actions.tsx";
 import { PageIntro, StoryCards } from "../../../web/parts/story-cards.tsx";
 import { ReadOnlyRun } from "../../../web/picture/page-topic.tsx";
 import { uiStore, useRun } from "../../../web/state/hooks.ts";
-import { type Params, setPage, setParams } from "../../../web/state/ui-store.ts";
+import { setPage, setParams } from "../../../web/state/ui-store.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import type { LogColumn } from "../view/consensus-assigns.ts";
+import { usePush } from "../../../web/widgets/use-push.ts";
+import { RevealedDetails } from "../../shared/ui/revealed-details.tsx";
+import type { DecisionLog, LogColumn } from "../view/consensus-assigns.ts";
 import { crashAction, cutAction, type LogAction } from "./consensus-actions.ts";
 import { cardsOf, violatesRaft } from "./consensus-cards.ts";
-import { ConsensusTable, pendingText } from "./consensus-table.tsx";
+import { ConsensusLists } from "./consensus-lists.tsx";
+import { ConsensusPicture } from "./consensus-picture.tsx";
 import "./consensus.css";
 
 export { topicOf } from "./consensus-topic.tsx";
@@ -21,30 +25,33 @@ export { topicOf } from "./consensus-topic.tsx";
 const INTRO =
   "Every node keeps the same list of decisions, the Raft log, and a majority must store each one.";
 
-function open(page: PageId, params: Params): void {
-  setParams(uiStore, page, { ...uiStore.getState().params[page], ...params });
-  setPage(uiStore, page);
-}
+/** In a narrower card, the words of ten entries do not fit side by side. */
+const HORIZONTAL_MIN_PX = 900;
 
 export function PageComponent(page: PageProps<"decision-log">): ReactNode {
-  const { log } = page.assigns;
+  const { log, lists } = page.assigns;
+  const push = usePush(page);
   const commands = useRunCommands();
-  const hasDecisions = useRun((run) => pagesOf(run).includes("coordination"));
+  const hasLog = useRun((run) => pagesOf(run).includes("decision-log"));
   const other = use(ReadOnlyRun);
   const isViolated = useRun((run) => violatesRaft(other ?? run)) === true;
   if (log === null)
     return (
       <Page label="Consensus">
         <PageIntro text={INTRO} />
-        <EmptyState
-          title="No Raft server is running"
-          reason="Each server's log appears here when it starts."
-        />
+        {hasLog ? (
+          <EmptyState
+            title="No Raft server is running"
+            reason="Each server's log appears here when it starts."
+          />
+        ) : (
+          <EmptyState title="This scenario has no replicated log" reason="Open a Raft scenario to see one." />
+        )}
       </Page>
     );
   const buttonOf = ({ label, inputs }: LogAction, isPrimary: boolean): ReactNode => {
     const press = (): void => {
-      page.setParams({});
+      push({ proposal: "" });
       const now = commands?.();
       if (inputs.length > 1)
         now?.plan(inputs.map(({ atUs, action }) => ({ atUs: now.nowUs + 1 + atUs, action })));
@@ -58,10 +65,6 @@ export function PageComponent(page: PageProps<"decision-log">): ReactNode {
       />
     );
   };
-  const onColumn = ({ proposal, from, to, term }: LogColumn): void => {
-    if (proposal !== null && hasDecisions) open("coordination", { proposal });
-    else open("consensus", { from, entry: from === to ? `${from}.${term}` : "" });
-  };
   return (
     <Page label="Consensus">
       <PageIntro text={INTRO}>
@@ -69,20 +72,47 @@ export function PageComponent(page: PageProps<"decision-log">): ReactNode {
         {buttonOf(crashAction(log), !log.hasCut)}
       </PageIntro>
       <StoryCards cards={withWhy(cardsOf(log, isViolated), log.story?.election?.event, page.select)} />
-      <div className="part-card decision-log">
-        <ConsensusTable {...{ log, onColumn }} onServer={page.select} />
-        <div className="log-footer">
-          <button
-            type="button"
-            className="link-button log-every-entry"
-            onClick={() => open("consensus", { from: 0, entry: "" })}
-          >
-            Show every entry
-          </button>
-          <strong>committed</strong>
-          <span>{pendingText(log)}</span>
-        </div>
-      </div>
+      <LogCard {...{ page, log, push }} />
+      {lists && (
+        <RevealedDetails label="Every entry, term and vote">
+          <ConsensusLists {...{ lists, push }} act={page.act} />
+        </RevealedDetails>
+      )}
     </Page>
+  );
+}
+
+interface LogCardProps {
+  readonly page: PageProps<"decision-log">;
+  readonly log: DecisionLog;
+  readonly push: ReturnType<typeof usePush>;
+}
+
+function LogCard({ page: { params, select, playing, drawTimeUs }, log, push }: LogCardProps): ReactNode {
+  const { ref, width } = useWidth<HTMLDivElement>();
+  const hasDecisions = useRun((run) => pagesOf(run).includes("coordination"));
+  const isVertical = width > 0 && width < HORIZONTAL_MIN_PX;
+  const isListed = params["list"] === "all";
+  const onColumn = ({ proposal, to }: LogColumn): void => {
+    if (proposal === null || !hasDecisions) {
+      push({ list: "all", to });
+      return;
+    }
+    setParams(uiStore, "coordination", { ...uiStore.getState().params.coordination, proposal });
+    setPage(uiStore, "coordination");
+  };
+  const style = { "--servers": log.servers.length } as CSSProperties;
+  return (
+    <div className="part-card decision-log" ref={ref} data-vertical={isVertical} style={style}>
+      <ConsensusPicture {...{ log, isVertical, onColumn, playing, drawTimeUs }} onServer={select} isFluid />
+      <button
+        type="button"
+        className="link-button log-every-entry"
+        aria-expanded={isListed}
+        onClick={() => push({ list: isListed ? "" : "all", to: 0, term: 0 })}
+      >
+        Every entry, term and vote
+      </button>
+    </div>
   );
 }

@@ -5,10 +5,12 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { readLane } from "../../../host/raft-log/reading.ts";
+import { readProposals } from "../../../platform/cluster/index.ts";
+import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { createConsensusView } from "../view/consensus-view.ts";
 import { crashAction, cutAction } from "./consensus-actions.ts";
 import { cardsOf } from "./consensus-cards.ts";
-import { ConsensusTable } from "./consensus-table.tsx";
+import { ConsensusPicture } from "./consensus-picture.tsx";
 
 const SLOW = { timeout: 120_000 };
 
@@ -59,6 +61,11 @@ test.each([1, 42])("a vote goes through the leader's crash, at its real entries 
   expect(entryAt(columns.findLast(({ label }) => label.endsWith("leads")).from)?.kind).toBe("noop");
   expect(servers.find(({ name }) => name === old)?.matchIndex).toBeLessThan(decided.from);
   expect(read(run, { proposal: followed }).columns).toEqual(columns);
+  const listed = (to: number) =>
+    createConsensusView().render(run, {} as never, { list: "all", to }).lists.entries;
+  const texts = [50, opened.from, decided.from, 0].flatMap(listed).map(({ text }) => text);
+  expect(listed(opened.from)[0].text).toMatch(new RegExp(`^Proposal ${followed} by user: \\w+ = \\w`));
+  expect(texts.filter((text) => /undefined|NaN|\[object/.test(text))).toEqual([]);
   run.restore(before);
   expect([read(run).story, run.elections.length]).toEqual([null, 1]);
 });
@@ -75,6 +82,28 @@ test.each([1, 42])("two presses overwrite the entries of a cut-off leader (%i)",
   expect(staleOf()).toEqual({ ...stale, isOverwritten: true });
   expect(laneOf(run, old).entryAt(stale.from)?.term).toBeGreaterThan(term);
   expect(told(run)).toContain("overwritten");
+});
+
+test.each([1, 42])("the cards follow the visitor's proposal through a cut-off leader (%i)", SLOW, (seed) => {
+  const run = platform(seed);
+  press(run, cutAction, 0.05);
+  expect(read(run).own).toEqual({ state: "waiting" });
+  expect(told(run)).toContain("Your proposal is waiting");
+  pass(run, 8);
+  const { own, followed, story, columns } = read(run);
+  const proposal = readProposals(run.world.nodes).findLast(({ by }) => by === "user");
+  expect(own).toEqual({
+    id: proposal.id,
+    state: expect.stringMatching(/accepted|rejected/),
+    isOfNewLeader: true,
+  });
+  expect(columns.find((column) => column.proposal === followed).from).toBeGreaterThan(
+    story.election.firstIndex,
+  );
+  const sentence = `Your proposal went to the new leader, and the agents ${own.state} it.`;
+  expect(told(run)).toContain(sentence);
+  press(run, cutAction, 1);
+  expect(told(run)).toMatch(new RegExp(`overwritten. ${sentence}$`));
 });
 
 test("the story outlasts compaction, and tells a follower's crash from a lost majority", SLOW, () => {
@@ -165,6 +194,12 @@ test("a majority is not said to be cut off, and nodes without a vote do not coun
 
 test("each node's copy of an entry says what it holds", SLOW, () => {
   const log = read(platform(42));
-  const markup = renderToStaticMarkup(createElement(ConsensusTable, { log, onServer() {}, onColumn() {} }));
-  expect(markup.match(/<b>New leader<\/b>/g)).toHaveLength(log.servers.length);
+  const picture = createElement(ConsensusPicture, {
+    log,
+    isVertical: false,
+    playing: false,
+    drawTimeUs: () => 0,
+  });
+  const markup = renderToStaticMarkup(createElement(PictureWidth, { value: 1_100 }, picture));
+  expect(markup.match(/>New leader</g)).toHaveLength(log.servers.length);
 });

@@ -5,6 +5,5 @@ import type { FeaturePages } from "../../../web/page.ts";
 export const PAGES: FeaturePages = {
   pages: {
     "decision-log": () => import("./consensus-page.tsx"),
-    consensus: () => import("./replication/replication-page.tsx"),
   },
 };

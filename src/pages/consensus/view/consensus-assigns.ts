@@ -1,6 +1,13 @@
 /** The assigns of the Consensus page: the Raft log folded into a few wide columns, and what the latest fault did to it. */
 
 import type { Fault } from "../../../analysis/faults/fault.ts";
+import type {
+  ConsensusElection,
+  ConsensusExtras,
+  ConsensusMembership,
+  ConsensusServerRole,
+  ConsensusTerm,
+} from "../../../host/assigns/raft-log.ts";
 import type { Action } from "../../../host/protocol.ts";
 
 /** Consecutive entries of the leader's log. They are all committed, or none is. */
@@ -46,7 +53,19 @@ export interface InterruptedVote {
   readonly outcome: "open" | "accepted" | "rejected" | "undecided";
 }
 
+/** The visitor's newest proposal. It is `waiting` until the log has committed it. */
+export type OwnProposal =
+  | { readonly state: "waiting" }
+  | { readonly state: "refused"; readonly reason: string }
+  | {
+      readonly state: InterruptedVote["outcome"];
+      readonly id: string;
+      /** Its entry was written by the leader that the fault brought in. */
+      readonly isOfNewLeader: boolean;
+    };
+
 export interface LogStory {
+  readonly atUs: number;
   readonly effect: Fault["effect"];
   readonly nodes: readonly string[];
   readonly isOver: boolean;
@@ -86,11 +105,73 @@ export interface DecisionLog {
   readonly suggestion: { readonly action: Action; readonly delayUs: number } | null;
   readonly hasCut: boolean;
   readonly story: LogStory | null;
+  readonly own: OwnProposal | null;
+}
+
+/** The indexes on one page of the list of entries. */
+export const LISTED_ENTRIES = 50;
+
+export interface ListedEntry {
+  readonly index: number;
+  readonly term: number;
+  readonly text: string;
+  /** The servers that have it, in their log or in a snapshot. */
+  readonly holders: readonly string[];
+  readonly isCommitted: boolean;
+  /** When a server first knew it to be committed; null if that is not known. */
+  readonly committedUs: number | null;
+  /** The leader has another entry at its index. */
+  readonly isConflicting: boolean;
+}
+
+/** A server that is not running has the role `unknown`, and is read from its disk. */
+export interface ListedServer {
+  readonly name: string;
+  readonly role: ConsensusServerRole;
+  readonly membership: ConsensusMembership;
+  readonly term: number;
+  readonly votedFor: string | null;
+  readonly snapshotIndex: number;
+  readonly lastIndex: number;
+  readonly commitIndex: number;
+  readonly appliedIndex: number;
+  /** Requests of local clients that wait for an answer. */
+  readonly waiting: number;
+  /** What the leader knows of it; null for the leader itself, and without a leader. */
+  readonly progress: {
+    readonly match: number;
+    readonly next: number;
+    readonly mode: "probe" | "replicate" | "snapshot";
+    readonly isPaused: boolean;
+    /** Appends that are not answered yet. */
+    readonly inFlight: number;
+  } | null;
+}
+
+export interface LogLists {
+  /** Those with an index from `from` to `to`, newest first. */
+  readonly entries: readonly ListedEntry[];
+  readonly from: number;
+  readonly to: number;
+  /** The lowest and the highest index that any server still has an entry for. */
+  readonly first: number;
+  readonly last: number;
+  /** Newest first. */
+  readonly terms: readonly ConsensusTerm[];
+  readonly election: ConsensusElection | null;
+  readonly servers: readonly ListedServer[];
+  readonly configuration: string;
 }
 
 declare module "../../../host/assigns/views.ts" {
   interface AssignsByView {
-    /** The parameter `proposal` has the id or number of the one to follow. */
-    readonly "decision-log": { readonly log: DecisionLog | null };
+    /**
+     * Parameters: `proposal` (the id or number of the one to follow), `list` ("all" for the lists), `to` (the highest index
+     * listed) and `term` (whose election is listed). Without the last two, the newest are listed.
+     */
+    readonly "decision-log": {
+      readonly log: DecisionLog | null;
+      readonly lists?: LogLists;
+    } & ConsensusExtras;
   }
 }

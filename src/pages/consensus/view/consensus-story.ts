@@ -32,7 +32,7 @@ export function latestFault({ run: { world, notes, faults } }: Context): LeaderF
   return undefined;
 }
 
-function outcomeOf({ transitions }: Proposal): InterruptedVote["outcome"] {
+export function readVoteOutcome({ transitions }: Proposal): InterruptedVote["outcome"] {
   const state = transitions[1]?.state ?? "open";
   return state === "open" || state === "accepted" || state === "rejected" ? state : "undecided";
 }
@@ -58,6 +58,7 @@ export function storyOf(
       (decided === undefined || decided.index > Math.max(note.committed, opened.index)),
   );
   return {
+    atUs,
     effect,
     nodes,
     isOver: toUs !== null,
@@ -71,7 +72,7 @@ export function storyOf(
           hasAllCommitted: elected.firstIndex > note.committed,
         }
       : null,
-    vote: isLost && vote ? { id: vote.id, outcome: outcomeOf(vote) } : null,
+    vote: isLost && vote ? { id: vote.id, outcome: readVoteOutcome(vote) } : null,
   };
 }
 

@@ -1,4 +1,4 @@
-/** The view of the Consensus page. It follows one proposal: the one asked for, the one that a fault interrupted, or the newest. */
+/** The view of the Consensus page. It follows one proposal: the one asked for, the one that a fault met, or the newest. */
 
 import { nodeName } from "../../../engine/base/index.ts";
 import { clusterNodes } from "../../../engine/world/scenario.ts";
@@ -8,6 +8,7 @@ import { type Context, contextOf } from "../../../host/raft-log/context.ts";
 import { historyOf } from "../../../host/raft-log/history.ts";
 import { votersOf } from "../../../host/raft-log/messages.ts";
 import { type DiskMemory, type Lane, readLane } from "../../../host/raft-log/reading.ts";
+import type { SettledElection } from "../../../host/raft-log/story.ts";
 import { isServerHung } from "../../../platform/foundation/consensus/index.ts";
 import {
   changeOf,
@@ -18,7 +19,9 @@ import {
 } from "../../../platform/mabeam/variables/index.ts";
 import type { DecisionLog, LogServer } from "./consensus-assigns.ts";
 import { columnsOf } from "./consensus-columns.ts";
+import { readLists } from "./consensus-lists.ts";
 import { compareWithLeader, latestFault, storyOf } from "./consensus-story.ts";
+import { readOwnProposal } from "./own-proposal.ts";
 
 /** Learners are shown only in a cluster up to this size. */
 const SERVERS_MAX = 7;
@@ -57,9 +60,11 @@ function logOf(context: Context, wanted: string): DecisionLog {
   const { proposals } = variables;
   const fault = latestFault(context);
   const story = fault === undefined ? null : storyOf(context, fault, proposals);
+  const own = readOwnProposal(run, proposals, story);
   const followed =
     proposals.find(({ id, number }) => id === wanted || String(number) === wanted) ??
     proposals.find(({ id }) => id === story?.vote?.id) ??
+    proposals.find(({ id }) => own !== null && "id" in own && id === own.id) ??
     proposals.at(-1);
   const voters = votersOf(situation.configuration).map(nodeName);
   const servers = lanes
@@ -90,18 +95,22 @@ function logOf(context: Context, wanted: string): DecisionLog {
     hasOpenVote: proposals.some(({ state, votes }) => state === "open" && votes.length === 0),
     hasCut: lanes.some((_, a) => lanes.some((_, b) => a < b && network.isBlocked(a, b))),
     story,
+    own,
   };
 }
 
 export function createConsensusView(): LiveView<"decision-log"> {
   const disks: DiskMemory = new Map();
+  const memory: SettledElection = { settled: null };
   return {
     name: "decision-log",
     render(run, _driving, params, timeline) {
       const lanes = clusterNodes(run.world).map((node) => readLane(node, disks));
       if (!lanes.some(({ raft, lastIndex }) => raft !== undefined || lastIndex > 0)) return { log: null };
+      const context = contextOf(run, lanes, historyOf(run, timeline));
       return {
-        log: logOf(contextOf(run, lanes, historyOf(run, timeline)), String(params["proposal"] ?? "")),
+        log: logOf(context, String(params["proposal"] ?? "")),
+        ...(params["list"] === "all" && { lists: readLists(context, params, memory) }),
       };
     },
   };

@@ -5,6 +5,5 @@ import type { FeatureViews } from "../../../host/live-view.ts";
 export const VIEWS: FeatureViews = {
   views: {
     "decision-log": async () => (await import("./consensus-view.ts")).createConsensusView,
-    consensus: async () => (await import("./replication/replication-view.ts")).createReplicationView,
   },
 };

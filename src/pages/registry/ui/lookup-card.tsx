@@ -1,40 +1,9 @@
-/** The chosen name, with an arrow to what a lookup returns before, during and after its latest gap, and on each node now. */
+/** The chosen name and its neighbours, each with an arrow to what a lookup has returned over time. */
 
 import type { ReactNode } from "react";
-import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { labelAgent, listedUpTo, SECOND_US } from "../../../engine/base/index.ts";
-import type { ChosenName, NamePeriod } from "../../../host/assigns/registry.ts";
-import { unbroken } from "../../../web/widgets/format.ts";
-import { answerText, NOT_FOUND } from "../../shared/ui/name-lanes.tsx";
-import { describeLength, shortName } from "./name-cards.ts";
-
-const NODES_MAX = 5;
-
-type Row = readonly [when: string, answer: string, state: NamePeriod["state"]];
-
-function rowsOf({ story, periods, answers }: ChosenName, nowUs: number): readonly Row[] {
-  const rowOf = (when: string, period: NamePeriod): Row => [when, answerText(period), period.state];
-  const { before, during, after } = story ?? {};
-  const titles = ["Before", during ? `For ${describeLength(during, nowUs)}` : "", "After"];
-  const earlier = [before, during, after].flatMap((period, place) =>
-    period?.toUs == null ? [] : [rowOf(titles[place] ?? "", period)],
-  );
-  const now = periods.at(-1);
-  if (now === undefined) return earlier;
-  const byNode = answers.map(
-    ({ nodes, pid }): Row => [
-      `Now on ${listedUpTo(NODES_MAX, nodes)}`,
-      pid ?? NOT_FOUND,
-      now.holderCount > 0 === (pid !== null) ? now.state : pid === null ? "lost" : "conflict",
-    ],
-  );
-  return [
-    ...earlier,
-    ...(byNode.length > 0
-      ? byNode
-      : [rowOf(`Now, since ${unbroken(formatSeconds(now.fromUs / SECOND_US))}`, now)]),
-  ];
-}
+import type { ChosenName } from "../../../host/assigns/registry.ts";
+import { NameLanes } from "../../shared/ui/name-lanes.tsx";
+import { shortName } from "./name-cards.ts";
 
 interface LookupCardProps {
   readonly chosen: ChosenName;
@@ -46,11 +15,10 @@ interface LookupCardProps {
 export function LookupCard({ chosen, nowUs, onInspect, onSeek }: LookupCardProps): ReactNode {
   const { holder, story, metadata, answers, isClusterWide } = chosen;
   const isGapOver = story?.during.holderCount === 0 && story.after !== null;
-  const title = `Look up ${shortName(chosen)}`;
   return (
-    <section className="part-card name-lookup" aria-label={title}>
+    <section className="part-card name-lookup" aria-label={`Look up ${shortName(chosen)}`}>
       <header>
-        <h3>{`${title}${isClusterWide && answers.length === 0 ? " on its node" : ""}`}</h3>
+        <h3>{`What a lookup returns${isClusterWide && answers.length === 0 ? " on the name’s own node" : ""}`}</h3>
         {metadata !== "" && (
           <details>
             <summary>Metadata</summary>
@@ -68,19 +36,7 @@ export function LookupCard({ chosen, nowUs, onInspect, onSeek }: LookupCardProps
           </button>
         )}
       </header>
-      <div className="lookup-picture" data-agent={labelAgent(chosen.label) !== chosen.label}>
-        <p>
-          Name <b translate="no">{shortName(chosen)}</b>
-        </p>
-        <dl>
-          {rowsOf(chosen, nowUs).map(([when, answer, state]) => (
-            <div key={when} data-state={state}>
-              <dt>{when}</dt>
-              <dd>{answer}</dd>
-            </div>
-          ))}
-        </dl>
-      </div>
+      <NameLanes lanes={[chosen, ...chosen.neighbours]} nowUs={nowUs} />
     </section>
   );
 }

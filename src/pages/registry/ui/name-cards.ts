@@ -2,8 +2,8 @@
 
 import type { ChosenName, NamePeriod, NameStory } from "../../../host/assigns/registry.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
-import { formatDuration } from "../../../web/widgets/format.ts";
 import { counted, shortenLabel } from "../../../web/widgets/words.ts";
+import { describeLength } from "../../shared/ui/name-lanes.tsx";
 
 const NAME_LENGTH_MAX = 32;
 
@@ -11,12 +11,6 @@ export const shortName = ({ label }: ChosenName): string => shortenLabel(label, 
 
 export function findLatestGap(periods: readonly NamePeriod[]): NamePeriod | undefined {
   return periods.findLast(({ holderCount }) => holderCount === 0);
-}
-
-/** "120 µs". Several events can happen at one virtual instant. */
-export function describeLength({ fromUs, toUs }: NamePeriod, nowUs: number): string {
-  const lengthUs = (toUs ?? nowUs) - fromUs;
-  return lengthUs === 0 ? "an instant" : formatDuration(lengthUs);
 }
 
 export function describeGap(gap: NamePeriod, nowUs: number): string {
@@ -48,7 +42,7 @@ function lossCard(name: string, { during: { left, holderCount }, killedBy }: Nam
   }
 }
 
-function gapCards(name: string, story: NameStory): readonly StoryCard[] {
+function gapCards(name: string, story: NameStory, hadFailedRestart: boolean): readonly StoryCard[] {
   const { during, after } = story;
   const loss = lossCard(name, story);
   if (during.holderCount > 0)
@@ -71,7 +65,7 @@ function gapCards(name: string, story: NameStory): readonly StoryCard[] {
       : {
           tone: "response",
           title: "A new process registered the name.",
-          detail: "It has a different process id.",
+          detail: hadFailedRestart ? "An earlier restart had failed." : "It has a different process id.",
         },
     {
       tone: "good",
@@ -137,7 +131,13 @@ export function cardsOf(chosen: ChosenName): readonly StoryCard[] {
   if (story !== null)
     return story.during.state === "conflict"
       ? conflictCards(name, story, chosen.otherConflicts)
-      : gapCards(name, story);
+      : gapCards(
+          name,
+          story,
+          periods.some(
+            ({ failedRestarts = 0, fromUs }) => failedRestarts > 0 && fromUs >= story.during.fromUs,
+          ),
+        );
   if (holder === null) return [{ tone: "neutral", title: `No process holds ${name}.` }];
   return [{ tone: "prompt", title: `Press “Kill ${name}”.`, detail: "Then watch where its name leads." }];
 }

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from "react";
 import { labelAgent } from "../../../engine/base/index.ts";
-import type { NameLane, NamePeriod, OwnershipAssigns } from "../../../host/assigns/registry.ts";
+import type { NameLane, OwnershipAssigns } from "../../../host/assigns/registry.ts";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { describeGap, findLatestGap } from "./name-cards.ts";
-import "../../shared/ui/node-row.css";
+import "./node-row.css";
 
 interface NodeNamesProps extends Pick<OwnershipAssigns, "nodes" | "lanes" | "nowUs"> {
   /** The id of the name that stands out. */
@@ -70,29 +70,6 @@ function Tile({ lane, pid, nowUs, isChosen, onChoose }: TileProps): ReactNode {
           </span>
         )}
       </span>
-      {gap && <History {...{ periods, nowUs }} />}
     </button>
-  );
-}
-
-/** The run from its start to the present, to scale. The shortest gap is still a line. */
-function History({
-  periods,
-  nowUs,
-}: {
-  readonly periods: readonly NamePeriod[];
-  readonly nowUs: number;
-}): ReactNode {
-  const percent = (us: number): string => `${((100 * us) / Math.max(1, nowUs)).toFixed(2)}%`;
-  return (
-    <span className="name-history" aria-hidden="true">
-      {periods.map(({ event, state, fromUs, toUs }) => (
-        <i
-          key={event}
-          data-state={state}
-          style={{ right: percent(nowUs - (toUs ?? nowUs)), width: percent((toUs ?? nowUs) - fromUs) }}
-        />
-      ))}
-    </span>
   );
 }

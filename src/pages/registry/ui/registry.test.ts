@@ -114,6 +114,31 @@ test("a name is on its holder's node, and a restart's gap reads differently from
   expect(nodes.reduce((sum, { names, moreCount }) => sum + names.length + moreCount, 0)).toBe(matchCount);
 });
 
+test("beside the chosen name stand others of its node, and first those with the longest gap", SLOW, () => {
+  const run = platform();
+  const { chosen } = read(run);
+  const pids = [chosen, ...chosen.neighbours].map(({ periods }) => periods.at(-1).pids[0]);
+  expect(new Set(pids).size).toBe(6);
+  expect(pids.filter((pid) => !pid.startsWith("<n1."))).toEqual([]);
+  give(run, kill("n1:foundation"), 1);
+  const { label, neighbours, story, periods } = read(run).chosen;
+  expect([label, neighbours[0].id]).toEqual(["foundation", "agents/agent_01"]);
+  expect(story.after.pids).toEqual(periods.at(-1).pids);
+  expect(cardsOf(read(run).chosen)[1].detail).toBe("An earlier restart had failed.");
+});
+
+test("a crash with many failed restarts keeps its first holder, and counts the attempts", SLOW, () => {
+  const run = platform();
+  const old = String(run.world.nodes[0].names.get("placement_sup"));
+  give(run, { kind: "hang_process", target: "n1:agent_01" }, 0.1);
+  give(run, kill("n1:placement_sup"), 0.2);
+  const { label, periods } = read(run, { name: "local names on n1/placement_sup" }).chosen;
+  expect([label, periods[0].pids]).toEqual(["placement_sup", [old]]);
+  const counts = periods.flatMap(({ failedRestarts }) => failedRestarts ?? []);
+  expect(counts).toHaveLength(1);
+  expect(counts[0]).toBeGreaterThan(8);
+});
+
 test("a partition gives a name a holder on each side, until it heals", SLOW, () => {
   const run = platform({ agentsPerNode: 2 });
   give(run, { kind: "switch_registry", target: "network", backend: "replicated" }, 3);

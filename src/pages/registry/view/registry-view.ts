@@ -12,6 +12,7 @@ import { clusterNodes } from "../../../engine/world/scenario.ts";
 import type { World } from "../../../engine/world/world.ts";
 import type {
   ChosenName,
+  LookupLane,
   NamePeriod,
   NameStory,
   NodeNames,
@@ -20,12 +21,14 @@ import type {
 import { type LiveView, numberParam, textParam } from "../../../host/live-view.ts";
 import { createNodeReading } from "../../../host/views/moment.ts";
 import {
+  findFailedRestarts,
   holdersOf,
   laneOf,
   periodsOf,
   type RecordedName,
   recordedNames,
 } from "../../../host/views/name-lanes.ts";
+import { purposeOf } from "../../../host/views/process-purpose.ts";
 import { withSessionPids } from "../../../host/views/session-pids.ts";
 import { readClusterNames, readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
 import {
@@ -36,6 +39,9 @@ import {
 
 const LANES = { initial: 20, max: 500, inLine: 4 } as const;
 const NOTES_MAX = 20;
+const NEIGHBOURS_MAX = 5;
+/** Names that lose their holders within this time are shown together. */
+const TOGETHER_US = 1_000_000;
 
 const entriesOn = createNodeReading((node) => groupBy(readRegistry(node)?.entries ?? [], ({ key }) => key));
 
@@ -98,12 +104,14 @@ function backendOn(node: Node, { scenario }: World): OwnershipAssigns["backend"]
 /** Trouble stays on the page when an orderly handover follows it, such as an agent's return to its node. */
 function storyOf(name: RecordedName, run: Run): NameStory | null {
   const periods = periodsOf(name);
+  const failed = findFailedRestarts(name, run);
   const killOf = ({ left }: NamePeriod): InputNote | undefined =>
     run.notes.findLast(({ killed, pid }) => killed !== undefined && pid === left?.pid);
   const beginsTrouble = (period: NamePeriod, index: number): boolean =>
     period.state === "conflict"
       ? periods[index - 1]?.state !== "conflict"
-      : period.state === "lost" || (period.state !== "regained" && killOf(period) !== undefined);
+      : (period.state === "lost" && !failed.includes(period.left?.pid ?? "")) ||
+        (period.state !== "regained" && killOf(period) !== undefined);
   const trouble = periods.findLastIndex(beginsTrouble);
   const isFree = periods.at(-1)?.state === "free";
   const index = trouble > 0 && !isFree ? trouble : periods.findLastIndex(({ state }) => state === "free");
@@ -117,10 +125,12 @@ function storyOf(name: RecordedName, run: Run): NameStory | null {
       during.fromUs <= (toUs ?? during.fromUs),
   );
   const scripted = run.world.scenario.script?.length ?? 0;
+  const isBack = ({ state, pids: [pid = ""] }: NamePeriod): boolean =>
+    (state === "held" || state === "regained") && !failed.includes(pid);
   return {
     before,
     during,
-    after: periods.slice(index + 1).find(({ state }) => state === "held" || state === "regained") ?? null,
+    after: periods.slice(index + 1).find(isBack) ?? null,
     killedBy: kill === undefined ? null : kill.number > scripted ? "user" : "script",
     partition: cut === undefined ? null : cut.toUs === null ? "ongoing" : "healed",
   };
@@ -136,6 +146,11 @@ function isHitBy({ record: { atUs, action }, killed, pid }: InputNote, holding: 
 /** No holder has ever given it up. */
 function isSteady({ holdings }: RecordedName): boolean {
   return !holdings.some(({ end }) => isVoluntary(end?.cause));
+}
+
+/** A name that processes take in turn, like a lock, is without a holder most of the time, so it comes last. */
+function isTakenInTurn(name: RecordedName): boolean {
+  return !name.isClusterWide && !isSteady(name);
 }
 
 /** The first name that the latest fault has hit, or else the first of a worker that has never given it up. */
@@ -190,8 +205,6 @@ function groupByNode(
   { chosen, count, isSummary }: Selection,
 ): readonly NodeNames[] {
   const { outsideNode } = world.scenario;
-  // A name that processes take in turn, like a lock, is without a holder most of the time, so it comes last.
-  const isTakenInTurn = (name: RecordedName): boolean => !name.isClusterWide && !isSteady(name);
   const sorted = names.toSorted((a, b) => Number(isTakenInTurn(a)) - Number(isTakenInTurn(b)));
   const places = sorted.flatMap((name) => placesOf(name).map((place) => ({ name, ...place })));
   const rows = Array.from(groupBy(places, ({ node }) => node))
@@ -222,13 +235,46 @@ function groupByNode(
   });
 }
 
+function lookupLaneOf(name: RecordedName, run: Run): LookupLane {
+  const [pid] = holdersOf(name);
+  const process = pid && run.world.nodes[pid.node]?.find(pid);
+  return { ...laneOf(name, run), purpose: process && purposeOf(run.world, process) };
+}
+
+function listNeighbours(
+  chosen: RecordedName,
+  story: NameStory | null,
+  all: readonly RecordedName[],
+  run: Run,
+): readonly LookupLane[] {
+  const node = story?.during.left?.node ?? nodeName(placesOf(chosen)[0]?.node ?? 0);
+  const measureGapUs = ({ holdings }: RecordedName): number => {
+    const place = holdings.findIndex(
+      ({ end }) => end && story && Math.abs(end.atUs - story.during.fromUs) < TOGETHER_US,
+    );
+    const end = holdings[place]?.end;
+    return end === undefined ? -1 : (holdings[place + 1]?.start.atUs ?? run.world.nowUs) - end.atUs;
+  };
+  const labels = new Set([chosen.label]);
+  return all
+    .filter((name) => !isTakenInTurn(name) && !isOfRuntime(name))
+    .filter(({ holdings }) => holdings.some(({ pid }) => nodeName(pid.node) === node))
+    .map((name) => ({ name, gapUs: measureGapUs(name) }))
+    .sort((a, b) => b.gapUs - a.gapUs)
+    .filter(({ name }) => !labels.has(name.label) && labels.add(name.label))
+    .slice(0, NEIGHBOURS_MAX)
+    .map(({ name }) => lookupLaneOf(name, run));
+}
+
 function chosenOf(name: RecordedName, all: readonly RecordedName[], run: Run): ChosenName {
   const { world } = run;
   const [pid] = holdersOf(name);
   const nodeCount = clusterNodes(world).length;
+  const story = storyOf(name, run);
   return {
-    ...laneOf(name),
-    story: storyOf(name, run),
+    ...lookupLaneOf(name, run),
+    story,
+    neighbours: listNeighbours(name, story, all, run),
     holder: pid
       ? {
           pid: pid.toString(),
@@ -289,7 +335,7 @@ export function createRegistryView(): LiveView<"ownership"> {
       const nodes = clusterNodes(world);
       const home = nodes[(chosen && holdersOf(chosen)[0]?.node) ?? -1] ?? nodes.find(({ up }) => up);
       return withSessionPids(run, {
-        ...{ nodes: rows, lanes: shown.map(laneOf), nowUs: world.nowUs, count },
+        ...{ nodes: rows, lanes: shown.map((name) => laneOf(name, run)), nowUs: world.nowUs, count },
         matchCount: matching.length,
         canShowMore: shown.length < matching.length && count < LANES.max,
         reachedLimit: run.owners.capture().length >= NAMES_MAX ? NAMES_MAX : null,

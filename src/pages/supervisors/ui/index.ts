@@ -6,6 +6,5 @@ export const PAGES: FeaturePages = {
   pages: {
     supervision: () => import("./supervision-page.tsx"),
     processes: () => import("./processes/processes-page.tsx"),
-    density: () => import("./process-map/process-map-page.tsx"),
   },
 };

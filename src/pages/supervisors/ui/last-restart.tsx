@@ -13,10 +13,7 @@ export function LastRestart(props: PageProps<"supervision"> & { readonly subject
   const { assigns, subject, select, playing, drawTimeUs } = props;
   const { restart, lanes, isFailover, lines } = restartToDraw(assigns, subject.id);
   const { ref, width } = useWidth<HTMLDivElement>();
-  const forecast = Object.entries(assigns.preview?.marks ?? {}).map(([id, mark]) => [
-    id,
-    MARK_WORDS[mark].short,
-  ]);
+  const forecast = Object.entries(assigns.preview?.marks ?? {}).map(([id, mark]) => [id, MARK_WORDS[mark]]);
   const event = isFailover ? undefined : assigns.crash?.event;
   return (
     <section className="supervisors-restart part-card" aria-label="Last restart">

@@ -1,6 +1,7 @@
 /** The cards below the picture: the subject's name in the registry, and what it does and what its crash would do. */
 import type { ReactNode } from "react";
 import { groupBy, listedUpTo } from "../../../engine/base/index.ts";
+import type { NameLane } from "../../../host/assigns/registry.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { RELATION_WORDS } from "../../../web/picture/supervision/row-messages.ts";
@@ -13,12 +14,16 @@ import { NameLanes } from "../../shared/ui/name-lanes.tsx";
 
 interface SubjectCardsProps extends Pick<PageProps<"supervision">, "assigns" | "select"> {
   readonly subject: Subject;
+  readonly hasDetails: boolean;
+  readonly onDetails: () => void;
 }
 
 export function SubjectCards({
   assigns,
   select,
   subject: { id, label, row, node, isSelected },
+  hasDetails,
+  onDetails,
 }: SubjectCardsProps): ReactNode {
   // The worker answers a selection one frame later.
   const focus = assigns.focus?.row === id ? assigns.focus : null;
@@ -26,10 +31,6 @@ export function SubjectCards({
   const inspect = (section: string): void => {
     select(row?.pid ?? null);
     setParams(uiStore, "inspector", { section });
-  };
-  const openRegistry = (): void => {
-    setParams(uiStore, "ownership", { name: names[0]?.id });
-    setPage(uiStore, "ownership");
   };
   // After a kill there is no forecast, and the card tells what happened instead.
   const exit = focus?.exit ? undefined : crash?.exited.find((one) => one.id === id);
@@ -47,6 +48,9 @@ export function SubjectCards({
               </Button>
               <Button disabled={!row?.pid} onPress={() => inspect("messages")}>
                 Messages
+              </Button>
+              <Button pressed={hasDetails} onPress={onDetails}>
+                Details
               </Button>
             </div>
           }
@@ -76,11 +80,21 @@ export function SubjectCards({
           ))}
         </Card>
       )}
-      {names.length > 0 && (
-        <Card title="Registry" action={<Button onPress={openRegistry}>All names</Button>}>
-          <NameLanes lanes={names} />
-        </Card>
-      )}
+      <RegistryCard names={names} />
     </div>
+  );
+}
+
+function RegistryCard({ names }: { readonly names: readonly NameLane[] }): ReactNode {
+  const openRegistry = (): void => {
+    setParams(uiStore, "ownership", { name: names[0]?.id });
+    setPage(uiStore, "ownership");
+  };
+  return (
+    names.length > 0 && (
+      <Card title="Registry" action={<Button onPress={openRegistry}>All names</Button>}>
+        <NameLanes lanes={names} />
+      </Card>
+    )
   );
 }

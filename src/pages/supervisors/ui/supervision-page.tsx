@@ -1,4 +1,4 @@
-/** Supervisors: one node's live tree with the story of the last crash, that crash step by step, or all trees as a table. */
+/** Supervisors: one node's live tree with the story of the last crash, or that crash step by step. */
 import { type ReactNode, useState } from "react";
 import type { PageProps } from "../../../web/page.ts";
 import { Choice } from "../../../web/parts/choice.tsx";
@@ -9,25 +9,22 @@ import { isDistributedSupervisor } from "../../../web/picture/supervision/tree-e
 import { useSubject } from "../../../web/picture/supervision/use-subject.ts";
 import { uiStore, useRun } from "../../../web/state/hooks.ts";
 import { setPage } from "../../../web/state/ui-store.ts";
+import { RevealedDetails } from "../../shared/ui/revealed-details.tsx";
 import { CrashCards } from "./crash-cards.tsx";
 import { LastRestart } from "./last-restart.tsx";
+import { ProcessDetails } from "./process-details.tsx";
 import { SubjectCards } from "./subject-cards.tsx";
-import { TreeTable } from "./tree-table.tsx";
 import "./supervision-page.css";
 
 const VIEWS = [
   ["tree", "Live tree"],
   ["restart", "Last restart"],
-  ["table", "Table"],
 ] as const;
 
 const INTROS = {
   node: "A supervisor restarts the processes below it when they crash.",
   cluster: "A node’s supervisors restart its services. The distributed supervisor restarts the agents.",
 } as const;
-
-/** The table asks the worker for a row of its own. */
-const KEEP_PARAMS = (): void => undefined;
 
 export function PageComponent(props: PageProps<"supervision">): ReactNode {
   return <Supervisors key={useRun((run) => run.scenario)} {...props} />;
@@ -36,30 +33,27 @@ export function PageComponent(props: PageProps<"supervision">): ReactNode {
 function Supervisors(props: PageProps<"supervision">): ReactNode {
   const { assigns, select } = props;
   const [view, setView] = useState<string>("tree");
-  const isTable = view === "table";
-  const subject = useSubject(isTable ? { ...props, setParams: KEEP_PARAMS } : props);
+  // The exit reason to forecast. It is null while the details are closed.
+  const [reason, setReason] = useState<string | null>(null);
+  const subject = useSubject(props, reason ?? undefined);
   const { node, id, isSelected, choose } = subject;
   const onKey = treeKeys({ ...props, subject });
   const rows = Object.values(assigns.rows);
   const hasFailover = useRun(({ cluster }) => cluster?.lacksFailover !== true);
-  const placesAgents =
-    hasFailover && rows.some(isDistributedSupervisor) && rows.some(({ kind }) => kind === "agent");
+  const placesAgents = hasFailover && rows.some(isDistributedSupervisor) && subject.row?.kind === "agent";
   return (
     <div className="part-page supervisors">
       <PageIntro text={INTROS[placesAgents ? "cluster" : "node"]}>
         <Choice label="View" isLabelHidden value={view} options={VIEWS} onChange={setView} />
-        {!isTable && <NodeChoice assigns={assigns} subject={subject} />}
-        {!isTable && <KillButton {...props} subject={subject} />}
+        <NodeChoice assigns={assigns} subject={subject} />
+        <KillButton {...props} subject={subject} />
       </PageIntro>
-      {isTable ? (
-        <TreeTable {...props} />
-      ) : (
-        <CrashCards
-          assigns={assigns}
-          isExplained={view === "restart"}
-          onExplain={(isOn) => setView(isOn ? "restart" : "tree")}
-        />
-      )}
+
+      <CrashCards
+        assigns={assigns}
+        isExplained={view === "restart"}
+        onExplain={(isOn) => setView(isOn ? "restart" : "tree")}
+      />
       {view === "restart" && <LastRestart {...props} subject={subject} />}
       {view === "tree" && (
         <div className="supervisors-live">
@@ -70,8 +64,17 @@ function Supervisors(props: PageProps<"supervision">): ReactNode {
             onSelect={choose}
             onUnlisted={() => setPage(uiStore, "processes")}
           />
-          <SubjectCards {...{ assigns, select, subject }} />
+          <SubjectCards
+            {...{ assigns, select, subject }}
+            hasDetails={reason !== null}
+            onDetails={() => setReason(reason === null ? "" : null)}
+          />
         </div>
+      )}
+      {view === "tree" && reason !== null && (
+        <RevealedDetails label="Details">
+          <ProcessDetails {...props} {...{ reason, setReason }} row={subject.row} />
+        </RevealedDetails>
       )}
     </div>
   );

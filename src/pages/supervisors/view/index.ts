@@ -6,6 +6,5 @@ export const VIEWS: FeatureViews = {
   views: {
     supervision: async () => (await import("./supervision-view.ts")).createSupervisionView,
     processes: async () => (await import("./processes/processes-view.ts")).createProcessesView,
-    density: async () => (await import("./process-map/process-map-view.ts")).createProcessMapView,
   },
 };

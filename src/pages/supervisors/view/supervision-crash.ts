@@ -28,6 +28,7 @@ import type {
 import { namesOf } from "../../../host/views/names.ts";
 import { type FactsInTree, factsInTree } from "../../../host/views/process-facts.ts";
 import { type DrawnExit, restartOf } from "../../../host/views/restart-steps.ts";
+import { listNameGaps } from "./name-gaps.ts";
 import { formatChildId } from "./supervision-lives.ts";
 
 type Rows = SupervisionAssigns["rows"];
@@ -69,13 +70,13 @@ function createWordCache<Words>(): (
   crash: Crash,
   exits: readonly Exit[],
   write: () => Words,
-  key?: boolean,
+  key?: string,
 ) => Words {
   const kept = new WeakMap<
     Crash,
-    { readonly exits: readonly Exit[]; readonly key: boolean; readonly words: Words }
+    { readonly exits: readonly Exit[]; readonly key: string; readonly words: Words }
   >();
-  return (crash, exits, write, key = false) => {
+  return (crash, exits, write, key = "") => {
     const last = kept.get(crash);
     if (
       last?.key === key &&
@@ -160,8 +161,9 @@ export function readCrash(
     hasHalted || (world.nowUs - (some.at(-1) as Exit).atUs >= SETTLED_US && !some.some(isDue));
   const isSettled = hasSettled(exits);
   const { successor } = exits[0] as Exit;
+  const gaps = listNameGaps(run, exits);
   const write = (): Pick<CrashStory, "cards" | "lines"> => ({
-    cards: crashCards(telling, { isByUser, isSettled }),
+    cards: crashCards(telling, { isByUser, isSettled, gaps }),
     lines: crashLines(telling).map(({ text }) => text),
   });
   const crash = {
@@ -169,7 +171,8 @@ export function readCrash(
     isLatest: (notes.at(-1)?.record.atUs ?? 0) <= atUs,
     event: eventIdText(pid.node, seq),
     restarter: living.get(String(successor?.by)) ?? null,
-    ...keptStories(crashes.shown, exits, write, isSettled),
+    ...keptStories(crashes.shown, exits, write, `${isSettled} ${gaps[0]?.name} ${gaps[0]?.backUs}`),
+    lastNamed: gaps[0]?.pid.toString(),
   };
   const restart = restartOf(drawnExits(telling, exited));
   if (consoleSessionOf(world) === undefined) return { crash, restart };

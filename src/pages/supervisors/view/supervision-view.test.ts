@@ -44,7 +44,7 @@ describe("the rows", () => {
     const before = look().rows[`${pool}/connection 2`]?.pid;
     kill(run, look(), `${pool}/connection 2`);
     expect([...ids()].sort()).toEqual([1, 2, 3].map((n) => `${pool}/connection ${n}`));
-    expect(look().rows[`${pool}/connection 2`]).toMatchObject({ lives: 2, rings: "o" });
+    expect(look().rows[`${pool}/connection 2`]).toMatchObject({ lives: 2 });
     expect(look().rows[`${pool}/connection 2`]?.pid).not.toBe(before);
   });
   test("say what matters about automatic shutdown", () => {
@@ -61,7 +61,7 @@ describe("the rows", () => {
     expect(used()).toBe(1);
     advance(12);
     expect(used()).toBe(0);
-    expect(look().rows["n1/root/one_for_one"]?.budget?.restartsUs).toHaveLength(1);
+    expect(look().rows["n1/root/one_for_one"]?.budget?.restartsUs).toEqual([]);
   });
 });
 
@@ -69,13 +69,13 @@ describe("growth rings", () => {
   test("tell an end of one's own from being taken along", () => {
     const { run, look } = watched(1);
     kill(run, look(), "n1/root/one_for_all/b");
-    const { rows } = look();
-    expect(["a", "b", "c"].map((id) => rows[`n1/root/one_for_all/${id}`]?.rings)).toEqual(["a", "o", "a"]);
+    const endOf = (id: string) => look({ at: `n1/root/one_for_all/${id}` }).focus?.incarnations[1]?.ended;
+    expect(["a", "b", "c"].map(endOf)).toEqual(["stopped", "itself", "stopped"]);
   });
   test("go on when the supervisor itself was restarted", () => {
     const { look } = watched(6);
     const id = "n1/root/escalation/fragile/crash_loop";
-    expect(look().rows[id]).toMatchObject({ lives: 4, rings: "ooo", restarts: 0 });
+    expect(look().rows[id]).toMatchObject({ lives: 4, restarts: 0 });
     const { incarnations } = look({ at: id }).focus ?? { incarnations: [] };
     expect(incarnations.map(({ number }) => number)).toEqual([4, 3, 2, 1]);
     expect(incarnations[1]).toMatchObject({ reason: "{no_connection, $stack}", ended: "itself" });

@@ -8,15 +8,9 @@ import { labelNode, SECOND_US } from "../../../engine/base/index.ts";
 import type { Node, Process } from "../../../engine/kernel/index.ts";
 import { describeDeadlock } from "../../../engine/world/deadlock.ts";
 import { findProcess } from "../../../engine/world/find-process.ts";
-import { valueText } from "../../../engine/world/messages.ts";
 import { processName } from "../../../engine/world/process-name.ts";
 import { readTree, type Tree, type TreeRow } from "../../../engine/world/read-tree.ts";
-import {
-  type RestartBudget,
-  RING,
-  type SupervisionAssigns,
-  type SupervisionRow,
-} from "../../../host/assigns/views.ts";
+import type { RestartBudget, SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import { Background } from "../../../host/background.ts";
 import { type LiveView, textParam } from "../../../host/live-view.ts";
 import { lanesFor } from "../../../host/views/name-lanes.ts";
@@ -41,9 +35,6 @@ import { createPreviews } from "./supervision-preview.ts";
 import { latestEntryUs, programFacts } from "./supervision-program.ts";
 
 const LANES_MAX = 3;
-const RINGS_MAX = 8;
-/** Restarts are still sent for this long after they leave the window, so that the page can show them leaving. */
-const LEAVING_S = 2;
 
 /** Finding orphans scans every process, so larger nodes are rescanned only after a spawn or an exit. */
 const SMALL_NODE = 5_000;
@@ -113,7 +104,9 @@ function render(
   const failover = readFailover(run);
   const deadlock = run.deadlocks.lasting;
   const agents = Object.values(rows).filter(({ kind, parent }) => kind === "agent" && parent === row?.parent);
-  const pids = [row, ...(story?.crash.exited ?? []), ...agents].flatMap((one) => one?.pid ?? []);
+  const pids = [row, { pid: story?.crash.lastNamed }, ...(story?.crash.exited ?? []), ...agents].flatMap(
+    (one) => one?.pid ?? [],
+  );
   const names = lanesFor(run, pids, LANES_MAX);
   return {
     ...forest,
@@ -245,9 +238,7 @@ function nodeRow({ node, rows }: Branch, label: string): SupervisionRow {
     autoShutdown: null,
     restarts: node.incarnation - 1,
     lives: node.incarnation,
-    rings: "",
     dueUs: null,
-    lastExit: null,
     budget: null,
     childCount: rows.filter(({ depth }) => depth === 1).length,
     hiddenCount: 0,
@@ -278,15 +269,7 @@ function rowOf(run: Run, lives: Lives, { node, family, ids }: Branch, row: TreeR
       supervisor === undefined || supervisor.autoShutdown === "never" ? null : supervisor.autoShutdown,
     restarts,
     lives: Math.max(past?.count ?? 1, restarts + 1),
-    rings: ringsOf(past?.kept ?? []),
     dueUs: child?.restartDueUs ?? null,
-    lastExit:
-      child?.lastExit === undefined
-        ? null
-        : {
-            atUs: child.lastExit.atUs,
-            reason: valueText(child.lastExit.reason, 80, run.world.scenario.messages),
-          },
     budget: supervisor === undefined ? null : budgetOf(run.world.nowUs, supervisor),
     isDynamic: process !== undefined && lives.isOfMany(process.pid),
     childCount: children.length,
@@ -305,11 +288,6 @@ function hiddenAmong(
   return { hiddenCount: hidden.length, ...(hiddenTotal > hidden.length && { hiddenTotal }) };
 }
 
-function ringsOf(kept: readonly { readonly ended: string | undefined }[]): string {
-  const before = kept.slice(0, -1).slice(-RINGS_MAX);
-  return before.map(({ ended }) => (ended === "itself" ? RING.own : RING.along)).join("");
-}
-
 function stateOf({ child, process }: TreeRow): SupervisionRow["state"] {
   if (process !== undefined) return process.suspensions > 0 ? "suspended" : "running";
   return child?.pid === "restarting" ? "restarting" : "stopped";
@@ -323,9 +301,6 @@ function shutdownText(shutdown: number | string): string {
 function budgetOf(nowUs: number, supervisor: NonNullable<TreeRow["supervisor"]>): RestartBudget {
   const { intensity, period } = supervisor;
   const oldestS = Math.floor(nowUs / SECOND_US) - period;
-  const restartsUs = supervisor.restartsUs.filter(
-    (atUs) => Math.floor(atUs / SECOND_US) >= oldestS - LEAVING_S,
-  );
-  const used = restartsUs.filter((atUs) => Math.floor(atUs / SECOND_US) >= oldestS).length;
-  return { used, max: intensity, periodS: period, restartsUs };
+  const restartsUs = supervisor.restartsUs.filter((atUs) => Math.floor(atUs / SECOND_US) >= oldestS);
+  return { used: restartsUs.length, max: intensity, periodS: period, restartsUs };
 }

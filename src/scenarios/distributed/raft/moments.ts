@@ -12,7 +12,7 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "gc-pause-leader",
     seed: 42,
     atUs: 5_000_300,
-    page: "consensus",
+    page: "raft",
   },
   {
     id: "deaf-leader",
@@ -35,7 +35,7 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "figure-8",
     seed: 42,
     atUs: 3_230_000,
-    page: "consensus",
+    page: "raft-messages",
     selection: "n1",
   },
 ];

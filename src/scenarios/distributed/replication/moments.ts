@@ -12,6 +12,6 @@ export const MOMENTS: readonly NamedMoment[] = [
     scenario: "last-seats",
     seed: 42,
     atUs: 25_000_000,
-    page: "consensus",
+    page: "decision-log",
   },
 ];

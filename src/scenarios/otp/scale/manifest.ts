@@ -11,9 +11,9 @@ export const manifest = {
       title: "A million processes",
       chapter: "processes",
       summary:
-        "One node spawns a million processes. Kill a whole subtree, or zoom in to a single process on the process map.",
+        "One node spawns a million processes. Kill a whole subtree, or find a single process in the process table.",
       question: "A million processes live in districts. Does a crash in one disturb the others?",
-      keywords: ["scale", "BEAM", "lightweight processes", "process map"],
+      keywords: ["scale", "BEAM", "lightweight processes"],
       position: 390,
       defaultSpeed: 1,
       opensWith: "districts",

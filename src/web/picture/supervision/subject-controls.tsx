@@ -14,10 +14,10 @@ interface ControlProps extends Pick<PageProps<"supervision">, "assigns" | "selec
 const BUTTON_LENGTH_MAX = 28;
 
 function actOn({ assigns: { rows }, selection, act, subject }: ControlProps, target: string): void {
-  const entry = rows[target] && rowAction(rows[target]);
-  if (!entry) return;
+  const action = rows[target] && rowAction(rows[target]);
+  if (!action) return;
   if (selection !== null) subject.choose(target);
-  act(entry.action);
+  act(action);
 }
 
 export function treeKeys(props: ControlProps): (key: string, target: string) => boolean {

@@ -143,7 +143,7 @@ function noteOf(
   const mark = isForecast ? preview?.marks[id] : undefined;
   const summary = options.isCompact ? (entry.summary ?? "") : undefined;
   if (mark !== undefined) {
-    const [fate, tone] = [MARK_WORDS[mark].short, mark === "restarts" ? "forecast" : "loss"] as const;
+    const [fate, tone] = [MARK_WORDS[mark], mark === "restarts" ? "forecast" : "loss"] as const;
     if (summary === undefined) return { note: fate, tone };
     return { note: summary, fate, tone: id === options.subject ? undefined : tone };
   }

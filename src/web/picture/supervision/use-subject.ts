@@ -26,7 +26,13 @@ function suggestedOn({ order, loose = [], rows }: SupervisionAssigns, node: stri
   const own = running.filter(({ isIncidental, isPartition }) => !isIncidental && !isPartition);
   const isWorker = ({ kind, label }: SupervisionRow): boolean =>
     kind === "worker" && label !== EVALUATOR_LABEL;
-  return (own.find(({ kind }) => kind === "agent") ?? own.find(isWorker) ?? own[0] ?? running[0])?.id;
+  // An agent is the exception: its own supervisor does not restart it. Beside agents, a service of a plain branch shows the rule.
+  const isInPlainBranch = (row: SupervisionRow): boolean => {
+    const { strategy, depth = 0 } = rows[row.parent ?? ""] ?? {};
+    return isWorker(row) && row.restart === "permanent" && strategy === "one_for_one" && depth > 1;
+  };
+  const service = own.some(({ kind }) => kind === "agent") ? own.find(isInPlainBranch) : undefined;
+  return (service ?? own.find(isWorker) ?? own[0] ?? running[0])?.id;
 }
 
 function rowOfTarget({ rows, crash }: SupervisionAssigns, target: string | null): string | undefined {
@@ -36,13 +42,11 @@ function rowOfTarget({ rows, crash }: SupervisionAssigns, target: string | null)
   )?.id;
 }
 
-export function useSubject({
-  assigns,
-  selection,
-  select,
-  params,
-  setParams,
-}: PageProps<"supervision">): Subject {
+/** With a `reason`, the forecast is of an exit with that reason, also right after a kill. An empty one means `killed`. */
+export function useSubject(
+  { assigns, selection, select, params, setParams }: PageProps<"supervision">,
+  reason?: string,
+): Subject {
   const { rows, order, crash } = assigns;
   const isOpenRun = use(ShowsOpenRun);
   const entryOf = (id: string | undefined): Pick<SupervisionRow, "id" | "label" | "kind"> | undefined =>
@@ -61,11 +65,11 @@ export function useSubject({
       ? killed
       : suggestedOn(assigns, node);
   // The result of a kill stays in view, without the forecast of a second one, until a living process is selected.
-  const forecast = id !== killed || selection === rows[id ?? ""]?.pid;
+  const forecast = reason !== undefined || id !== killed || selection === rows[id ?? ""]?.pid;
   useEffect(() => {
-    if (params["at"] !== id || params["pid"] !== selection || params["forecast"] !== forecast)
-      setParams({ at: id, pid: selection, forecast });
-  }, [params, setParams, id, selection, forecast]);
+    const wanted = { at: id, pid: selection, forecast, reason };
+    if (Object.entries(wanted).some(([name, value]) => params[name] !== value)) setParams(wanted);
+  }, [params, setParams, id, selection, forecast, reason]);
   const choose = (chosen: string): void => {
     const target =
       rows[chosen]?.kind === "node"

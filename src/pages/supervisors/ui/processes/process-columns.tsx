@@ -33,6 +33,8 @@ export const COLUMN_TITLE: Readonly<Record<ProcessColumn, string>> = {
   oldestAgeMs: "Oldest msg",
   handled: "Handled",
   busyPercent: "Busy",
+  ageUs: "Age",
+  retained: "Retained",
   restarts: "Restarts",
 };
 
@@ -42,6 +44,8 @@ const LARGEST_FIRST: readonly ProcessColumn[] = [
   "oldestAgeMs",
   "handled",
   "busyPercent",
+  "ageUs",
+  "retained",
   "restarts",
 ];
 
@@ -70,10 +74,12 @@ export const WIDE_COLUMNS: readonly GridColumn<ProcessRow>[] = [
   column("pid", "7.2rem", (row) => <span className="data">{row.pid}</span>),
   column("node", "4.4rem", (row) => row.node),
   column("status", "7.4rem", (row) => <Status row={row} />),
-  column("mailbox", "9rem", (row) => <Mailbox length={row.mailbox} />),
+  column("mailbox", "8rem", (row) => <Mailbox length={row.mailbox} />),
   column("oldestAgeMs", "7.6rem", (row) => <Age ageMs={row.oldestAgeMs} />),
   column("handled", "6rem", (row) => formatCount(row.handled)),
   column("busyPercent", "5.4rem", (row) => `${row.busyPercent.toFixed(1)}%`),
+  column("ageUs", "5rem", (row) => formatDuration(row.ageUs)),
+  column("retained", "6rem", (row) => formatCount(row.retained)),
   column("restarts", "6.4rem", (row) => <Restarts count={row.restarts} />),
 ];
 
@@ -89,7 +95,7 @@ const TIGHT_WIDTHS: Readonly<Partial<Record<string, string>>> = {
 };
 
 export const TIGHT_COLUMNS: readonly GridColumn<ProcessRow>[] = WIDE_COLUMNS.filter(
-  ({ id }) => id !== "node",
+  ({ id }) => id === "label" || id in TIGHT_WIDTHS,
 ).map((wide) => ({ ...wide, width: TIGHT_WIDTHS[wide.id] ?? wide.width }));
 
 /** On a phone: name over pid, state, mailbox and age; the other columns are one tap away in the inspector. */

@@ -50,6 +50,8 @@ describe("the table of processes", () => {
       "Oldest msg",
       "Handled",
       "Busy",
+      "Age",
+      "Retained",
       "Restarts",
     ]);
   });

@@ -26,7 +26,7 @@ import "./processes.css";
 
 const NARROW_PX = 760;
 /** Below this width, the full set of columns leaves no room for the name. Keep in sync with processes.css. */
-const TIGHT_PX = 1_040;
+const TIGHT_PX = 1_180;
 const ROW_PX = 28;
 const ROW_NARROW_PX = 44;
 

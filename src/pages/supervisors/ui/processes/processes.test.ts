@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ProcessRow } from "../../../../host/assigns/views.ts";
-import { blockViewport, moveRow, scrollTopFor } from "../../../../web/widgets/grid-keys.ts";
+import { moveRow } from "../../../../web/widgets/grid-keys.ts";
 import { ageLevel, isDescendingFirst, mailboxShare } from "./process-columns.tsx";
 import { followProcess, rowUnder } from "./process-cursor.ts";
 import { nextWindow, windowIn } from "./process-window.ts";
@@ -65,16 +65,6 @@ describe("the keyboard in a grid", () => {
     expect(moveRow(null, "ArrowDown", list)).toBe(0);
     expect(moveRow(null, "End", list)).toBe(99);
     expect(moveRow(null, "ArrowDown", { count: 0, page: 20 })).toBeNull();
-  });
-  test("what is in sight changes by blocks of eight rows and always holds what is seen", () => {
-    expect(blockViewport({ top: 230, height: 600 }, 28)).toEqual({ top: 224, height: 672 });
-    expect(blockViewport({ top: 250, height: 600 }, 28)).toEqual({ top: 224, height: 672 });
-    expect(blockViewport({ top: 0, height: 672 }, 28)).toEqual({ top: 0, height: 672 });
-  });
-  test("scrolls only when the row is out of sight", () => {
-    expect(scrollTopFor(3, 28, { top: 0, height: 280 })).toBeNull();
-    expect(scrollTopFor(10, 28, { top: 0, height: 280 })).toBe(28);
-    expect(scrollTopFor(1, 28, { top: 100, height: 280 })).toBe(28);
   });
 });
 

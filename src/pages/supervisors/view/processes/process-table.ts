@@ -14,9 +14,9 @@ import type { World } from "../../../../engine/world/world.ts";
 import type { ProcessColumn } from "../../../../host/assigns/views.ts";
 import { type FactsInTree, factsInTree, kindOf, statusOf } from "../../../../host/views/process-facts.ts";
 import { readRegistry } from "../../../../platform/foundation/registry/process/index.ts";
-import { selectRange } from "../process-map/select-range.ts";
-import { busyPercentOf, oldestMailUs } from "./process-figures.ts";
+import { busyPercentOf, heldBy, oldestMailUs } from "./process-figures.ts";
 import { createTextFilter, type TextFilter } from "./process-filter.ts";
+import { selectRange } from "./select-range.ts";
 
 export interface TableQuery {
   readonly sort: ProcessColumn;
@@ -171,6 +171,10 @@ function keyOf(process: Process, sort: ProcessColumn, nowUs: number): number | u
       return process.handled;
     case "busyPercent":
       return busyPercentOf(process, nowUs);
+    case "ageUs":
+      return nowUs - process.spawnedAtUs;
+    case "retained":
+      return heldBy(process);
     default:
       return undefined;
   }

@@ -9,7 +9,7 @@ import { type LiveView, numberParam, textParam, type ViewParams } from "../../..
 import { findBySerial } from "../../../../host/views/find-by-serial.ts";
 import { momentOf } from "../../../../host/views/moment.ts";
 import { factsOf, statusOf } from "../../../../host/views/process-facts.ts";
-import { busyPercentOf, oldestMailUs } from "./process-figures.ts";
+import { busyPercentOf, heldBy, oldestMailUs } from "./process-figures.ts";
 import { ProcessTable, registryKeys, type TableQuery } from "./process-table.ts";
 
 const WINDOW_MAX = 200;
@@ -22,6 +22,8 @@ const COLUMNS: readonly ProcessColumn[] = [
   "oldestAgeMs",
   "handled",
   "busyPercent",
+  "ageUs",
+  "retained",
   "restarts",
 ];
 
@@ -89,6 +91,8 @@ function rowOf({ world }: Run, process: Process, key: string | undefined): Proce
     oldestAgeMs: oldestUs === undefined ? null : (world.nowUs - oldestUs) / 1_000,
     handled: process.handled,
     busyPercent: busyPercentOf(process, world.nowUs),
+    ageUs: world.nowUs - process.spawnedAtUs,
+    retained: heldBy(process),
     restarts: facts?.restarts ?? 0,
   };
 }

@@ -5,7 +5,7 @@ import { MESSAGE_LEGEND, MessageArrow } from "../../../../web/parts/sequence-arr
 import { Control } from "../../../../web/picture/control.tsx";
 import { Ring } from "../../../../web/picture/gauges.tsx";
 import { Link, Polyline, Token } from "../../../../web/picture/links.tsx";
-import { LogEntry } from "../../../../web/picture/log.tsx";
+import { type LogCell, LogMark, LogRow } from "../../../../web/picture/log.tsx";
 import { type LegendEntry, Picture, type PictureProps } from "../../../../web/picture/picture.tsx";
 import { Box, Label } from "../../../../web/picture/shapes.tsx";
 import { counted } from "../../../../web/widgets/words.ts";
@@ -19,14 +19,15 @@ const HEAD = 36;
 const WIDE = { isNarrow: false, width: 720, row: 58, node: 290, log: 498, pitch: 44 };
 const NARROW = { isNarrow: true, width: 360, row: 74, node: 148, log: 170, pitch: 37.5 };
 const [ROLE_X, TERM_X, VOTE_X] = [316, 438, 476];
+const ENTRY_SIZE = 23;
 const VALUE_LENGTH_MAX = 6;
 
 type Layout = typeof WIDE;
 
 const ORIGIN = { x: 0, y: 0 };
 const LEGEND: readonly LegendEntry[] = [
-  { mark: <LogEntry at={ORIGIN} look="uncommitted" term={null} />, text: "entry (shows its term)" },
-  { mark: <LogEntry at={ORIGIN} look="committed" term={null} />, text: "known to be committed" },
+  { mark: <LogMark look="uncommitted" />, text: "entry (shows its term)" },
+  { mark: <LogMark look="committed" />, text: "known to be committed" },
   { mark: <Ring at={ORIGIN} radius={7} share={0.6} tone="vote" />, text: "election timeout" },
   ...MESSAGE_LEGEND,
 ];
@@ -178,26 +179,21 @@ function Status({ data, server, row: { votes }, layout }: RowProps): ReactNode {
   );
 }
 
-function Log({ data: { columns }, server, row: { entries }, layout }: RowProps): ReactNode {
+function Log({ server, row: { entries }, layout }: RowProps): ReactNode {
   if (server.lastIndex > 0 && entries.every((entry) => entry === null))
     return (
       <Label at={{ x: layout.log + 2, y: 0 }} anchor="start" size={12} tone="warning">
         {`its log ends at index ${server.lastIndex}`}
       </Label>
     );
-  return entries.map((entry, column) => {
-    if (entry === null) return null;
+  const cells = entries.flatMap((entry, column): LogCell[] => {
+    if (entry === null) return [];
     const { term, value, isCommitted } = entry;
-    const x = xOf(layout, column);
-    return (
-      <g key={columns[column]}>
-        <LogEntry at={{ x, y: -5 }} size={23} look={isCommitted ? "committed" : "uncommitted"} term={term} />
-        <Label at={{ x, y: 15 }} size={layout.isNarrow ? 11 : 12}>
-          {value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX - 2)}…` : value}
-        </Label>
-      </g>
-    );
+    const caption = value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX - 2)}…` : value;
+    const offset = xOf(layout, column) - ENTRY_SIZE / 2;
+    return [{ offset, length: ENTRY_SIZE, look: isCommitted ? "committed" : "uncommitted", term, caption }];
   });
+  return <LogRow at={{ x: 0, y: -5 }} thickness={ENTRY_SIZE} cells={cells} />;
 }
 
 /**

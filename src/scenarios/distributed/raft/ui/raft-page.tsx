@@ -1,4 +1,4 @@
-/** The first page of the Raft scenarios. The Replication page has the entries, votes and terms in full. */
+/** The first page of the Raft scenarios. The Consensus page has the entries, votes and terms in full. */
 
 import type { ReactNode } from "react";
 import type { PageProps } from "../../../../web/page.ts";

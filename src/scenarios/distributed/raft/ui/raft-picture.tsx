@@ -6,7 +6,7 @@ import { Control } from "../../../../web/picture/control.tsx";
 import { Ring } from "../../../../web/picture/gauges.tsx";
 import { betweenRims, type Path, type Point } from "../../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../../web/picture/links.tsx";
-import { type EntryLook, LogEntry } from "../../../../web/picture/log.tsx";
+import { type EntryLook, type LogCell, LogMark, LogRow } from "../../../../web/picture/log.tsx";
 import { Pill, type Verdict } from "../../../../web/picture/panel.tsx";
 import { PartitionGap, Side } from "../../../../web/picture/partition.tsx";
 import {
@@ -36,10 +36,11 @@ import {
 const ORIGIN = { x: 0, y: 0 };
 /** From the middle of a log to that of the text above or below it. */
 const LINE = 18;
+const [ENTRY_SIZE, DROPPED_SIZE] = [19, 14];
 const PILL_WIDTH = 108;
 
 const keyOf = (look: EntryLook, text: string): LegendEntry => ({
-  mark: <LogEntry at={ORIGIN} look={look} term={null} />,
+  mark: <LogMark look={look} />,
   text,
 });
 
@@ -196,31 +197,21 @@ function Trainer({ data, server, place: { node, logX, open } }: ServerProps): Re
   );
 }
 
+function placeCell(column: number, length: number): Pick<LogCell, "offset" | "length"> {
+  return { offset: (column + 0.5) * COLUMN_PITCH - length / 2, length };
+}
+
 function Log({ data, server, place }: ServerProps): ReactNode {
-  const { columns } = data;
-  const { node, logX } = place;
-  const xOf = (column: number): number => logX + (column + 0.5) * COLUMN_PITCH;
-  const gaps = columns.flatMap((index, column) =>
-    index === null && server.lastIndex > (columns[column - 1] ?? 0) ? column : [],
-  );
+  const cells = data.columns.flatMap((index, column, columns): LogCell[] => {
+    const [entry, span] = [server.entries[column], placeCell(column, ENTRY_SIZE)];
+    if (entry) return [{ ...span, look: lookOf(data, entry), term: showsTerms(data) ? entry.term : null }];
+    return index === null && server.lastIndex > (columns[column - 1] ?? 0)
+      ? [{ ...span, look: "omitted" }]
+      : [];
+  });
   return (
     <>
-      {server.entries.map(
-        (entry, column) =>
-          entry && (
-            <LogEntry
-              key={columns[column]}
-              at={{ x: xOf(column), y: node.y }}
-              look={lookOf(data, entry)}
-              term={showsTerms(data) ? entry.term : null}
-            />
-          ),
-      )}
-      {gaps.map((column) => (
-        <Label key={column} at={{ x: xOf(column), y: node.y }}>
-          …
-        </Label>
-      ))}
+      <LogRow at={{ x: place.logX, y: place.node.y }} thickness={ENTRY_SIZE} cells={cells} />
       <LogWords {...{ data, server, place }} />
     </>
   );
@@ -252,9 +243,15 @@ function LogWords({ data, server, place: { node, logX, isTight } }: ServerProps)
           {captionOf(data, server)}
         </Label>
       )}
-      {struck.map(({ index, term }, i) => (
-        <LogEntry key={index} at={{ x: struckX(i), y }} look="dropped" size={14} term={term} />
-      ))}
+      <LogRow
+        at={{ x: logX, y }}
+        thickness={DROPPED_SIZE}
+        cells={struck.map(({ term }, i) => ({
+          ...placeCell(firstColumn + i, DROPPED_SIZE),
+          look: "dropped",
+          term,
+        }))}
+      />
       {server.hasTornWrite ? (
         <path className="picture-fill" data-tone="bad" d={`M${logX + 2} ${y - 6}h12l-5 3 4 3-6 3 3 3h-8z`} />
       ) : null}

@@ -8,5 +8,5 @@ export const PAGES: FeaturePages = {
     "two-phase-commit": () => import("./commit-page.tsx"),
     counters: () => import("./counters-page.tsx"),
   },
-  extensions: { consensus: () => import("./sales-extension.tsx") },
+  extensions: { "decision-log": () => import("./sales-extension.tsx") },
 };

@@ -5,7 +5,7 @@ import { Page } from "../../../../web/parts/page.tsx";
 import { Panels } from "../../../../web/parts/panels.tsx";
 import { declareSales } from "./details.ts";
 
-export function Extension({ Base, ...props }: ExtensionProps<"consensus">) {
+export function Extension({ Base, ...props }: ExtensionProps<"decision-log">) {
   const sales = props.assigns.sales ?? null;
   return sales === null ? (
     <Base {...props} />

@@ -8,5 +8,5 @@ export const VIEWS: FeatureViews = {
     "two-phase-commit": async () => (await import("./replica-views.ts")).createCommitView,
     counters: async () => (await import("./replica-views.ts")).createCountersView,
   },
-  extensions: { consensus: async () => (await import("./sales-extension.ts")).createSalesExtension },
+  extensions: { "decision-log": async () => (await import("./sales-extension.ts")).createSalesExtension },
 };

@@ -25,7 +25,7 @@ export interface SaleRow {
 }
 
 declare module "../../../../host/assigns/raft-log.ts" {
-  interface ReplicationAssigns {
+  interface ConsensusExtras {
     /** Null in a run without box offices. */
     readonly sales?: SalesAssigns | null;
   }

@@ -3,6 +3,6 @@
 import type { ViewExtension } from "../../../../host/live-view.ts";
 import { salesOf } from "./sales.ts";
 
-export function createSalesExtension(): ViewExtension<"consensus"> {
+export function createSalesExtension(): ViewExtension<"decision-log"> {
   return ({ world }) => ({ sales: salesOf(world) });
 }

@@ -1,0 +1,36 @@
+/** What has become of the visitor's newest proposal, which the buttons of the Consensus page make too. */
+
+import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { readProposals } from "../../../platform/cluster/index.ts";
+import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
+import type { LogStory, OwnProposal } from "./consensus-assigns.ts";
+import { readVoteOutcome } from "./consensus-story.ts";
+
+/** A proposal this long before a fault may still have been on its way. */
+const BEFORE_FAULT_US = 1_000_000;
+
+/** Null unless it is waiting, or the fault that the page tells has met it. */
+export function readOwnProposal(
+  run: Run,
+  proposals: readonly Proposal[],
+  story: LogStory | null,
+): OwnProposal | null {
+  const scripted = run.world.scenario.script?.length ?? 0;
+  const input = outcomesOf(run).findLast(
+    ({ number, action }) => number > scripted && action.kind === "propose",
+  );
+  if (input === undefined) return null;
+  const isOfStory = story !== null && input.atUs >= story.atUs - BEFORE_FAULT_US;
+  if ("reason" in input) return isOfStory ? { state: "refused", reason: input.reason } : null;
+  const opened = readProposals(run.world.nodes).findLast(
+    ({ by, changes, openedUs }) =>
+      by === "user" && changes[0]?.variable === input.action.target && (openedUs ?? 0) >= input.atUs,
+  );
+  const proposal = proposals.find(({ id }) => id === opened?.id);
+  if (proposal === undefined) return input.status === "pending" ? { state: "waiting" } : null;
+  if (!isOfStory) return null;
+  const isOfNewLeader =
+    (proposal.transitions[0]?.index ?? 0) > (story.election?.firstIndex ?? Number.POSITIVE_INFINITY);
+  return { state: readVoteOutcome(proposal), id: proposal.id, isOfNewLeader };
+}
