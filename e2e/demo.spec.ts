@@ -97,13 +97,9 @@ test("doing what each caption asks advances the demo, with one large subject in 
   await expectSubject(page, "past", ".cluster-card");
   expect((await readRun(page))?.nowUs).toBeLessThan(latestUs);
   await pass(page, "past");
-  await expect(page.locator('.baselines[aria-busy="false"] h3')).toHaveText(
-    [/^No tuning/, /^The agents/, /^Best fixed batch size \d+, chosen with hindsight/],
-    { timeout: 60_000 },
-  );
-  const wins = (column: number) => page.locator(".baselines dl").nth(column).locator('[data-best="true"] dt');
-  await expect(wins(2)).toHaveText(["Failed requests", "Late answers"]);
-  await expect(scene(page, "end")).toContainText(/cut failed requests by \d+%.*fails less, but/);
+  await expect(page.locator('.tuning-totals[aria-busy="false"]')).toContainText(/Best fixed .*No tuning/, {
+    timeout: 180_000,
+  });
   await expect(page.locator(".demo-ways .button")).toHaveText(["Try it yourself", "Explore this run"]);
   expect((await readRun(page))?.nowUs).toBe(latestUs);
   expect(await axeFindings(page)).toEqual([]);
@@ -206,7 +202,7 @@ test.describe("on a phone", () => {
       .locator(selector)
       .evaluateAll((all) => all.flatMap((one) => (one.scrollWidth > one.clientWidth ? one.textContent : [])));
 
-  test("a finger leaves no ring, labels fit, and the paused comparison has one result", async ({ page }) => {
+  test("a finger leaves no ring, and labels fit", async ({ page }) => {
     await startDemo(page);
     await page.locator(".demo").dispatchEvent("pointermove", { pointerType: "mouse" });
     await expect(page.locator(".pointer-ring")).toBeVisible();
@@ -229,16 +225,6 @@ test.describe("on a phone", () => {
     await pass(page, "surge", "overload", "trial", "vote", "election", "log");
     await expect(scene(page, "recovery")).toBeVisible();
     expect(await overflowing(page, ".demo .button")).toEqual([]);
-    const results = await page.evaluateHandle(() => {
-      const seen = new Set<string>();
-      new MutationObserver(() => {
-        const text = document
-          .querySelector('.baselines[aria-busy="false"]')
-          ?.querySelector(":scope > :last-child > dl")?.textContent;
-        if (text) seen.add(text);
-      }).observe(document.body, { subtree: true, childList: true, characterData: true });
-      return seen;
-    });
     await pass(page, "recovery", "reason");
     await button(page, "Rewind").tap();
     const note = page.locator(".transport .past-note > p");
@@ -246,10 +232,9 @@ test.describe("on a phone", () => {
     expect((await note.boundingBox())?.height).toBeLessThan(24);
     expect(await overflowing(page, ".transport, .transport .past-note > p")).toEqual([]);
     await pass(page, "past");
-    await expect(page.locator('.baselines[aria-busy="false"]')).toBeInViewport({ timeout: 60_000 });
+    await expect(page.locator(".tuning-intro")).toBeInViewport();
     await expect(button(page, "Try it yourself")).toBeVisible();
     expect(await overflowing(page, ".demo-ways .button")).toEqual([]);
-    expect(await results.evaluate((seen) => [...seen])).toHaveLength(1);
 
     await button(page, "Explore this run").tap();
     await button(page, "Why?").first().tap();

@@ -11,7 +11,6 @@ import { readObservations } from "../engine/kernel/index.ts";
 import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
 import { notableEvents } from "../host/views/why-subject.ts";
 import { curvesOf } from "../pages/overview/ui/charts/curve-chart.tsx";
-import { subjectDifferences } from "../pages/overview/ui/charts/differences.ts";
 import { loadCode } from "../user-code/load.ts";
 import { settingsOf } from "./options.ts";
 
@@ -50,17 +49,9 @@ function expectOneWholeRunFigure({ run, summary, brief, details, show }) {
   expect(brief).toMatch(new RegExp(`Latency \\(ms, whole run\\): .* p99 ${p99}\n`));
   expect(details).toContain(`p99: ${p99}\n`);
   expect(show("telemetry").cards.find(({ id }) => id === "app.latency_ms").quantiles.p99).toBe(p99);
-  const { subject } = show("overview", { variable: "hedge_ms", untuned: true }).data.chart;
-  const curves = curvesOf(subject, { untuned: { objectives: {}, quantiles: { hedge_ms: 1_000 } } });
-  expect(curves.window).toBe("each half second");
-  expect(subjectDifferences(curves, [])).toEqual([
-    {
-      name: "p99 latency in the whole run",
-      tuned: figureText(p99, "ms"),
-      untuned: "1000 ms",
-      verdict: "gain",
-    },
-  ]);
+  expect(curvesOf(show("overview", { variable: "hedge_ms" }).data.chart.subject, {}).window).toBe(
+    "each half second",
+  );
 }
 
 function expectOneFigureForEachTrial({ run, summary, details }) {

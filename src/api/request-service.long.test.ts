@@ -8,6 +8,7 @@ import { tellEvent } from "../analysis/narration/narrate.ts";
 import { Run } from "../analysis/run/run.ts";
 import { briefLines, incidentLines } from "../cli/summary-brief.ts";
 import { describeIncident } from "../dev/testkit/incident-words.ts";
+import { readOutcomeTotals } from "../platform/cluster/index.ts";
 import { runCommand } from "../dev/testkit/released.ts";
 import { inputRow } from "../host/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
@@ -96,11 +97,11 @@ test("the traffic button begins an incident, whose cost is the objective's total
   expect(incidentText(readIncidents(run)[0])).toMatch(
     /^Traffic went to 5 times.* answer only \d+ requests a second.* Fixed in/,
   );
-  const { data } = show("overview", { untuned: true });
+  const { data } = show("overview");
   expect(data.offers.traffic.title).toBe("End the surge");
   const lost = data.chart.traffic.seconds.reduce((sum, { late, failed }) => sum + late + failed, 0);
   expect(lost).toBeGreaterThan(50);
-  expect(data.chart.objectives.outcomes.at(-1).totals.in_time.bad).toBe(lost);
+  expect(readOutcomeTotals(run.world.nodes).in_time.bad).toBe(lost);
 });
 
 test("a spike whose harm outlasts it is told from its rise, with its whole cost", async () => {
@@ -110,7 +111,7 @@ test("a spike whose harm outlasts it is told from its rise, with its whole cost"
   const { run, goTo, show } = await open(loadCode(example("request-service.ts")), plan);
   goTo(28);
   const [end] = readIncidents(run);
-  const { bad } = show("overview", { untuned: true }).data.chart.objectives.outcomes.at(-1).totals.in_time;
+  const { bad } = readOutcomeTotals(run.world.nodes).in_time;
   expect(incidentText(end)).toMatch(/^Traffic went to 5 times.* Traffic returned to normal at 12\.0 s\.$/);
   expect(incidentText(end)).toContain(`${bad} requests were late or failed`);
   const [done, before] = show("inspector", { target: "action.2" }).mechanism;

@@ -14,7 +14,6 @@ import { describeVerdict } from "../analysis/tuning/team-verdict.ts";
 import { runCommand } from "../dev/testkit/released.ts";
 import { voteSteps } from "../host/views/why-vote.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
-import { counterDifferences } from "../pages/overview/ui/charts/differences.ts";
 import { describeIncident } from "../pages/overview/ui/overview-topic.tsx";
 import { createOverviewView } from "../pages/overview/view/overview-view.ts";
 import { loadCode } from "../user-code/load.ts";
@@ -207,19 +206,8 @@ test("the Overview has the team's variable, and the traffic or else the counters
   expect(served.offers.traffic.title).toBe("5× traffic");
   expect(served.chart).toMatchObject({
     subject: { kind: "traffic" },
-    canCompare: true,
-    hasBuiltInTuner: true,
   });
-  expect(counted.chart).toMatchObject({ canCompare: true, hasBuiltInTuner: false });
   expect(counted.chart.subject.counters[0].points.at(-1)).toEqual([4, 30]);
-});
-
-test("a counter with the same total in both runs is equal, not similar", () => {
-  const counted = (count: number) => [{ id: "reads", title: "reads", points: [[1, count]] }];
-  const verdicts = [1000, 1010, 1100].map(
-    (own) => counterDifferences(counted(own), counted(1000))[0].verdict,
-  );
-  expect(verdicts).toEqual(["equal", "same", "more"]);
 });
 
 test("a team without a service or objectives still votes when tuning is off", async () => {

@@ -14,7 +14,7 @@ test("the best fixed value loses what a run with that value does, and no more th
   writeFileSync(plan, "at 3 s: configure app.traffic = 5\n");
   const { bestFixed } = JSON.parse((await run(`${RUN} --faults ${plan} --best-fixed`)).stdout);
   expect(bestFixed).toMatchObject({ variable: "workers", unit: "requests", breaksConstraint: false });
-  expect(bestFixed.tried).toEqual(expect.arrayContaining([1, 2, 4, 8, 16, bestFixed.value]));
+  expect(bestFixed.tried).toEqual(expect.arrayContaining([2, 4, 8, 16, 32, 64, bestFixed.value]));
   expect(bestFixed.lost.fixed).toBeLessThan(bestFixed.lost.untuned);
 
   writeFileSync(plan, `at 1 s: configure app.workers = ${bestFixed.value}\n${readFileSync(plan, "utf8")}`);

@@ -55,8 +55,6 @@ export function createCompareClient(startWorker: () => WorkerLike, deadlineMs = 
     look: (request) => ask((remote) => remote.look(request)),
     readBandSubject: (run) => ask((remote) => remote.readBandSubject(run)),
     advanceVariant: (request) => ask((remote) => remote.advanceVariant(request)),
-    followUntuned: (spec, untilUs) => ask((remote) => remote.followUntuned(spec, untilUs)),
-    measureTraffic: (specs, untilUs) => ask((remote) => remote.measureTraffic(specs, untilUs)),
     end: () => end("The comparison was closed."),
   };
 }

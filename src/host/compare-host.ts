@@ -1,5 +1,5 @@
 /**
- * The worker side of a comparison: two runs in lockstep, advanced in time slices short enough to answer requests in between.
+ * The worker side of a comparison: two runs in lockstep, or variants, advanced in time slices short enough to answer requests in between.
  *
  * Invariants
  * - A programmer error in one of the runs ends the comparison with an error message, and the host survives.
@@ -25,10 +25,8 @@ import type {
   DivergenceFacts,
   Look,
   LookRequest,
-  MeasuredTraffic,
   RunCurves,
   RunSpec,
-  UntunedCurves,
   VariantRequest,
   Variations,
 } from "./compare-protocol.ts";
@@ -36,8 +34,6 @@ import { CompareViewport } from "./compare-viewport.ts";
 import type { Driving } from "./live-view.ts";
 import { type LoadResource, loadSpec, openSpec } from "./open-spec.ts";
 import type { CarriedParameters, FeatureChange, Parameters, Reply } from "./protocol.ts";
-import { TrafficRuns } from "./traffic-runs.ts";
-import { UntunedRun } from "./untuned-run.ts";
 import { VariantHost } from "./variant-host.ts";
 import { bugProblem, variationsOf } from "./variations.ts";
 import { eventRow } from "./views/event-rows.ts";
@@ -61,8 +57,6 @@ const NONE_OPEN = { ok: false, error: "Nothing is being compared; choose what to
 export class CompareHost implements CompareApi {
   readonly #options: CompareHostOptions;
   readonly #variants: VariantHost;
-  readonly #untuned: UntunedRun;
-  readonly #traffic: TrafficRuns;
   #lockstep: Lockstep | undefined;
   /** The specification of run B, and a viewport on it that is created on first use. */
   #b: RunSpec | undefined;
@@ -71,8 +65,6 @@ export class CompareHost implements CompareApi {
   constructor(options: CompareHostOptions) {
     this.#options = options;
     this.#variants = new VariantHost(options.loadResource);
-    this.#traffic = new TrafficRuns(options.loadResource);
-    this.#untuned = new UntunedRun(options.loadResource);
   }
 
   async variations(scenario: string, parameters?: Parameters): Promise<Reply<Variations>> {
@@ -139,14 +131,6 @@ export class CompareHost implements CompareApi {
 
   async advanceVariant(request: VariantRequest): Promise<Reply<VariantRecord>> {
     return this.#inPiece((hasTime) => this.#variants.advance(request, hasTime));
-  }
-
-  async followUntuned(spec: RunSpec, untilUs: number): Promise<Reply<UntunedCurves>> {
-    return this.#inPiece((hasTime) => this.#untuned.follow(spec, untilUs, hasTime));
-  }
-
-  async measureTraffic(specs: readonly RunSpec[], untilUs: number): Promise<Reply<MeasuredTraffic>> {
-    return this.#inPiece((hasTime) => this.#traffic.measure(specs, untilUs, hasTime));
   }
 
   #inPiece<T>(work: (hasTime: () => boolean) => Promise<Reply<T>>): Promise<Reply<T>> {

@@ -5,15 +5,12 @@
  * Invariant: plain, structured-cloneable data; every reply is a `Reply`.
  */
 
-import type { TrafficSecond } from "../analysis/cluster/traffic.ts";
 import type { DifferenceRow } from "../analysis/compare/difference.ts";
 import type { FieldDifference } from "../analysis/compare/field-difference.ts";
-import type { TimedTotals } from "../analysis/tuning/objective-costs.ts";
 import type { BandSubject } from "../analysis/variants/band-subject.ts";
 import type { VariantRecord } from "../analysis/variants/recorder.ts";
 import type { RunSpec, Variant } from "../analysis/variants/variation.ts";
 import type { ParameterSpec } from "../engine/world/scenario.ts";
-import type { ClientSecond, CurvePoint, GoalLevel } from "../platform/cluster/index.ts";
 import type {
   AssignsByView,
   EventRow,
@@ -80,35 +77,6 @@ export interface Look {
   readonly run?: AssignsByView["run"];
 }
 
-/** The objectives of a run without tuning, over the 20 minutes before a time. */
-export interface UntunedCurves {
-  /** How far they reach. */
-  readonly atUs: number;
-  readonly isThere: boolean;
-  /** The models' validation score, from 0 to 1. */
-  readonly score: readonly CurvePoint[];
-  /** Empty in a run without clients. */
-  readonly clients: readonly (ClientSecond & { readonly atS: number })[];
-  /** Present for a user's own team whose service the built-in tuner can tune too: the clients of that run. */
-  readonly builtInClients?: UntunedCurves["clients"];
-  /** The events of the service-level objectives, up to each of the newest seconds. */
-  readonly outcomes: readonly TimedTotals[];
-  /** By the objective's id. Beside a user's own team, it also has the counts in each second, by the counter's id. */
-  readonly objectives: Readonly<Record<string, readonly CurvePoint[]>>;
-  /** For those that are quantiles: the figure of the whole run up to `atUs`. */
-  readonly quantiles: Readonly<Record<string, number>>;
-  /** The tuned metrics and constraints in the whole run up to `atUs`. */
-  readonly goals: readonly GoalLevel[];
-}
-
-export interface MeasuredTraffic {
-  readonly isThere: boolean;
-  /** In the order of the specs. */
-  readonly runs: readonly (readonly TrafficSecond[])[];
-  /** For each run and each of its seconds: the tuned metrics and constraints so far. */
-  readonly goals: readonly (readonly (readonly GoalLevel[])[])[];
-}
-
 export interface VariantRequest {
   /** The worker keeps a world under this name, and starts it again if the variant has changed its past. */
   readonly id: string;
@@ -135,8 +103,4 @@ export interface CompareApi {
   readBandSubject(run: RunSpec): Promise<Reply<BandSubject>>;
   /** Advances a variant for about 100 ms. It is independent of the two compared runs. */
   advanceVariant(request: VariantRequest): Promise<Reply<VariantRecord>>;
-  /** Advances this run's copy with `tuning=off` for about 100 ms. It is independent of the two compared runs. */
-  followUntuned(spec: RunSpec, untilUs: number): Promise<Reply<UntunedCurves>>;
-  /** Advances these runs for about 100 ms, and gives each one's seconds so far. Other specs than before start afresh. */
-  measureTraffic(specs: readonly RunSpec[], untilUs: number): Promise<Reply<MeasuredTraffic>>;
 }

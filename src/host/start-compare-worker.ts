@@ -31,8 +31,6 @@ export function startComparing(): CompareClient {
     look: (request) => latest().look(request),
     readBandSubject: (run) => clientFor(run.parameters).readBandSubject(run),
     advanceVariant: (request) => clientFor(request.variant.parameters).advanceVariant(request),
-    followUntuned: (spec, untilUs) => clientFor(spec.parameters).followUntuned(spec, untilUs),
-    measureTraffic: (specs, untilUs) => clientFor(specs[0]?.parameters).measureTraffic(specs, untilUs),
     end: () => current?.client.end(),
   };
 }

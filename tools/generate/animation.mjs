@@ -35,7 +35,7 @@ const SCENES = [
   { id: "reason", frames: 0 },
   { id: "rewind", frames: 1, until: /Requests/ },
   { id: "past", frames: 1, until: /Clients/ },
-  { id: "end", frames: 1, until: /chosen with hindsight/ },
+  { id: "end", frames: 1, until: /Best fixed [a-z ]+\d+(?!\d| of)/ },
 ];
 const SHOT_EVERY_MS = 700;
 const SHOTS_MAX = 200;

@@ -99,7 +99,7 @@ export const TASKS = {
     await passScenes(tab, "election");
     await tab.waitForText(".story-cards", /The vote survived/);
     await passScenes(tab, "log", "recovery", "reason", "rewind", "past");
-    await tab.waitForText(".baselines", /chosen with hindsight/);
+    await tab.waitForText(".tuning-totals", /Best fixed/);
   },
 
   async course(tab) {

@@ -26,7 +26,7 @@ export function readCounterTotal(chart: ScenarioChart, { nodes }: World): number
 }
 
 /** A node that goes down takes its share of a total with it, so that second has no point. */
-export function differentiate(totals: readonly CurvePoint[]): readonly CurvePoint[] {
+function differentiate(totals: readonly CurvePoint[]): readonly CurvePoint[] {
   return totals.flatMap(([atS, total], at) => {
     const [beforeS, before] = totals[at - 1] ?? [0, 0];
     return atS - beforeS === 1 && total >= before ? [[atS, total - before] as const] : [];

@@ -1,4 +1,4 @@
-/** The verdict on three runs of one service, seed and plan. The page and the command line both show it. */
+/** The verdict on three runs of one service, seed and plan. */
 
 import { listed } from "../../engine/base/index.ts";
 
@@ -26,7 +26,7 @@ export const WITHOUT_BUILT_IN_TUNER =
 const NOISE = 0.03;
 
 /** Whether a cost is as low as another, or above it only by noise. */
-export function isAsLow(cost: number, other: number): boolean {
+function isAsLow(cost: number, other: number): boolean {
   return cost <= other * (1 + NOISE);
 }
 

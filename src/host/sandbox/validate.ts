@@ -74,7 +74,6 @@ const trafficSecond = v.object({
   ...v.entriesFromList(["atS", "sent", "succeeded", "failed", "late"], number),
   ...v.entriesFromList(["capacity", "p95Ms", "meanMs"], v.nullable(number)),
 });
-const trafficSeconds = v.array(trafficSecond);
 const namedGoal = {
   ...v.entriesFromList(["id", "name", "unit"], text),
   limit: v.nullable(number),
@@ -107,7 +106,6 @@ const factor = v.object({
   choices: v.optional(v.array(scalar)),
   suggested: v.array(scalar),
 });
-const curve = v.array(v.tuple([number, number]));
 const curves = v.object({ telemetry: v.object({}), variables: v.object({}) });
 
 const outcome = { seed: time, events: time, violation };
@@ -166,24 +164,6 @@ const RESULTS: Readonly<Record<string, v.GenericSchema>> = {
     scriptUs: v.array(time),
   }),
   advanceVariant: v.object({ seconds: v.array(variantSecond), problem: v.optional(text) }),
-  followUntuned: v.object({
-    atUs: number,
-    isThere: v.boolean(),
-    score: curve,
-    clients: trafficSeconds,
-    builtInClients: v.optional(trafficSeconds),
-    outcomes: v.array(
-      v.object({ atS: number, totals: v.record(text, v.object({ good: number, bad: number })) }),
-    ),
-    objectives: v.record(text, curve),
-    quantiles: v.record(text, number),
-    goals: goalLevels,
-  }),
-  measureTraffic: v.object({
-    isThere: v.boolean(),
-    runs: v.array(trafficSeconds),
-    goals: v.array(v.array(goalLevels)),
-  }),
   look: v.object({
     atUs: number,
     assigns: v.nullable(v.object({})),

@@ -1,5 +1,6 @@
 // The band of a user's service, whose working values are known, through the host that a worker runs.
 
+import { readFileSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";
 import { readLossSeconds } from "../../analysis/cluster/losses.ts";
 import { readBand } from "../../analysis/variants/band.ts";
@@ -49,9 +50,8 @@ const configure = (atS: number, path: string, value: number) => ({
   action: { kind: "set_config", target: "network", path, value },
 });
 
-function open() {
-  const { id } = installScenario(loadCode({ fileName: "service.ts", text: SERVICE }));
-  const parameters = { nodes: 1, agentsPerNode: 1, taskEveryMs: 2_000 };
+function open(text = SERVICE, parameters = { nodes: 1, agentsPerNode: 1, taskEveryMs: 2_000 }) {
+  const { id } = installScenario(loadCode({ fileName: "service.ts", text }));
   const calls = { made: 0, open: 0, opened: 0 };
   const runner = new BandRunner({
     workers: 2,
@@ -179,3 +179,39 @@ test("a training variable gets no rows, a closed page no work, and a playing run
   await settle();
   expect([...seen]).toEqual(["[4,0,true]", "[5,0,true]"]);
 }, 120_000);
+
+const EXAMPLE = readFileSync("examples/request-service.ts", "utf8");
+const withTeam = (variable: string, text = EXAMPLE): string =>
+  text.replace(
+    /variables: \[[\s\S]*(?=export default)/,
+    `variables: [{ name: "${variable}", setting: "app.workers" }],
+    agents: { idle: { count: 1, state: 0, onMessage: () => 0 } } });\n`,
+  );
+
+test("a user's own team is compared with the service as the built-in tuner tunes it, also after an input", async () => {
+  const surge = configure(2.2, "app.traffic", 5);
+  const tuned = (await openSpec(open(EXAMPLE, { nodes: 3 }).specWith(surge), loadResource)).value;
+  tuned.advance(8_000_000, Number.POSITIVE_INFINITY);
+  const { settle, ask, specWith } = open(withTeam("workers"), { nodes: 3 });
+  ask(specWith(), 2, { variable: null });
+  await settle();
+  ask(specWith(surge), 8, { variable: null });
+  const { builtIn, untuned, variables } = await settle();
+  expect(variables).toEqual(["workers"]);
+  expect(builtIn.seconds).toMatchObject(readLossSeconds(tuned).map(({ sent, lost }) => ({ sent, lost })));
+  expect(builtIn.lost).toBeLessThan(untuned.lost);
+}, 120_000);
+
+test.each([
+  ["a variable with a name of the training", withTeam("batch_size")],
+  [
+    "a service that asks for the team",
+    withTeam("workers")
+      .replace("import { definePlatform,", "import { listAgents, definePlatform,")
+      .replace('recordMetric(ctx, "app.sent");', '$& listAgents(ctx, "idle");'),
+  ],
+])("a team with %s is still compared with no tuning", { timeout: 120_000 }, async (_title, text) => {
+  const { settle, ask, specWith } = open(text, { nodes: 3 });
+  ask(specWith(), 3, { variable: null });
+  expect(await settle()).toMatchObject({ untuned: { lost: 0 }, builtIn: null, problem: null });
+});

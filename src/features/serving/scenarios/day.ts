@@ -1,7 +1,6 @@
 /** tuning-day: the landing run on a day with two peaks and slow machines, which no fixed batch size suits. */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
-import { nodeName } from "../../../engine/base/index.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import type { Scenario } from "../../../engine/world/scenario.ts";
 import { LANDING_PRESET, platformPreset } from "../../dashboard/index.ts";
@@ -9,18 +8,15 @@ import { ACTIONS } from "../actions.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 
-function writePlan(nodes: number): string {
-  const slowed = Array.from({ length: nodes }, (_, at) => `at 30 s: slow ${nodeName(at)} by 2 for 30 s`);
-  return `at 6 s: generate 300 inference requests per second
-          at 8 s: generate 600 inference requests per second
-          at 10 s: generate 900 inference requests per second
-          at 12 s: generate 1200 inference requests per second
-          at 26 s: generate 200 inference requests per second
-          ${slowed.join("\n")}
-          at 62 s: generate 600 inference requests per second
-          at 64 s: generate 900 inference requests per second
-          at 66 s: generate 1200 inference requests per second`;
-}
+const PLAN = `at 6 s: generate 300 inference requests per second
+              at 8 s: generate 600 inference requests per second
+              at 10 s: generate 900 inference requests per second
+              at 12 s: generate 1200 inference requests per second
+              at 26 s: generate 200 inference requests per second
+              at 30 s: slow every machine by 2 for 30 s
+              at 62 s: generate 600 inference requests per second
+              at 64 s: generate 900 inference requests per second
+              at 66 s: generate 1200 inference requests per second`;
 
 const { with: _serving, ...LANDING_DEFAULTS } = LANDING_PRESET;
 
@@ -28,5 +24,5 @@ export const tuningDay: Scenario = platformPreset({
   summary: summaryIn(manifest, "tuning-day"),
   features: [FEATURE],
   defaults: { ...LANDING_DEFAULTS, trafficPattern: "steady" },
-  script: ({ nodes }) => scriptOf(writePlan(Number(nodes)), ACTIONS),
+  script: () => scriptOf(PLAN, ACTIONS),
 });

@@ -3,7 +3,6 @@
  * Where it does claim an outcome, it reads that from the run, which the visitor may have changed.
  */
 
-import type { BaselineCosts } from "../../shared/ui/baseline-costs.ts";
 import { type Facts, isRescued } from "./facts.ts";
 import { PROPOSAL } from "./scenes.ts";
 
@@ -20,21 +19,6 @@ function isGainForAll(facts: Facts): boolean {
   const { changes = [], effects = [] } = facts.decision ?? {};
   const isLarger = Number(findAccepted(facts)) > Number(changes[0]?.from);
   return isLarger && effects.length > 0 && effects.every(({ isGain }) => isGain);
-}
-
-/** Replaces the last caption once the three runs have been measured. */
-export function describeResult({ untuned, agents, fixed }: BaselineCosts): string {
-  const savedPercent = Math.min(
-    agents.failed > 0 ? 99 : 100,
-    Math.round(100 * (1 - agents.failed / untuned.failed)),
-  );
-  const gain =
-    savedPercent > 0
-      ? `The agents had no warning, and cut failed requests by ${savedPercent}%.`
-      : "In this run, the agents did not reduce failed requests.";
-  if (fixed.failed >= agents.failed) return `${gain} The best fixed size had no fewer failures.`;
-  const isSlower = (fixed.normalMs ?? 0) > (agents.normalMs ?? Infinity);
-  return `${gain} A size fixed with hindsight fails less${isSlower ? ", but is slower at normal traffic" : ""}.`;
 }
 
 export const CAPTIONS = {
@@ -71,5 +55,5 @@ export const CAPTIONS = {
   rewind: () => "Telemetry has recorded everything. Rewind to the worst second.",
   past: () => "Every process, queue and model is exactly as it was.",
   end: () =>
-    "Here are the same surge and crash, three times. The machines were simulated; the learning and the votes were real.",
+    "The same run is repeated with fixed sizes. The machines were simulated; the learning and the votes were real.",
 } as const satisfies Readonly<Record<string, (facts: Facts) => string>>;

@@ -138,7 +138,7 @@ function expectIncidentSteps({ overload, trial, vote, election, log, recovery, r
   expect.soft(past.all[0].nowUs).toBe(incident.impact.worstUs);
   expect.soft(past.all[0].clients.failed).toBeGreaterThan(0);
   expect.soft(end.facts.nowUs).toBe(nowUs);
-  expect(uiStore.getState()).toMatchObject({ lens: "overview", params: { overview: { baselines: true } } });
+  expect(uiStore.getState()).toMatchObject({ lens: "tuning" });
 
   // A caption claims nothing that did not happen.
   expect(CAPTIONS.contest(log.facts)).not.toContain("disagree");

@@ -6,7 +6,7 @@ import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
 import { runStore } from "../../../web/state/hooks.ts";
 import { EMPTY_RUN } from "../../../web/state/run-store.ts";
-import { CAPTIONS, describeResult } from "./captions.ts";
+import { CAPTIONS } from "./captions.ts";
 import { createDirector } from "./director.ts";
 import { SCENES } from "./scenes.ts";
 import { useKeys } from "./use-keys.ts";
@@ -35,18 +35,6 @@ test("Space pauses the demo, and a remote's keys for a blank screen do not reach
   expect(passedBy(document.body.appendChild(document.createElement("button")))).toEqual([" "]);
   expect(passedBy(document.body.appendChild(document.createElement("input")))).toHaveLength(4);
   expect(director.togglePause).toHaveBeenCalledOnce();
-});
-
-test("the conclusion claims only what the three runs show", () => {
-  const cost = (failed, normalMs) => ({ failed, late: 0, normalMs });
-  const costs = { untuned: cost(5_473, 54), agents: cost(1_063, 63), fixed: cost(34, 100) };
-  expect(describeResult(costs)).toBe(
-    "The agents had no warning, and cut failed requests by 81%. A size fixed with hindsight fails less, but is slower at normal traffic.",
-  );
-  expect(describeResult({ ...costs, fixed: cost(34, 60) })).toMatch(/fails less\.$/);
-  expect(describeResult({ untuned: cost(0, 54), agents: cost(0, 63), fixed: cost(0, 100) })).toBe(
-    "In this run, the agents did not reduce failed requests. The best fixed size had no fewer failures.",
-  );
 });
 
 test("the reason claims a gain for all only of a larger size that was better in every figure", () => {

@@ -2,14 +2,12 @@
 
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { useUntunedSentence } from "../../../web/compare/untuned-store.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { runStore, uiStore, useRunState } from "../../../web/state/hooks.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
-import { baselineCostsStore } from "../../shared/ui/baseline-costs.ts";
-import { CAPTIONS, describeResult, REWOUND_CAPTION } from "./captions.ts";
+import { CAPTIONS, REWOUND_CAPTION } from "./captions.ts";
 import { type Bookmark, createDirector, type Director } from "./director.ts";
 import { factsOf } from "./facts.ts";
 import { NotesWindow, useNotesPlace } from "./notes-window.tsx";
@@ -181,9 +179,7 @@ function NextButton({
 }
 
 function useCaption({ scene, isRewound }: CaptionProps): string | undefined {
-  const costs = useStore(baselineCostsStore);
   return useRunState((state) => {
-    if (scene.id === "end" && costs !== null) return describeResult(costs);
     const facts = factsOf(state);
     return isRewound ? REWOUND_CAPTION : facts && CAPTIONS[scene.id](facts);
   });
@@ -196,11 +192,10 @@ function Caption(props: CaptionProps & { readonly isOpening: boolean }): ReactNo
 
 const SPOKEN_AFTER_MS = 2_000;
 
-/** A screen reader hears the caption once, when the scene has settled, and then the result of the comparison. */
+/** A screen reader hears the caption once, when the scene has settled. */
 function Announcement({ scene, isRewound }: CaptionProps): ReactNode {
   const caption = useRef<string>(undefined);
   caption.current = useCaption({ scene, isRewound });
-  const difference = useUntunedSentence();
   const [spoken, setSpoken] = useState("");
   // biome-ignore lint/correctness/useExhaustiveDependencies: these are what makes it speak again.
   useEffect(() => {
@@ -209,7 +204,7 @@ function Announcement({ scene, isRewound }: CaptionProps): ReactNode {
   }, [scene, isRewound]);
   return (
     <p className="visually-hidden" role="status">
-      {difference === null ? spoken : `${spoken} ${difference}`}
+      {spoken}
     </p>
   );
 }

@@ -12,7 +12,7 @@ export const SUBJECT_PAGES = {
   digit: "overview",
   cluster: "overview",
   chart: "overview",
-  comparison: "overview",
+  comparison: "tuning",
   team: "agents",
   tree: "supervision",
   names: "ownership",
@@ -218,6 +218,6 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
   {
     ...{ id: "end", step: 8, subject: "comparison", seconds: 0, speed: 0, looksBack: true },
     startUs: ({ frontierUs }) => frontierUs,
-    params: () => ({ untuned: true, baselines: true }),
+    params: () => ({ variable: PROPOSAL.target }),
   },
 ];

@@ -44,6 +44,6 @@ export const STEPS = [
   {
     title: "The agents against fixed settings",
     notes:
-      "A run depends only on its seed and its inputs, so it can be repeated with other settings. The best fixed batch size is the one with the fewest failed or late requests, and choosing it takes knowledge of the surge. It beats the agents in the surge, because they react only once requests fail. It pays with slower answers at normal traffic. The agents' latency includes their trials, and that of the proposal. Choose “Try it yourself”, and let the audience break something.",
+      "A run depends only on its seed and its inputs, so it can be repeated with other settings. The best fixed batch size is the one with the fewest failed or late requests, and choosing it takes knowledge of the surge. The agents react only once requests fail, so one surge alone favours it. Play a day, on the Tuning page, shows conditions that no fixed size suits. Choose “Try it yourself”, and let the audience break something.",
   },
 ] as const;

@@ -1,4 +1,4 @@
-// A broken constraint is never green: in the health, the summary, the comparison and on the Overview.
+// A broken constraint is never green: in the health, the summary and on the Overview.
 
 import { expect, test } from "vitest";
 import { incidentCards } from "../../../analysis/incident/cards.ts";
@@ -7,7 +7,6 @@ import { briefLines } from "../../../cli/summary-brief.ts";
 import { openTuned, workFeature } from "../../../dev/testkit/sim/tuned-platform.ts";
 import { readCurrentGoals, readGoalLevels, readStatus } from "../../../platform/cluster/index.ts";
 import { createOverviewView } from "../view/overview-view.ts";
-import { withGoals } from "./charts/differences.ts";
 import { healthLineOf } from "./overview-words.ts";
 
 /** A job takes 20 ms at first, 100 ms with a size of 40, and 650 ms with 90. */
@@ -24,7 +23,6 @@ test("a value that breaks a constraint is told with its level until it is taken 
   const summary = (moment: object): string => briefLines(run, moment).join("\n");
   expect(summary(at(4.9))).toMatch(/constraints kept: mean time of a job (19|20)\S* \(limit: at most 50\)/);
   expect(readStatus(run.world).word).toBe("Healthy");
-  const before = readGoalLevels(nodes);
 
   expect(summary(at(11.9))).toMatch(/constraints BROKEN: mean time of a job \S+ \(above the limit of 50\)/);
   expect(readStatus(run.world)).toMatchObject({ word: "Degraded", causeKind: "constraint" });
@@ -43,10 +41,7 @@ test("a value that breaks a constraint is told with its level until it is taken 
   // The mean of the whole run is within the limit, and must not hide the breach.
   const whole = readGoalLevels(nodes);
   expect(whole[1].level).toBeLessThan(50);
-  expect(withGoals([], [whole, before])).toMatchObject([
-    { verdict: "broken", tuned: expect.stringMatching(/^(9\d|10\d)/) },
-    { verdict: "cost" },
-  ]);
+  expect(whole[1].breaches).toMatchObject([{ level: expect.closeTo(100, -1.3) }]);
 });
 
 test("a harmful candidate on the nodes of its trial breaks no constraint of the agreed values", async () => {

@@ -10,11 +10,9 @@ import { Run } from "../../../analysis/run/run.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
-import { readClients } from "../../../features/serving/read-clients.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { readTrialSpans } from "../../shared/view/trial-spans.ts";
 import { createOverviewView } from "../view/overview-view.ts";
-import { subjectDifferences, trafficDifferences } from "./charts/differences.ts";
 import { TrafficChart } from "./charts/traffic-chart.tsx";
 import { healthLineOf, introductionOf } from "./overview-words.ts";
 import { marksOf } from "./story/tuning-marks.ts";
@@ -71,30 +69,6 @@ describe("a surge from 4 s to 9 s", () => {
       }
     }
   }, 60_000);
-
-  test("the comparison counts every failure although the surge is over, and names the price", () => {
-    const differences = trafficDifferences(...runs.map((run) => readTrafficSeconds(run)), 150);
-    const [tuned, untuned] = runs.map(({ world }) => formatCount(readClients(world.nodes).failed));
-    expect(differences[0]).toEqual({ name: "Requests that failed", verdict: "gain", tuned, untuned });
-    expect(differences.map(({ verdict }) => verdict)).toEqual(["gain", "gain", "gain", "cost"]);
-    const score = { own: [[0, 90]], untuned: [[0, 80]], unit: "%", isMaximized: true };
-    expect(subjectDifferences(score, differences)).toMatchObject([{ tuned: "90%" }, differences[0]]);
-    const same = readTrafficSeconds(runs[0]);
-    expect(trafficDifferences(same, same.slice(0, 7), 150).map(({ verdict }) => verdict)).toEqual(
-      Array(4).fill("same"),
-    );
-  });
-
-  test("the comparison counts neither a trial's capacity as a gain, nor a harmless surge as quiet", () => {
-    const calm = { sent: 60, failed: 0, late: 0, capacity: 400, agreedCapacity: 400, p95Ms: 60 };
-    const surge = { ...calm, sent: 300, p95Ms: 80 };
-    const untuned = [calm, surge, surge].map((one, atS) => ({ ...one, atS }));
-    const tuned = untuned.with(2, { ...untuned[2], capacity: 900, agreedCapacity: null });
-    expect(trafficDifferences(tuned, untuned, 150)).toMatchObject([
-      { verdict: "same", tuned: "400/s" },
-      { verdict: "same", tuned: expect.stringMatching(/^60\sms$/) },
-    ]);
-  });
 
   test("the health line states failures in exactly the seconds that had some", () => {
     const failing = moments.map(({ chart }) => chart.traffic.seconds.at(-1).failed > 0);
@@ -213,7 +187,6 @@ test("only the visitor changes the subject of the chart", { timeout: 60_000 }, (
   giveInput(run.world, showAt(run, 50).offers.kill.action);
   expect(subjectsIn(51, 52)).toEqual(["traffic"]);
   expect(showAt(run, 52).chart.spanS).toEqual([12, 52]);
-  expect(showAt(run, 52, { untuned: true }).chart.spanS).toEqual([0, 52]);
 });
 
 test("the introduction of a run with clients tells of their requests, which its picture shows", () => {
@@ -232,17 +205,4 @@ test.each([
     expect(introductionOf(run.world.parameters, showAt(run, atS).figures)).toBe(
       `A simulated Elixir/OTP cluster. ${text}`,
     );
-});
-
-test("curves are compared over all of their time, not by their ends", () => {
-  const [own, untuned] = [
-    [
-      [0, 10],
-      [4, 50],
-    ],
-    [0, 1, 2, 3, 4].map((atS) => [atS, 40]),
-  ];
-  expect(subjectDifferences({ own, untuned, unit: "%", isMaximized: true }, [])).toMatchObject([
-    { verdict: "cost", tuned: "30%", untuned: "40%" },
-  ]);
 });

@@ -74,7 +74,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     debt: flagsOff === 0 ? null : { stage, flagsOff },
     figures: figuresOf(run, health, agents),
     ...(harmfulTrial && { harmfulTrial }),
-    chart: readOverviewChart(run, focus, params["untuned"] === true),
+    chart: readOverviewChart(run, focus),
     variable: readVariableTrack(run, focus),
     challenge: readChallenge(run, focus.variable),
     picture,

@@ -2,19 +2,10 @@
 
 import { memoizeByObject } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
-import {
-  EMPTY_HISTOGRAM,
-  mergeHistograms,
-  quantileOfHistogram,
-  sumBy,
-} from "../../../engine/numeric/index.ts";
-import { readMetrics } from "../../foundation/telemetry/index.ts";
-import { variableOf } from "../../mabeam/variables/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
 import { ROUND_US } from "../../tuning/log/index.ts";
-import { isLogarithmic, sampleLosses } from "../../tuning/measure/index.ts";
 import type { Window } from "../../tuning/model/index.ts";
 import {
-  agreedValues,
   criteriaOf,
   FEATURE_VARIABLES,
   type FeatureVariable,
@@ -67,21 +58,6 @@ export function readObjectiveSeries(nodes: readonly Node[], name: string): Objec
   const series = ofStudy(nodes, loop, study);
   newestSeries.set(study, { logs, series });
   return series;
-}
-
-/**
- * For a live objective that is a quantile: that of all events on the nodes that are up, as in the summary. The mean of the
- * curve would be lower, because a half second has too few events to show the tail.
- */
-export function readWholeRunQuantile(nodes: readonly Node[], name: string): number | undefined {
-  const loop = loopOn(nodes);
-  const goal = loop && criteriaOf(loop, [{ variable: name }]).study?.objective;
-  if (goal === undefined || !isLogarithmic(goal)) return undefined;
-  const all = nodes
-    .flatMap(readMetrics)
-    .flatMap(({ id, histogram }) => (id === goal.metric.id && histogram) || [])
-    .reduce(mergeHistograms, EMPTY_HISTOGRAM);
-  return all.count === 0 ? undefined : quantileOfHistogram(all, Number(goal.statistic.slice(1)) / 100);
 }
 
 /** A feature's variable, with its own limits and the range that the parameter `ranges` gives it. */
@@ -186,20 +162,4 @@ function ofMeasure(nodes: readonly Node[], { spec }: FeatureVariable): Objective
         : { values: valuesOf(changes), points: [[endedUs / 1_000_000, pooled.candidate] as const] },
     ),
   };
-}
-
-const AGENTS_ASKED = 10;
-
-/** Calls a variable's `measure` at the agreed values as its agents would, for a run in which they do not. */
-export function measureAgreed(nodes: readonly Node[], name: string, nowUs: number): number | undefined {
-  const [variable, view] = [measuredVariable(nodes, name), readTeam(nodes)];
-  if (variable === undefined || variableOf(view, name) === undefined || view.roster.length === 0)
-    return undefined;
-  const loop = { variables: FEATURE_VARIABLES.valuesIn(nodes[0] as Node) };
-  const means = view.roster.slice(0, AGENTS_ASKED).map(({ agent }, agentIndex) => {
-    const sampling = { agent, agentIndex, nowUs, seed: nowUs + agentIndex };
-    const { losses } = sampleLosses({ loop, view, sampling }, variable, agreedValues(view, [name]));
-    return sumBy(losses, (one) => one) / losses.length;
-  });
-  return ((variable.spec.metric?.isMaximized ? -1 : 1) * sumBy(means, (one) => one)) / means.length;
 }

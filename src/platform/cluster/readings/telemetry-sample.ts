@@ -2,7 +2,6 @@
 
 import { readQuorumStatus } from "../../foundation/consensus/index.ts";
 import { type VariableValue, variablesOf } from "../../mabeam/variables/index.ts";
-import { type OutcomeTotals, readOutcomeTotals } from "../slo/totals.ts";
 import { type NodeState, nodeStatesOf, type Observed } from "./status.ts";
 import { readTeam } from "./team.ts";
 
@@ -14,7 +13,6 @@ export interface TelemetrySample {
   readonly values: Readonly<Record<string, VariableValue>>;
   /** Of the newest proposal that was put to a vote. */
   readonly ballots: Readonly<Record<"for" | "against" | "voters", number>>;
-  readonly outcomes: OutcomeTotals;
 }
 
 export function takeTelemetrySample(world: Observed): TelemetrySample {
@@ -24,7 +22,6 @@ export function takeTelemetrySample(world: Observed): TelemetrySample {
   const countOf = (wanted: string): number => votes.filter(({ decision }) => decision === wanted).length;
   return {
     nodes: nodeStatesOf(world, quorum),
-    outcomes: readOutcomeTotals(world.nodes),
     leader: quorum?.leader ?? null,
     ballots: { for: countOf("accept"), against: countOf("reject"), voters: electorate.length },
     values: Object.fromEntries(

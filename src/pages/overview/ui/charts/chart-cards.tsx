@@ -17,8 +17,6 @@ interface ChartCardsProps {
   readonly chart: OverviewChart;
   readonly digits: readonly DriftedDigit[] | undefined;
   readonly dip: TuningData["dip"] | undefined;
-  /** The button that opens the comparison. */
-  readonly toggle: ReactNode;
 }
 
 const CounterChart = lazyComponent(async () => (await import("./counter-chart.tsx")).CounterChart, {
@@ -27,12 +25,7 @@ const CounterChart = lazyComponent(async () => (await import("./counter-chart.ts
 
 const TALL = "(min-height: 780px)";
 
-export const ChartCards = memo(function ChartCards({
-  chart,
-  digits = [],
-  dip,
-  toggle,
-}: ChartCardsProps): ReactNode {
+export const ChartCards = memo(function ChartCards({ chart, digits = [], dip }: ChartCardsProps): ReactNode {
   const { subject, traffic, spanS } = chart;
   const isTall = useMedia(TALL);
   const curves = curvesOf(subject, { baselines: useBaselines(), dip });
@@ -40,18 +33,18 @@ export const ChartCards = memo(function ChartCards({
   return (
     <>
       {subject.kind === "counters" && (
-        <Card title="Counted each second" action={toggle}>
+        <Card title="Counted each second">
           <CounterChart label="Counters" counters={subject.counters} spanS={spanS} />
         </Card>
       )}
       {curves && (
-        <Card title={curves.title} hint={curves.window ?? ""} action={toggle}>
+        <Card title={curves.title} hint={curves.window ?? ""}>
           {subject.kind === "score" && digits.length > 0 && <Handwriting digits={digits} />}
           <CurveChart {...{ curves, spanS }} />
         </Card>
       )}
       {traffic && (curves === null || hasFailures) && (
-        <Card title="Requests a second" action={curves === null && toggle}>
+        <Card title="Requests a second">
           <TrafficChart
             seconds={traffic.seconds}
             spanS={spanS}

@@ -12,23 +12,16 @@ interface CounterChartProps {
   readonly label: string;
   readonly counters: readonly CounterSeries[];
   readonly spanS: SpanS;
-  /** The counters of a chart beside it, with which it shares its scale. */
-  readonly beside?: readonly CounterSeries[];
 }
 
-export function CounterChart({ label, counters, spanS, beside = [] }: CounterChartProps): ReactNode {
-  const listLines = (some: readonly CounterSeries[]) =>
-    TONES.flatMap((tone, at) => {
-      const { title = "", points: all = [] } = some[at] ?? {};
-      const points = all.filter(([atS]) => atS >= spanS[0]);
-      const last = points.at(-1);
-      return last ? { label: title, tone, points, figure: formatCount(last[1]) } : [];
-    });
-  const lines = listLines(counters);
-  const top = Math.max(
-    1,
-    ...[...lines, ...listLines(beside)].flatMap(({ points }) => points.map(([, y]) => y)),
-  );
+export function CounterChart({ label, counters, spanS }: CounterChartProps): ReactNode {
+  const lines = TONES.flatMap((tone, at) => {
+    const { title = "", points: all = [] } = counters[at] ?? {};
+    const points = all.filter(([atS]) => atS >= spanS[0]);
+    const last = points.at(-1);
+    return last ? { label: title, tone, points, figure: formatCount(last[1]) } : [];
+  });
+  const top = Math.max(1, ...lines.flatMap(({ points }) => points.map(([, y]) => y)));
   const facts = lines.map((line) => `${line.label} ${line.figure}`).join("; ");
   return (
     <LinePlot

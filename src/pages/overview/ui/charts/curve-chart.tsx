@@ -2,7 +2,6 @@
 
 import type { ReactNode } from "react";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
-import type { UntunedCurves } from "../../../../host/compare-protocol.ts";
 import type { CurvePoint, Quantity } from "../../../../platform/cluster/index.ts";
 import type { TableBaselines } from "../../../../platform/mabeam/scoring/index.ts";
 import { roundTicks } from "../../../../web/charts/ticks.ts";
@@ -13,14 +12,11 @@ import type { TuningData } from "../../view/tuning-data.ts";
 
 type Points = readonly CurvePoint[];
 
-export interface Curves extends Pick<Quantity, "unit" | "isMaximized"> {
+export interface Curves extends Pick<Quantity, "unit"> {
   readonly title: string;
   /** What one point covers, where the figure depends on that. */
   readonly window?: string;
-  /** Of a quantile, which cannot be averaged over time: the whole run's figure with tuning and without. */
-  readonly wholeRun?: readonly [own: number, untuned: number];
   readonly own: Points;
-  readonly untuned: Points;
   /** What the run's own curve is read against, by label. A number is a level. */
   readonly references: Readonly<Record<string, Points | number>>;
   readonly limit?: PlotLimit;
@@ -31,31 +27,22 @@ export interface Curves extends Pick<Quantity, "unit" | "isMaximized"> {
 interface Extras {
   readonly baselines?: TableBaselines | undefined;
   readonly dip?: TuningData["dip"] | undefined;
-  readonly untuned?: UntunedCurves | null;
 }
 
 /** Null where the subject is traffic or counters. */
 export function curvesOf(subject: ChartSubject, extras: Extras): Curves | null {
   if (subject.kind === "traffic" || subject.kind === "counters") return null;
-  return subject.kind === "score" ? scoreCurves(subject, extras) : objectiveCurves(subject, extras);
+  return subject.kind === "score" ? scoreCurves(subject, extras) : objectiveCurves(subject);
 }
 
-function objectiveCurves(
-  { objective, quantile }: ChartSubject & { readonly kind: "objective" },
-  { untuned }: Extras,
-): Curves {
-  const { id, source, quantity, target, current } = objective;
+function objectiveCurves({ objective }: ChartSubject & { readonly kind: "objective" }): Curves {
+  const { source, quantity, target, current } = objective;
   const { name, unit, isMaximized, isLog } = quantity;
   return {
     title: capitalisedName(name),
     unit,
-    isMaximized,
-    ...(isLog && {
-      window: "each half second",
-      wholeRun: [quantile ?? Number.NaN, untuned?.quantiles[id] ?? Number.NaN],
-    }),
+    ...(isLog && { window: "each half second" }),
     own: current,
-    untuned: untuned?.objectives[id] ?? [],
     references: {},
     ...(target !== null && {
       limit: { label: `objective ${figureText(target, unit)}`, value: target, isMinimum: isMaximized },
@@ -66,7 +53,7 @@ function objectiveCurves(
 
 function scoreCurves(
   { history, hasDrifted }: ChartSubject & { readonly kind: "score" },
-  { baselines, dip, untuned }: Extras,
+  { baselines, dip }: Extras,
 ): Curves {
   const { name, unit, scale } = METRICS[history.metric];
   const pointsOf = (values: readonly (number | null)[] = []): Points =>
@@ -76,13 +63,11 @@ function scoreCurves(
   return {
     title: `Validation ${name}`,
     unit,
-    isMaximized: true,
     own: [...pointsOf(history.lines["Agents"]), ...lowest].sort((a, b) => a[0] - b[0]),
-    untuned: untuned?.score.map(([atS, value]) => [atS, scale * value]) ?? [],
     references: {
-      ...(!hasDrifted && !untuned && { "well-tuned": pointsOf(history.lines["One well-tuned learner"]) }),
+      ...(!hasDrifted && { "well-tuned": pointsOf(history.lines["One well-tuned learner"]) }),
       // The control stands in for the run without tuning.
-      ...(!untuned && { untuned: pointsOf(history.baselines["Control"]) }),
+      untuned: pointsOf(history.baselines["Control"]),
       ...(baselines && {
         linear: scale * baselines.linear.value,
         [history.metric === "r2" ? "dummy" : "majority"]: scale * baselines.dummy.value,
@@ -96,7 +81,7 @@ function scoreCurves(
 const RANGE_MIN = 0.2;
 
 export function CurveChart({ curves, spanS }: { readonly curves: Curves; readonly spanS: SpanS }): ReactNode {
-  const { title, unit, own, untuned, references, limit, gapS } = curves;
+  const { title, unit, own, references, limit, gapS } = curves;
   const [fromS, endS] = [spanS[0], Math.max(spanS[0], own.at(-1)?.[0] ?? 0)];
   const lineOf = (name: string, all: Points, look: Omit<PlotLine, "label" | "points">): PlotLine | [] => {
     // A figure that is measured now and then holds until the next measurement.
@@ -111,7 +96,6 @@ export function CurveChart({ curves, spanS }: { readonly curves: Curves; readonl
   };
   const lines = [
     lineOf("agents", own, { tone: "accent", gapS }),
-    lineOf("without tuning", untuned, { tone: "second", isDashed: true, gapS }),
     ...Object.entries(references).map(([name, one]) =>
       lineOf(name, typeof one === "number" ? [fromS, endS].map((atS) => [atS, one]) : one, {
         tone: "neutral",
