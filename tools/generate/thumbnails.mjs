@@ -4,6 +4,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { DAY } from "../../src/analysis/variants/day.ts";
 import { findBrowser, launchArguments } from "../browser.mjs";
 import { dist, ensureBuilt } from "../build/build.mjs";
 import { ensureInstalled } from "../install.mjs";
@@ -31,6 +32,7 @@ try {
     const example = examples.get(id);
     if (!known.includes(id) && example === undefined) throw new Error(`There is no scenario "${id}".`);
     if (example !== undefined) await openExample(page, example);
+    else if (id === DAY.scenario) await choose(page, id).then(() => skipAhead(page, DAY.seconds));
     else await (id === "roadmap" ? openRoadmap(page) : pressPrimary(page, id));
     await closeEditor(page);
     writeFileSync(

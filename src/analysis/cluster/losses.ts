@@ -4,13 +4,7 @@ import { SECOND_US } from "../../engine/base/index.ts";
 import { sumBy } from "../../engine/numeric/index.ts";
 import type { World } from "../../engine/world/world.ts";
 import { listServiceObjectives, readClientFigures, readOutcomeTotals } from "../../platform/cluster/index.ts";
-import type { Sample } from "../run/samples.ts";
-
-/** Since the start of the run. `events` are those of the objectives, good or bad. */
-export interface Losses {
-  readonly lost: number;
-  readonly events: number;
-}
+import type { Losses, Sample } from "../run/samples.ts";
 
 /** The requests or events of one second, and those that were lost in it. */
 export interface LossSecond {

@@ -5,7 +5,6 @@ import type { EventTotalsByNode } from "../../engine/world/telemetry-totals.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import { METRICS_TABLE, readMetrics, totalsOf } from "../../platform/foundation/telemetry/index.ts";
-import { type Losses, readLosses } from "../cluster/losses.ts";
 import type { Scrape } from "../exports/scrape.ts";
 import type { Accuracy } from "./scoreboard.ts";
 
@@ -15,7 +14,15 @@ declare module "../../engine/world/scenario.ts" {
     readonly scrape?: (world: World) => Scrape;
     /** Its `:telemetry` events so far; kept in `Sample.eventTotals`, which no export holds. */
     readonly eventTotals?: (world: World) => EventTotalsByNode;
+    /** What its service has lost so far; kept in `Sample.losses`, which no export holds. */
+    readonly losses?: (world: World) => Losses | undefined;
   }
+}
+
+/** Since the start of the run. `events` are those of the objectives, good or bad. */
+export interface Losses {
+  readonly lost: number;
+  readonly events: number;
 }
 
 export interface Sample {
@@ -42,7 +49,6 @@ export interface Sample {
   readonly charts: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** What `Scenario.results` returned. */
   readonly results?: readonly RunResult[];
-  /** Of a service on the platform. No export holds them. */
   readonly losses?: Losses;
 }
 
@@ -61,7 +67,7 @@ export function takeSample(world: World, accuracy: Accuracy | undefined): Sample
   const charts = Object.fromEntries(
     (world.scenario.charts ?? []).map(({ id, read }) => [id, read(world.nodes)]),
   );
-  const losses = world.scenario.features && readLosses(world);
+  const losses = world.scenario.losses?.(world);
   return {
     atUs,
     events,

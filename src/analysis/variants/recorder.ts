@@ -14,10 +14,11 @@ import {
   readGoalsUntil,
   readOutcomeTotals,
 } from "../../platform/cluster/index.ts";
-import { countSecond, type Losses, type LossSecond, readLosses } from "../cluster/losses.ts";
+import { countSecond, type LossSecond, readLosses } from "../cluster/losses.ts";
 import { readNewestSecond, type TrafficSecond } from "../cluster/traffic.ts";
 import { HeldValues } from "../experiments/held-values.ts";
 import type { Run } from "../run/run.ts";
+import type { Losses } from "../run/samples.ts";
 import { driveVariant } from "./run-variant.ts";
 import { isSameInput, type Variant } from "./variation.ts";
 

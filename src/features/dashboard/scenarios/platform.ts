@@ -1,6 +1,7 @@
 /** platform: the Foundation services, Raft, distributed supervision and the learning agents, running as one system. */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
+import { readLosses } from "../../../analysis/cluster/losses.ts";
 import { inBaseUnit } from "../../../analysis/exports/prometheus-names.ts";
 import { scrape } from "../../../analysis/exports/scrape.ts";
 import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
@@ -74,6 +75,7 @@ const WITHOUT_FEATURES: Scenario = {
   boot: clusterBoot,
   sample: takePlatformSample,
   sampleTelemetry: takeTelemetrySample,
+  losses: readLosses,
   affectsTraining: (nodes, variable) => readSource(nodes, variable) === "training",
   scrape: (world) => scrape(world, inBaseUnit),
   summarize(nodes, given) {
