@@ -434,7 +434,7 @@ describe("the checker", () => {
     ["layers", "src/teaching/labs/ui/more.ts", `import "../../../features/market/index.ts";`],
     ["layers", "src/analysis/campaign.ts", `import "../teaching/labs/model/lab.ts";`],
     ["layers", "src/features/market/commands/index.ts", `import "../../../cli/main.ts";`],
-    ["layers", "src/scenarios/ml/learning/commands/index.ts", `import "../../../../catalog/all.ts";`],
+    ["layers", "src/features/distributed-training/commands/index.ts", `import "../../../catalog/all.ts";`],
     ["layers", "src/host/node/more.ts", `import "../../catalog/all.ts";`],
     ["layers", "src/cli/more.ts", `import "../dev/commands/raft.ts";`],
     ["layers", "src/cli/more.ts", `import("../dev/bench/index.ts");`],

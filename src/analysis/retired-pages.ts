@@ -17,6 +17,7 @@ export const RETIRED_PAGES: ReadonlyMap<string, string> = new Map([
   // The tabs Trials and Variables of Decisions.
   ["search", "tuning"],
   ["variables", "tuning"],
+  ["rollout", "coordination"],
 ]);
 
 /** Returns the id of today's page for a stored id. An unknown id is returned as it is, so that its reader can refuse it. */

@@ -37,7 +37,6 @@ const viewsOfBuiltInScenarios = [
   "circuit-breaker",
   "data-parallel",
   "flaky-tests",
-  "learning",
   "logical-clocks",
   "lost-messages",
   "own-tree",

@@ -16,6 +16,8 @@ export interface SuggestedAction {
   readonly target: string;
   readonly label: string;
   readonly action: Action;
+  /** The period in which it shows its point. The page goes ahead or back to that period. */
+  readonly within?: { readonly fromUs: number; readonly untilUs: number };
 }
 
 /** Undefined while there is nothing to suggest. Must not touch the world. */

@@ -14,11 +14,11 @@ import { manifest as of_cluster_services } from "../../scenarios/distributed/clu
 import { manifest as of_compute_market } from "../../features/compute-market/manifest.ts";
 import { manifest as of_dashboard } from "../../features/dashboard/manifest.ts";
 import { manifest as of_data_parallel } from "../../scenarios/ml/data-parallel/manifest.ts";
+import { manifest as of_distributed_training } from "../../features/distributed-training/manifest.ts";
 import { manifest as of_edge } from "../../features/edge/manifest.ts";
 import { manifest as of_federated } from "../../features/federated/manifest.ts";
 import { manifest as of_flaky_tests } from "../../scenarios/otp/flaky-tests/manifest.ts";
 import { manifest as of_kubernetes } from "../../features/kubernetes/manifest.ts";
-import { manifest as of_learning } from "../../scenarios/ml/learning/manifest.ts";
 import { manifest as of_learning_together } from "../../features/learning-together/manifest.ts";
 import { manifest as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/manifest.ts";
 import { manifest as of_lost_messages } from "../../scenarios/distributed/lost-messages/manifest.ts";
@@ -56,11 +56,11 @@ export const MANIFESTS: ReadonlyArray<FeatureManifest> = [
   of_compute_market,
   of_dashboard,
   of_data_parallel,
+  of_distributed_training,
   of_edge,
   of_federated,
   of_flaky_tests,
   of_kubernetes,
-  of_learning,
   of_learning_together,
   of_logical_clocks,
   of_lost_messages,

@@ -2,7 +2,7 @@
 import type { NamedMoment } from "../../analysis/moment.ts";
 import { MOMENTS as of_alerts } from "../../scenarios/resilience/alerts/moments.ts";
 import { MOMENTS as of_backpressure } from "../../scenarios/resilience/backpressure/moments.ts";
-import { MOMENTS as of_learning } from "../../scenarios/ml/learning/moments.ts";
+import { MOMENTS as of_distributed_training } from "../../features/distributed-training/moments.ts";
 import { MOMENTS as of_raft } from "../../scenarios/distributed/raft/moments.ts";
 import { MOMENTS as of_registry } from "../../scenarios/otp/registry/moments.ts";
 import { MOMENTS as of_replication } from "../../scenarios/distributed/replication/moments.ts";
@@ -11,7 +11,7 @@ import { MOMENTS as of_supervision } from "../../scenarios/otp/supervision/momen
 export const MOMENT_LISTS: ReadonlyArray<readonly NamedMoment[]> = [
   of_alerts,
   of_backpressure,
-  of_learning,
+  of_distributed_training,
   of_raft,
   of_registry,
   of_replication,

@@ -29,7 +29,6 @@ import { PAGES as of_edge } from "../../features/edge/ui/index.ts";
 import { PAGES as of_federated } from "../../features/federated/ui/index.ts";
 import { PAGES as of_flaky_tests } from "../../scenarios/otp/flaky-tests/ui/index.ts";
 import { PAGES as of_kubernetes } from "../../features/kubernetes/ui/index.ts";
-import { PAGES as of_learning } from "../../scenarios/ml/learning/ui/index.ts";
 import { PAGES as of_learning_together } from "../../features/learning-together/ui/index.ts";
 import { PAGES as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/ui/index.ts";
 import { PAGES as of_lost_messages } from "../../scenarios/distributed/lost-messages/ui/index.ts";
@@ -80,7 +79,6 @@ export const FEATURE_PAGES: Readonly<Record<string, FeaturePages>> = {
   "federated": of_federated,
   "flaky-tests": of_flaky_tests,
   "kubernetes": of_kubernetes,
-  "learning": of_learning,
   "learning-together": of_learning_together,
   "logical-clocks": of_logical_clocks,
   "lost-messages": of_lost_messages,

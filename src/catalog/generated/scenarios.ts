@@ -13,11 +13,11 @@ import { SCENARIOS as of_cluster_services } from "../../scenarios/distributed/cl
 import { SCENARIOS as of_compute_market } from "../../features/compute-market/scenarios/index.ts";
 import { SCENARIOS as of_dashboard } from "../../features/dashboard/scenarios/index.ts";
 import { SCENARIOS as of_data_parallel } from "../../scenarios/ml/data-parallel/scenarios/index.ts";
+import { SCENARIOS as of_distributed_training } from "../../features/distributed-training/scenarios/index.ts";
 import { SCENARIOS as of_edge } from "../../features/edge/scenarios/index.ts";
 import { SCENARIOS as of_federated } from "../../features/federated/scenarios/index.ts";
 import { SCENARIOS as of_flaky_tests } from "../../scenarios/otp/flaky-tests/scenarios/index.ts";
 import { SCENARIOS as of_kubernetes } from "../../features/kubernetes/scenarios/index.ts";
-import { SCENARIOS as of_learning } from "../../scenarios/ml/learning/scenarios/index.ts";
 import { SCENARIOS as of_learning_together } from "../../features/learning-together/scenarios/index.ts";
 import { SCENARIOS as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/scenarios/index.ts";
 import { SCENARIOS as of_lost_messages } from "../../scenarios/distributed/lost-messages/scenarios/index.ts";
@@ -53,11 +53,11 @@ export const SCENARIO_LISTS: ReadonlyArray<readonly Scenario[]> = [
   of_compute_market,
   of_dashboard,
   of_data_parallel,
+  of_distributed_training,
   of_edge,
   of_federated,
   of_flaky_tests,
   of_kubernetes,
-  of_learning,
   of_learning_together,
   of_logical_clocks,
   of_lost_messages,

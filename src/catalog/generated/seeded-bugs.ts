@@ -10,10 +10,10 @@ import { SEEDED_BUGS as of_classroom } from "../../features/classroom/seeded-bug
 import { SEEDED_BUGS as of_cluster_services } from "../../scenarios/distributed/cluster-services/seeded-bugs.ts";
 import { SEEDED_BUGS as of_compute_market } from "../../features/compute-market/seeded-bugs.ts";
 import { SEEDED_BUGS as of_dashboard } from "../../features/dashboard/seeded-bugs.ts";
+import { SEEDED_BUGS as of_distributed_training } from "../../features/distributed-training/seeded-bugs.ts";
 import { SEEDED_BUGS as of_edge } from "../../features/edge/seeded-bugs.ts";
 import { SEEDED_BUGS as of_federated } from "../../features/federated/seeded-bugs.ts";
 import { SEEDED_BUGS as of_kubernetes } from "../../features/kubernetes/seeded-bugs.ts";
-import { SEEDED_BUGS as of_learning } from "../../scenarios/ml/learning/seeded-bugs.ts";
 import { SEEDED_BUGS as of_learning_together } from "../../features/learning-together/seeded-bugs.ts";
 import { SEEDED_BUGS as of_ml_sessions } from "../../features/ml-sessions/seeded-bugs.ts";
 import { SEEDED_BUGS as of_multi_region } from "../../features/multi-region/seeded-bugs.ts";
@@ -41,10 +41,10 @@ export const SEEDED_BUG_LISTS: ReadonlyArray<readonly SeededBug[]> = [
   of_cluster_services,
   of_compute_market,
   of_dashboard,
+  of_distributed_training,
   of_edge,
   of_federated,
   of_kubernetes,
-  of_learning,
   of_learning_together,
   of_ml_sessions,
   of_multi_region,

@@ -30,7 +30,6 @@ import { VIEWS as of_edge } from "../../features/edge/view/index.ts";
 import { VIEWS as of_federated } from "../../features/federated/view/index.ts";
 import { VIEWS as of_flaky_tests } from "../../scenarios/otp/flaky-tests/view/index.ts";
 import { VIEWS as of_kubernetes } from "../../features/kubernetes/view/index.ts";
-import { VIEWS as of_learning } from "../../scenarios/ml/learning/view/index.ts";
 import { VIEWS as of_learning_together } from "../../features/learning-together/view/index.ts";
 import { VIEWS as of_logical_clocks } from "../../scenarios/distributed/logical-clocks/view/index.ts";
 import { VIEWS as of_lost_messages } from "../../scenarios/distributed/lost-messages/view/index.ts";
@@ -83,7 +82,6 @@ export const FEATURE_VIEWS: Readonly<Record<string, FeatureViews>> = {
   "federated": of_federated,
   "flaky-tests": of_flaky_tests,
   "kubernetes": of_kubernetes,
-  "learning": of_learning,
   "learning-together": of_learning_together,
   "logical-clocks": of_logical_clocks,
   "lost-messages": of_lost_messages,

@@ -44,6 +44,7 @@ export function whyImpossible(world: World, action: Action): string | undefined 
   if (
     booted.isComplete &&
     !booted.names.has(world.aliases?.get(registered.name) ?? registered.name) &&
+    findProcess(booted.world, action.target) === undefined &&
     findProcess(world, action.target) === undefined
   )
     return (

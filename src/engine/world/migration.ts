@@ -1,11 +1,14 @@
 /**
- * Drops the parameters and seeded bugs that no longer exist from a run's settings. Links, journals, saved work and programs of
+ * Drops the parameters and seeded bugs that no longer exist from a run's settings, and renames its inputs' targets. Links, journals, saved work and programs of
  * earlier releases name them, and their text is never edited.
  *
  * Invariants: a user's own parameter with a retired name stays, and a value that no release accepted is still refused.
  */
 
 import { listed } from "../base/index.ts";
+import { isEarlierEngine } from "./engine.ts";
+import { parsePid } from "./faults/targets.ts";
+import type { InputRecord } from "./input.ts";
 import type { ParameterSpec, Parameters, ParameterValue } from "./scenario.ts";
 
 export type DeclaredParameters = readonly Pick<ParameterSpec, "name" | "choices">[];
@@ -75,9 +78,55 @@ export function retiredSeededBugsNote(defects: readonly string[] = []): string |
     : `This run is without ${listed(gone)}: the code of that seeded bug is gone.`;
 }
 
-/** What a name in a stored input may be called today. A Registry's partition was `NAME.partition`. */
+/** What a name in a stored input may be called today. A Registry's partition was `NAME.partition`, and the agents' supervisor `agents`. */
 export function migrateProcessName(name: string): readonly string[] {
+  if (name === "agents") return ["placed_children"];
   if (!name.endsWith(".partition")) return [];
   const today = name.replace(/partition$/, "PIDPartition0");
   return [today, `Elixir.${today}`];
+}
+
+/** Before they were presets of the platform, these scenarios ran a smaller tree of processes. */
+const SMALL_TREE_SCENARIOS = ["learning-cluster", "partition-3-2", "variable-rollback", "tune-together"];
+
+/** The names of that tree's processes on the node `n<number>`, in the order of their pids, which begin at 2. */
+function listSmallTree({ scenario, parameters = {} }: StoredRun, number: number): readonly string[] {
+  const perNode = Number(parameters["agentsPerNode"] ?? 2);
+  const agent = (i: number): string => `agent_${String((number - 1) * perNode + i + 1).padStart(2, "0")}`;
+  const tuners = [-1, 3, 7].flatMap((i) =>
+    number + i > Number(parameters["tuners"] ?? 4) ? [] : `tuner_${number + i}`,
+  );
+  const study = number === 1 ? ["study_room", "study", "study_owner"] : ["tuner_room", ...tuners];
+  return [
+    ..."root telemetry event_store registry_sup registry_tables process_registry consensus".split(" "),
+    ..."agent_layer agent_directory agent_states variables placed_children".split(" "),
+    ...Array.from({ length: perNode }, (_, i) => agent(i)),
+    ...(scenario === "tune-together"
+      ? study
+      : `${parameters["clients"]}` === "true"
+        ? ["variable_client"]
+        : []),
+  ];
+}
+
+interface StoredRun {
+  readonly scenario: string;
+  /** The engine version that stored it. */
+  readonly engine: string;
+  readonly parameters?: Parameters | undefined;
+}
+
+/** Replaces the pid of a process of the smaller tree by its name, because another process has that pid on the platform. */
+export function migrateInputs<T extends Pick<InputRecord, "action">>(
+  run: StoredRun,
+  inputs: readonly T[],
+): readonly T[] {
+  if (!SMALL_TREE_SCENARIOS.includes(run.scenario) || !isEarlierEngine(run.engine)) return inputs;
+  return inputs.map((input) => {
+    const pid = parsePid(input.action.target);
+    const name = pid && listSmallTree(run, pid.node + 1)[pid.serial - 2];
+    return pid && name
+      ? { ...input, action: { ...input.action, target: `n${pid.node + 1}:${name}` } }
+      : input;
+  });
 }

@@ -192,6 +192,8 @@ export interface Invitation {
   readonly label: string;
   /** Complete as the scenario made it; the page hands it back unchanged. */
   readonly action: Action;
+  /** The period in which it shows its point. The page goes ahead or back to that period. */
+  readonly within?: { readonly fromUs: number; readonly untilUs: number };
 }
 
 export interface Outcome {

@@ -8,6 +8,7 @@
  */
 
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
+import { migrateInputs } from "../../engine/world/migration.ts";
 import type { RunAssigns, TimelineAssigns } from "../../host/assigns/views.ts";
 import { removeFilesOnLeaving } from "../../host/checkpoint-cache/slots.ts";
 import { branchesOf } from "../../host/known-branches.ts";
@@ -137,10 +138,12 @@ export async function restoreRun(id: string, address: Address): Promise<Restored
 }
 
 /** Another engine version takes other steps to the same time, so a fork by its count would move and could lose inputs. */
-function migrateBranches({ link, branches }: RunData): BranchesRequest {
-  if (/[?&]v=(\w+)/.exec(link)?.[1] === ENGINE_VERSION) return branches;
+function migrateBranches({ link, branches }: RunData, address: Address): BranchesRequest {
+  const engine = /[?&]v=(\w+)/.exec(link)?.[1] ?? "";
+  if (engine === ENGINE_VERSION) return branches;
   const plans = branches.plans.map((plan) => ({
     ...plan,
+    inputs: migrateInputs({ ...address, engine }, plan.inputs),
     fork: { nowUs: plan.fork.nowUs },
     left: { nowUs: plan.left.nowUs },
   }));
@@ -152,7 +155,7 @@ function migrateBranches({ link, branches }: RunData): BranchesRequest {
  * One that has interventions which no branch has is newer than the record, and must not lose them.
  */
 export function placeIn(data: RunData, address: Address): Omit<RestoredRun, "id"> | undefined {
-  const { plans, open } = migrateBranches(data);
+  const { plans, open } = migrateBranches(data, address);
   const startsAlike = ({ inputs }: BranchPlan): boolean =>
     address.inputs.every(({ atUs, action: { kind, target } }, index) => {
       const input = inputs[index];

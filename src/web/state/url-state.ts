@@ -16,6 +16,7 @@
 import { migratePageId } from "../../analysis/retired-pages.ts";
 import { INPUT_LIMITS } from "../../engine/base/index.ts";
 import { ENGINE_VERSION, isEarlierEngine } from "../../engine/world/engine.ts";
+import { migrateInputs } from "../../engine/world/migration.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import { isExampleProject } from "../../host/user-code.ts";
 import { PAGE_IDS, type PageId } from "../navigation/index.ts";
@@ -231,7 +232,11 @@ export function parseAddress(hash: string, scenarios: readonly string[], fallbac
       `This link was made with engine version ${version} and this is version ${ENGINE_VERSION}: the run may differ from the original.`,
     );
   return {
-    address: { ...address, ...(isEarlier && { otherVersionOf: "link" }) },
+    address: {
+      ...address,
+      inputs: migrateInputs({ ...address, engine: version }, address.inputs),
+      ...(isEarlier && { otherVersionOf: "link" }),
+    },
     problems,
     ...(["v", "set", "with"].every((key) => !fields.has(key)) && { isBare: true }),
   };

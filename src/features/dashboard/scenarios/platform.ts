@@ -139,10 +139,10 @@ const WITHOUT_FEATURES: Scenario = {
 };
 
 /** A scenario that runs the platform with some features. `--with` adds further ones. */
-export function platformPreset(preset: Preset): Scenario {
+export function platformPreset(preset: Preset & Pick<Scenario, "invitation">): Scenario {
   // A preset has a story of its own, which killing the leader would distract from.
-  const invitation = preset.summary === undefined && { invitation: inviteToKillLeader };
-  return composePlatform({ ...WITHOUT_FEATURES, ...invitation }, preset);
+  const { invitation = preset.summary ? undefined : inviteToKillLeader } = preset;
+  return composePlatform({ ...WITHOUT_FEATURES, ...(invitation && { invitation }) }, preset);
 }
 
 export const platform: Scenario = platformPreset({});

@@ -171,6 +171,7 @@ function handle(ctx: Context, message: Term, state: AgentState): AgentState {
   if (isTagged(message, "trial") && isTraining(ctx)) return onTurn(ctx, state, message);
   if (isTagged(message, VARIABLES)) {
     if (message[1] === "evaluate") return onEvaluate(ctx, state, message);
+    if (message[1] === "hold") return { ...state, isHeld: message[2] === true };
     if (message[1] === "apply") return apply(ctx, state, message[2] as readonly AppliedValue[]);
   }
   return onRelease(ctx, state, message) ?? roleOf(ctx).onOtherMessage?.(ctx, message, state) ?? state;

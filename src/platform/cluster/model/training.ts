@@ -30,7 +30,13 @@ const LEARNS_NOTHING = "learning_rate_vanishes";
 /** Computes a task. Its outcome counts when its virtual time has passed; see `finishTask`. */
 export function startTask(ctx: Context, state: AgentState): AgentState {
   const options = optionsOf(state);
-  if (state.isSuspended || state.training !== null || options === undefined || state.data.tasks === 0)
+  if (
+    state.isSuspended ||
+    state.isHeld ||
+    state.training !== null ||
+    options === undefined ||
+    state.data.tasks === 0
+  )
     return state;
   const role = roleOf(ctx);
   if (role.ownsModel || role.mayTrain?.(ctx, state) === false) return state;

@@ -40,8 +40,8 @@ export const manifest = {
       keywords: ["rollout", "tuning", "study", "proposal", "voting"],
       position: 190,
       defaultSpeed: 0.5,
-      opensWith: "rollout",
-      provides: ["raft", "variables", "guard"],
+      opensWith: "variables",
+      provides: ["dashboard"],
     },
   ],
 } as const satisfies FeatureManifest;

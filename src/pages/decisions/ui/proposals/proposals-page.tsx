@@ -62,11 +62,25 @@ export function topicOf(
   const canPress = !data.hasOwnTeam || data.variables.some(({ spec }) => spec.name === target);
   return {
     outcome: outcomeOf(data),
-    action: canPress
-      ? { label: primary.label, onPress: () => onExperiment(primary), leavesClock: "steps" in primary }
-      : { label: "Propose a value", onPress: undefined },
+    action:
+      invitedProposal(input) ??
+      (canPress
+        ? { label: primary.label, onPress: () => onExperiment(primary), leavesClock: "steps" in primary }
+        : { label: "Propose a value", onPress: undefined }),
     picture: pictureOf(input, data, onExperiment),
   };
+}
+
+/** The proposal that the scenario suggests as the first. */
+function invitedProposal({
+  run,
+  assigns,
+  plan,
+}: TopicInput<"coordination">): TopicParts["action"] | undefined {
+  const { label = "", action, within } = run.invitation ?? {};
+  if (action?.kind !== "propose" || within === undefined || assigns.data?.proposals.length) return undefined;
+  const atUs = Math.min(Math.max(run.nowUs + 1, within.fromUs), within.untilUs);
+  return { label, onPress: () => plan([{ atUs, action }]) };
 }
 
 /** The parameter `picture = vote` asks for the ballots, also where nobody contested them. */

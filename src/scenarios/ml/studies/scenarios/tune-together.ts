@@ -5,19 +5,11 @@
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import type { ChildSpec } from "../../../../engine/otp/index.ts";
-import type { ParameterSpec, Parameters, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import { rolloutPreset } from "../../../../features/distributed-training/index.ts";
+import type { PlatformFeature, PlatformParameters } from "../../../../platform/cluster/index.ts";
 import { createDatasetModule } from "../../../../platform/mabeam/agents/index.ts";
 import { digitsOf } from "../../../../platform/mabeam/learning/index.ts";
-import {
-  CLUSTER_NODES,
-  type ClusterParameters,
-  clusterBoot,
-  clusterCode,
-  guardFor,
-  learningCluster,
-  MOMENTUM,
-  variableSpecs,
-} from "../../learning/index.ts";
 import { proposesBest, STUDY_CHECKERS } from "../checkers/index.ts";
 import { manifest } from "../manifest.ts";
 import {
@@ -33,26 +25,25 @@ import { STUDY_CHARTS, STUDY_PARAMETERS, studyPlan } from "./tune-digits.ts";
 
 const STUDY_NODE = 0;
 const TUNERS_MAX = 12;
-const TRAINED_ON = "digits_train";
+const TRAINED_ON = "study_train";
+const MEASURED_ON = "study_held_out";
 /** As fast as the agents that learn. */
 const FLOPS_PER_SECOND = 100_000_000;
 
 /** What is tuned is what the agents can change while they learn. */
-const TUNED = ["learning_rate", MOMENTUM.name];
+const TUNED = ["learning_rate", "momentum"];
 
-/** Tasks are frequent, so that a gain or harm shows soon. Experiments are off, so that they do not disturb the guarded variables. */
-const INITIAL: Parameters = { taskEveryMs: 250, trialEveryTasks: 0 } satisfies ClusterParameters;
-
-/** Tuners are distributed over the nodes that do not run the study server. */
+/** Tuners are distributed over the nodes that do not run the study server, if there are any. */
 function tunersOf(node: number, parameters: TuneTogetherParameters): readonly TunerPlan[] {
   const names = Array.from({ length: Number(parameters.tuners) }, (_, i) => `tuner_${i + 1}`);
+  const nodes = Number(parameters.nodes);
   return names
-    .filter((_, i) => 1 + (i % (CLUSTER_NODES - 1)) === node)
+    .filter((_, i) => (1 + (i % Math.max(1, nodes - 1))) % nodes === node)
     .map((name) => ({
       name,
       study: { name: STUDY, node: STUDY_NODE },
       dataset: TRAINED_ON,
-      heldOut: "digits_held_out",
+      heldOut: MEASURED_ON,
       flopsPerSecond: FLOPS_PER_SECOND,
     }));
 }
@@ -63,42 +54,38 @@ function roomOf(module: string, plan: unknown): ChildSpec {
 }
 
 const PARAMETERS = [
-  ...learningCluster.parameters.map((spec) => ({ ...spec, initial: INITIAL[spec.name] ?? spec.initial })),
   ...STUDY_PARAMETERS,
   { name: "tuners", title: "Trial agents", initial: 4, min: 1, max: TUNERS_MAX, isWhole: true },
   { name: "trials", title: "Number of trials", initial: 24, min: 1, max: 1_000, isWhole: true },
 ] as const satisfies readonly ParameterSpec[];
 
-type TuneTogetherParameters = ClusterParameters & ParametersOf<typeof PARAMETERS>;
+type TuneTogetherParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
 
-export const tuneTogether: Scenario<TuneTogetherParameters> = {
-  ...learningCluster,
-  ...summaryIn(manifest, "tune-together"),
-  schedulers: 4,
+const STUDY_BESIDE_TRAINING: PlatformFeature<TuneTogetherParameters> = {
+  id: "study",
+  title: "Study",
+  summary: "A study looks for better hyperparameters, and proposes the best.",
   parameters: PARAMETERS,
-  campaignParameters: {
-    taskEveryMs: 400,
-    trialEveryTasks: 0,
-    agentsPerNode: 1,
-    deadlineMs: 1_000,
-    tuners: 2,
-    trials: 3,
-  },
+  check: ({ data }) =>
+    data ? "the study of tune-together trains on the digits; leave out the table" : undefined,
   charts: STUDY_CHARTS,
-  checkers: [...learningCluster.checkers, ...STUDY_CHECKERS, proposesBest],
-  variables: [...(learningCluster.variables ?? []), { name: MOMENTUM.name, example: 0.95 }],
-  code: (parameters, resources) => [
-    ...clusterCode(parameters, resources),
-    ...STUDY_MODULES,
-    studyOwnerModule,
-    createDatasetModule(TRAINED_ON, digitsOf(resources).train),
-  ],
-  boot: (node, parameters) =>
-    clusterBoot(node, parameters, {
-      variables: { specs: [...variableSpecs(parameters), MOMENTUM], guard: guardFor(parameters) },
-      children:
-        node === STUDY_NODE
-          ? [roomOf(STUDY_ROOM, { ...studyPlan(parameters), parameters: TUNED }), STUDY_OWNER_CHILD]
-          : [roomOf(TUNER_ROOM, tunersOf(node, parameters))],
-    }),
+  checkers: [...STUDY_CHECKERS, proposesBest],
+  cluster({ parameters, resources }) {
+    const { train, heldOut } = digitsOf(resources);
+    const data = [createDatasetModule(TRAINED_ON, train), createDatasetModule(MEASURED_ON, heldOut)];
+    const study = [roomOf(STUDY_ROOM, { ...studyPlan(parameters), parameters: TUNED }), STUDY_OWNER_CHILD];
+    return {
+      modules: [...STUDY_MODULES, studyOwnerModule, ...data],
+      children: (node) => [
+        ...(node === STUDY_NODE ? study : []),
+        roomOf(TUNER_ROOM, tunersOf(node, parameters)),
+      ],
+    };
+  },
 };
+
+export const tuneTogether: Scenario = rolloutPreset({
+  summary: summaryIn(manifest, "tune-together"),
+  features: [STUDY_BESIDE_TRAINING],
+  campaignParameters: { taskEveryMs: 400, trialEveryTasks: 0, tuners: 2, trials: 3 },
+});

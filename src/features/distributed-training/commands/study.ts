@@ -4,24 +4,24 @@
  * accuracy is higher than with the start value on the same seed.
  */
 
-import type { Run } from "../../../../analysis/run/run.ts";
-import { runVariant } from "../../../../analysis/variants/run-variant.ts";
-import { type Variation, varyRun } from "../../../../analysis/variants/variation.ts";
-import { assert, pluralize } from "../../../../engine/base/index.ts";
-import { SEED_MAX } from "../../../../engine/world/journal.ts";
-import { resolveParameters } from "../../../../engine/world/scenario.ts";
-import type { FeatureCommandBody } from "../../../../host/node/feature-command.ts";
-import { startProgress } from "../../../../host/node/progress.ts";
-import { readResources } from "../../../../host/node/resources.ts";
-import type { Configured } from "../../../../host/node/run-options.ts";
+import type { Run } from "../../../analysis/run/run.ts";
+import { runVariant } from "../../../analysis/variants/run-variant.ts";
+import { type Variation, varyRun } from "../../../analysis/variants/variation.ts";
+import { assert, pluralize } from "../../../engine/base/index.ts";
+import { SEED_MAX } from "../../../engine/world/journal.ts";
+import { resolveParameters } from "../../../engine/world/scenario.ts";
+import type { FeatureCommandBody } from "../../../host/node/feature-command.ts";
+import { startProgress } from "../../../host/node/progress.ts";
+import { readResources } from "../../../host/node/resources.ts";
+import type { Configured } from "../../../host/node/run-options.ts";
 import {
   durationOption,
   fail,
   parseNumber,
   parseOptions,
   wholeNumbers,
-} from "../../../../host/node/subcommand.ts";
-import { readVariables, variableOf } from "../../../../platform/mabeam/variables/index.ts";
+} from "../../../host/node/subcommand.ts";
+import { readVariables, variableOf } from "../../../platform/mabeam/variables/index.ts";
 
 const USAGE = `usage: mabeam study [options]
 

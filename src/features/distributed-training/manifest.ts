@@ -1,11 +1,10 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "../../../analysis/catalog.ts";
+import type { FeatureManifest } from "../../analysis/catalog.ts";
 
 export const manifest = {
-  id: "learning",
-  title: "Learning cluster",
-  provides: ["variables", "raft"],
+  id: "distributed-training",
+  title: "Distributed training",
   scenarios: [
     {
       id: "learning-cluster",
@@ -17,6 +16,7 @@ export const manifest = {
       keywords: ["learning rate", "agent", "proposal", "consensus", "leader election"],
       position: 10,
       defaultSpeed: 0.5,
+      provides: ["dashboard"],
     },
     {
       id: "partition-3-2",
@@ -28,6 +28,7 @@ export const manifest = {
       keywords: ["netsplit", "quorum", "majority", "minority"],
       position: 200,
       defaultSpeed: 0.5,
+      provides: ["dashboard"],
       preset: { scripted: false },
     },
     {
@@ -35,26 +36,15 @@ export const manifest = {
       title: "Automatic hyperparameter rollback",
       chapter: "tuning",
       summary:
-        "Propose a much larger learning rate. It wins the vote, then degrades training, and the rollback guard reverts it.",
+        "Propose a much larger learning rate. It wins the vote, then degrades training, fails its probation and is rolled back.",
       question: "Agents vote on their training settings. What if they accept a change that does harm?",
       keywords: ["rollback", "guard", "regression", "learning rate", "universal variables"],
       position: 210,
       mainParameters: ["learningRate", "agentsPerNode"],
       defaultSpeed: 0.5,
-      opensWith: "rollout",
-      provides: ["guard"],
-      // The models learn so slowly that a large rate looks better to the voters for a long time.
-      preset: { scripted: false, learningRate: 0.000_5 },
-    },
-  ],
-  pages: [
-    {
-      id: "rollout",
-      title: "Rollout",
-      needs: ["guard"],
-      hint: "A change's vote, probation and rollback",
-      page: "Decisions",
-      position: 0,
+      opensWith: "coordination",
+      provides: ["dashboard"],
+      preset: { scripted: false },
     },
   ],
 } as const satisfies FeatureManifest;

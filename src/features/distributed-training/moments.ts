@@ -1,6 +1,6 @@
 /** Named moments in the scenarios of this feature. moments.test.ts checks what each one claims. */
 
-import type { NamedMoment } from "../../../analysis/moment.ts";
+import type { NamedMoment } from "../../analysis/moment.ts";
 
 export const MOMENTS: readonly NamedMoment[] = [
   {

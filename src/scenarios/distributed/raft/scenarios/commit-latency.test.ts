@@ -5,7 +5,7 @@ import { Run } from "../../../../analysis/run/run.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Scenario } from "../../../../engine/world/scenario.ts";
 import { readLeader, readServer } from "../../../../platform/foundation/consensus/readings/cluster.ts";
-import { consensusFive } from "../../../distributed/raft/scenarios/consensus-five.ts";
+import { consensusFive } from "./consensus-five.ts";
 
 const TRIP_US = 10_000;
 

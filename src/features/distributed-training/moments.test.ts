@@ -1,8 +1,8 @@
 // Each named moment shows what its story says.
 
 import { expect } from "vitest";
-import { readConsensus } from "../../../dev/testkit/sim/read-consensus.ts";
-import { justBefore, testMoments } from "../../../dev/testkit/sim/test-moments.ts";
+import { readConsensus } from "../../dev/testkit/sim/read-consensus.ts";
+import { justBefore, testMoments } from "../../dev/testkit/sim/test-moments.ts";
 import { MOMENTS } from "./moments.ts";
 
 testMoments(MOMENTS, {

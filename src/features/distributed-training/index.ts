@@ -1,0 +1,3 @@
+/** What other presets share with these. */
+
+export { rolloutPreset } from "./scenarios/preset.ts";

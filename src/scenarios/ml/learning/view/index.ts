@@ -1,7 +1,0 @@
-/** The worker's side of this feature's page, loaded on demand. */
-
-import type { FeatureViews } from "../../../../host/live-view.ts";
-
-export const VIEWS: FeatureViews = {
-  views: { rollout: async () => (await import("./rollout-view.ts")).createRolloutView },
-};
