@@ -30,7 +30,7 @@ test.each([
 ])("%s reports a violated invariant, and exits with 1", async (command) => {
   writeFileSync(join(folder, "violation.json"), JSON.stringify(VIOLATION));
   const { exitCode, stdout, stderr } = await mabeam(`${command} --input violation.json`);
-  expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/FAILED, raft_\w+ violated at 0\.\d+ s/)]);
+  expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/FAILED, raft_\w+ violated at 1\.\d+ s/)]);
   expect(stdout).not.toContain("FAILED, raft_");
 });
 

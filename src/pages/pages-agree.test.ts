@@ -85,8 +85,8 @@ test("an agent that is being moved, or whose node is paused, does not count as r
 });
 
 test("a scenario's scripted proposal is not the user's", { timeout: 60_000 }, () => {
-  const run = openRun("variable-rollback", 42, { checks: false });
-  run.advance(3_000_000, ALL);
+  const run = openRun("partition-3-2", 42, { checks: false });
+  run.advance(3_500_000, ALL);
   const { id } =
     readVariables(run.world.nodes).proposals.find(({ proposer }) => proposer === "person") ??
     expect.unreachable();

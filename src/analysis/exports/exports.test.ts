@@ -294,7 +294,8 @@ describe("Prometheus", () => {
     const ofOneNode = write("prometheus")
       .split("\n")
       .filter((line) => line.startsWith("#") || line.includes('node="n2"'))
-      .map((line) => line.replace(/node="n2",?/, "").replace("{}", ""));
+      .map((line) => line.replace(/node="n2",?/, "").replace("{}", ""))
+      .filter((line) => line.startsWith("#") || !/\{(?!le="[^"]*"\})/.test(line));
     const histograms = parsePrometheus(ofOneNode.join("\n")).filter(({ type }) => type === "HISTOGRAM");
     const full = histograms.flatMap(({ metrics }) => metrics.filter(({ buckets }) => buckets !== undefined));
     expect(full.length).toBeGreaterThan(0);

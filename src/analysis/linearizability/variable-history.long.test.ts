@@ -2,18 +2,16 @@
 
 import { expect, it } from "vitest";
 import { createVersionedModel } from "../../dev/testkit/linearizability/versioned-variable.ts";
-import { openRun, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
-import { variableClientChild } from "../../platform/mabeam/coordination/variable-client.ts";
-import { clusterBoot, variableSpecs } from "../../scenarios/ml/learning/scenarios/cluster.ts";
-import { MOMENTUM } from "../../scenarios/ml/learning/scenarios/variable-rollback.ts";
+import { VARIABLE_CLIENT_MODULE, variableClientChild } from "../../platform/mabeam/coordination/variable-client.ts";
+import { rolloutPreset } from "../../features/distributed-training/index.ts";
 import { decide } from "./decide.ts";
 import { recordHistory } from "./recorded-run.ts";
 import { verdictLine } from "./verdict.ts";
 
-const MOMENTUM_INITIAL = MOMENTUM.initial;
+const MOMENTUM_INITIAL = 0.9;
 
 /** A leader is cut off with a neighbour while proposals go on, and another node crashes. */
 const FAULTS: readonly InputRecord[] = [
@@ -23,25 +21,24 @@ const FAULTS: readonly InputRecord[] = [
   { atUs: 7 * SECOND_US, action: { kind: "restart_node", target: "n2" } },
 ];
 
-/** Records the scenario without its guard and script, so that only the clients change momentum. */
-function record(seed: number, defects: readonly string[] = []) {
-  const base = scenarioNamed("variable-rollback");
-  const scenario: Scenario = {
-    ...base,
-    script: [],
-    boot: (node, parameters) =>
-      clusterBoot(node, parameters, {
-        variables: { specs: [...variableSpecs(parameters), MOMENTUM] },
-        children: [
-          variableClientChild({
-            name: `c${node}`,
-            variable: "momentum",
-            values: [0.8, 0.99],
-            thinkUs: 100_000,
-          }),
-        ],
+const CLIENT = { variable: "momentum", values: [0.8, 0.99], thinkUs: 100_000 } as const;
+
+/** The agents propose nothing, so only the clients change momentum. */
+const scenario = rolloutPreset({
+  features: [
+    {
+      id: "clients",
+      title: "Clients",
+      summary: "A busy client on each node.",
+      cluster: () => ({
+        modules: [VARIABLE_CLIENT_MODULE],
+        children: (node) => [variableClientChild({ ...CLIENT, name: `c${node}` })],
       }),
-  };
+    },
+  ],
+});
+
+function record(seed: number, defects: readonly string[] = []) {
   const run = openRun("variable-rollback", seed, { scenario, inputs: FAULTS, defects, checks: false });
   return recordHistory(run, 9 * SECOND_US);
 }

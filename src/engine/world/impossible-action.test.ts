@@ -22,7 +22,7 @@ describe("a plan", () => {
     ["partition-3-2", "crash n9", 'line 2: there is no node "n9"; nodes are n1 to n5'],
     ["partition-3-2", "kill n1:concensus", 'no process "n1:concensus"; the nearest is "n1:consensus"'],
     ["partition-3-2", "propose lerning_rate = 0.05", 'the nearest is "learning_rate"'],
-    ["partition-3-2", "propose learning_rate = 0.05 together with momentum = 0.9", 'no variable "momentum"'],
+    ["partition-3-2", "propose learning_rate = 0.05 together with dropout = 0.9", 'no variable "dropout"'],
     ["two-halves", "cut n1-n6", 'there is no node "n6"'],
     ["two-halves", "cut n1-n1", "links join two nodes"],
     ["two-halves", "split into n1 | n2, n7", 'there is no node "n7"'],

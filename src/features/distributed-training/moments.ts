@@ -20,7 +20,7 @@ export const MOMENTS: readonly NamedMoment[] = [
     title: "Rollout of a new learning rate",
     story:
       "The agents measured that another learning rate is better and voted for it. Step forward and watch all ten apply it within milliseconds.",
-    scenario: "learning-cluster",
+    scenario: "partition-3-2",
     seed: 42,
     atUs: 2_248_000,
     page: "tuning",

@@ -87,8 +87,6 @@ const GAINED: Readonly<Record<string, readonly string[]>> = {
   "last-seats": ["seats", "two-phase-commit", "counters"],
   "shared-press": ["fencing"],
   "split-heal-registry": ["names"],
-  "tune-together": ["rollout"],
-  "variable-rollback": ["rollout"],
 };
 
 test.each(SCENARIOS)("$id keeps its pages, and gains only the listed ones", ({ id, features }) => {

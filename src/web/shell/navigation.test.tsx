@@ -32,7 +32,7 @@ const pages = () =>
     .map(({ textContent }) => textContent);
 
 test("pages that do not apply are left out", () => {
-  show("learning-cluster");
+  show("tune-digits");
   expect(pages()).toEqual([
     "Telemetry",
     "Decisions",

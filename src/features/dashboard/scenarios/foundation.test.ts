@@ -56,6 +56,8 @@ import {
 import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";
 import type { SettingValue } from "../../../platform/foundation/service/index.ts";
 import { readMetrics } from "../../../platform/foundation/telemetry/index.ts";
+import { CONSENSUS_ACTIONS } from "../../../platform/foundation/consensus/index.ts";
+import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { AGENT_MODULES, agentNodeChildren } from "../../../platform/mabeam/agents/index.ts";
 
 /** One setting, or `fallback` while neither the server nor the cache has it. */
@@ -120,7 +122,16 @@ const root = defineSupervisor("test_root", () => [
 ]);
 
 const scenario: Scenario = {
-  ...scenarioNamed("learning-cluster"),
+  id: "foundation",
+  title: "Foundation",
+  summary: "The Foundation services alone.",
+  link: scenarioNamed("platform").link,
+  schedulers: 2,
+  handlerCostUs: 15,
+  parameters: [],
+  resources: [],
+  variables: [{ name: "learning_rate", example: 0.01 }],
+  actions: [...VARIABLE_ACTIONS, ...CONSENSUS_ACTIONS],
   nodes: 3,
   code: () =>
     withServiceBehaviour([

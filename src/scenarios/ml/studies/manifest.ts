@@ -40,7 +40,7 @@ export const manifest = {
       keywords: ["rollout", "tuning", "study", "proposal", "voting"],
       position: 190,
       defaultSpeed: 0.5,
-      opensWith: "variables",
+      opensWith: "coordination",
       provides: ["dashboard"],
     },
   ],

@@ -302,8 +302,8 @@ test("partition-3-2 as the gallery opens it: the button leaves a majority, and b
   expect(tagsOf(await figure.press(5_500_000)).sort()).toEqual([
     "new leader, elected in term 2",
     "old leader",
-    "partition A: 2 of 5 nodes, no majority",
-    "partition B: 3 of 5 nodes",
+    "partition A: 3 of 5 nodes",
+    "partition B: 2 of 5 nodes, no majority",
   ]);
   expect(tagsOf(figure.seek(1_000_000))).toEqual([]);
 });

@@ -12,7 +12,12 @@ import { createDatasetModule } from "../../../../platform/mabeam/agents/index.ts
 import { digitsOf } from "../../../../platform/mabeam/learning/index.ts";
 import { proposesBest, STUDY_CHECKERS } from "../checkers/index.ts";
 import { manifest } from "../manifest.ts";
+import type { Invite } from "../../../../analysis/run/invitations.ts";
+import { pointAt } from "../../../../platform/mabeam/samplers/index.ts";
+import { readStudy } from "../readings/study.ts";
 import {
+  bestTrial,
+  spaceOf,
   STUDY,
   STUDY_MODULES,
   STUDY_OWNER_CHILD,
@@ -84,8 +89,17 @@ const STUDY_BESIDE_TRAINING: PlatformFeature<TuneTogetherParameters> = {
   },
 };
 
+const inviteToProposeBest: Invite = ({ nodes }) => {
+  const best = bestTrial(readStudy(nodes)?.trials ?? []);
+  if (best === undefined) return undefined;
+  const { learning_rate: value = 0, momentum } = pointAt(spaceOf(TUNED), best.place);
+  const action = { kind: "propose", target: "learning_rate", value, also: [`momentum=${momentum}`] } as const;
+  return { target: action.target, label: "Propose the best trial so far", action };
+};
+
 export const tuneTogether: Scenario = rolloutPreset({
   summary: summaryIn(manifest, "tune-together"),
+  invitation: inviteToProposeBest,
   features: [STUDY_BESIDE_TRAINING],
   campaignParameters: { taskEveryMs: 400, trialEveryTasks: 0, tuners: 2, trials: 3 },
 });

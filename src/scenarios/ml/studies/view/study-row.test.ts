@@ -5,7 +5,6 @@ import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
 import { readVariables } from "../../../../platform/mabeam/variables/index.ts";
 import { readStudy } from "../readings/study.ts";
-import { createRolloutExtension } from "./rollout-extension.ts";
 import { createStudyExtension } from "./study-extension.ts";
 import { createStudyRow } from "./study-row.ts";
 
@@ -57,14 +56,14 @@ test("nothing is told of a time that is yet to come, nor of another branch of it
 
 test("where its best trial is put to the vote, it is offered as the next proposal, with only what is tuned", () => {
   const run = openRun("tune-together", 2);
-  const offered = () => createRolloutExtension()(run, {}).study.best;
+  const offered = () => run.world.scenario.invitation(run.world)?.action;
   run.advance(100_000, Number.POSITIVE_INFINITY);
-  expect(offered()).toBeNull();
+  expect(offered()).toBeUndefined();
   run.advance(6_000_000, Number.POSITIVE_INFINITY);
   expect(createStudyExtension()(run, {}).study?.order).toEqual(["learning_rate", "momentum"]);
   const { changes } = readVariables(run.world.nodes).proposals.find(({ proposer }) => proposer === "study");
-  expect(Object.keys(offered())).toEqual(changes.map(({ variable }) => variable));
-  for (const { variable, value } of changes) expect(offered()[variable] / value).toBeCloseTo(1, 2);
+  const { target, value, also } = offered();
+  expect([`${target}=${value}`, ...also]).toEqual(changes.map((change) => `${change.variable}=${change.value}`));
 });
 
 test("a world without a study has none to show", () => {
