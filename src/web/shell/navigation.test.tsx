@@ -32,7 +32,7 @@ const pages = () =>
     .map(({ textContent }) => textContent);
 
 test("pages that do not apply are left out", () => {
-  show("tune-digits");
+  show("torn-write");
   expect(pages()).toEqual([
     "Telemetry",
     "Decisions",
