@@ -241,3 +241,18 @@ test.describe("on a phone", () => {
     await expect(page.locator(".inspector-body > header + [aria-label='Why']")).toBeVisible();
   });
 });
+
+test("Space presses no button that was clicked, and starts no scene that stops time", async ({ page }) => {
+  await holdRuns(page);
+  await openPage(page, "#/run/supervision-basics?v=7&t=0.1");
+  await button(page, "3-minute demo").click();
+  await button(page, "Take over").click();
+  await expect(scene(page, "alone")).toContainText("learn to read handwriting");
+  const plays = await page.evaluate(() => window.heldRun.plays);
+  await page.keyboard.press("Space");
+  await expect(page.locator(".demo")).toBeFocused();
+  await expect(button(page, "Run by itself")).toBeVisible();
+  expect(await page.evaluate(() => window.heldRun.plays)).toBe(plays);
+  await button(page, "Run by itself").press("Space");
+  await expect(button(page, "Take over")).toBeFocused();
+});

@@ -101,10 +101,15 @@ test("either side opens live with its fault, and the way back leads to the step"
   await page.getByRole("button", { name: "Open this run: before phase 1" }).click();
   await advanceUntil(page.getByRole("gridcell", { name: /name different holders/ }));
   await expect(page.getByRole("region", { name: "Backends" })).toBeInViewport();
-  const notices = page.getByRole("log", { name: "Notices" });
-  await expect(notices).toHaveText(/^Before phase 1\s*Back to the roadmap$/);
+  const notice = page.getByRole("log", { name: "About this run" });
+  await expect(notice).toHaveText(
+    /^Before phase 1\. .* a name has 2 owners\. .*1 owner.*Back to the roadmap$/,
+  );
+  const [above, below] = [await notice.boundingBox(), await page.locator(".page-container").boundingBox()];
+  expect((above?.y ?? 0) + (above?.height ?? Infinity)).toBeLessThanOrEqual(below?.y ?? 0);
+  await expect(page.getByRole("log", { name: "Notices" })).toBeEmpty();
   await page.getByRole("navigation").getByText("Roadmap", { exact: true }).first().click();
-  await expect(notices).toBeEmpty();
+  await expect(notice).toBeHidden();
 });
 
 test("Run before and Run after run each program in the Playground, and Back leads to the step", async ({
@@ -150,6 +155,7 @@ test("the live debt 2 draws the hung server, and its timeline fits a narrow page
   await expect(page.getByRole("treeitem", { name: /config_server.*suspended/ })).toBeInViewport();
   await expect(page.getByRole("treeitem", { name: /health_monitor.*no supervisor/ })).toBeInViewport();
   await expect(page.locator(".page-intro")).not.toContainText("distributed");
+  await expect(page.getByRole("main")).not.toContainText(/You (suspended|killed)/);
   await page.setViewportSize({ width: 830, height: 900 });
   const compare = page.getByRole("button", { name: "Compare without one fault" });
   const overflowPx = () =>

@@ -13,7 +13,7 @@ import { firstFieldDifference } from "../analysis/compare/field-difference.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { type BandSubject, readBandSubject } from "../analysis/variants/band-subject.ts";
 import type { VariantRecord } from "../analysis/variants/recorder.ts";
-import { describeError, nodeName } from "../engine/base/index.ts";
+import { describeError, labelNode } from "../engine/base/index.ts";
 import { sumBy } from "../engine/numeric/index.ts";
 import type { MetricSeries } from "./assigns/views.ts";
 import { withMeasurementSeries } from "./board/measurement-board.ts";
@@ -169,7 +169,7 @@ function factsOf(a: Run, b: Run, divergence: Divergence | undefined): Divergence
   const { atUs, node, common } = divergence;
   return {
     atUs,
-    node: nodeName(node),
+    node: labelNode(node, a.world.scenario.outsideNode),
     a: divergence.a === undefined ? null : eventRow(a.world.nodes, divergence.a),
     b: divergence.b === undefined ? null : eventRow(b.world.nodes, divergence.b),
     field: divergence.a && divergence.b && firstFieldDifference(divergence.a.payload, divergence.b.payload),

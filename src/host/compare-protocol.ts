@@ -30,6 +30,7 @@ export interface Variations {
 
 export interface DivergenceFacts {
   readonly atUs: number;
+  /** Its name, or "clients". */
   readonly node: string;
   /** Each run's event at that time; null for a run that has no event there. */
   readonly a: EventRow | null;

@@ -1,6 +1,7 @@
 /** The answer of a sweep in words. It names only values that were run, and never a range between them. */
 
 import { listed, listedUpTo, pluralize, SECOND_US } from "../../engine/base/index.ts";
+import { sumBy } from "../../engine/numeric/index.ts";
 import type { ResultSpec } from "../../engine/world/run-result.ts";
 import { TEXT_VALUES_MAX } from "../../engine/world/run-result.ts";
 import { formatCount, formatNumber, formatSeconds } from "../figures/numbers.ts";
@@ -152,11 +153,33 @@ function rangeText(answer: SweepAnswer, all: readonly AnsweredPoint[], result: R
     const figures = `${title}: ${valuesText(result, points.slice(0, 1))}`;
     return `${subject(answer, points)} gave the same result${low === high ? "" : " on each seed"} (${figures})`;
   }
+  const spansAll = (point: AnsweredPoint): boolean =>
+    [low, high].every((end) => comparableValues(point).includes(end));
+  if (!points.some(spansAll))
+    return `${titleText(result)} ${endsText(answer, points, result, comparableValues)}`;
+  // The seeds alone give both ends, so the ends say nothing about the factor.
+  const mean = (figures: readonly number[]): number => sumBy(figures, Number) / figures.length;
+  const meanOf = (point: AnsweredPoint): readonly number[] => [mean(comparableValues(point))];
+  const isEven = new Set(points.flatMap(meanOf)).size === 1;
+  const means = isEven
+    ? `was ${resultText(result, mean(values))} with each value`
+    : endsText(answer, points, result, meanOf);
+  return `on average over the seeds, ${titleText(result)} ${means}; single runs gave ${resultText(result, low)} to ${resultText(result, high)}`;
+}
+
+/** The lowest and the highest of the points' figures, each with the points that have it. */
+function endsText(
+  answer: SweepAnswer,
+  points: readonly AnsweredPoint[],
+  result: ResultSpec,
+  figuresOf: (point: AnsweredPoint) => readonly number[],
+): string {
   const end = (value: number): string => {
-    const reaching = points.filter((point) => comparableValues(point).includes(value));
+    const reaching = points.filter((point) => figuresOf(point).includes(value));
     return `${resultText(result, value)} (${subject(answer, reaching)})`;
   };
-  return `${titleText(result)} ranged from ${end(low)} to ${end(high)}`;
+  const figures = points.flatMap(figuresOf);
+  return `ranged from ${end(Math.min(...figures))} to ${end(Math.max(...figures))}`;
 }
 
 /** Counts the runs that ended well but lack the compared result, which the headline's figures therefore leave out. */

@@ -195,6 +195,16 @@ describe("the answer", () => {
     );
   });
 
+  it("compares the means where the seeds of one value give both ends", () => {
+    const headlineOf = (rows) => answerTo({ ...rows, null: [0, 0] }, { better: undefined as never }).headline;
+    expect(headlineOf({ 8: [40, 60], 12: [10, 110] })).toBe(
+      "On average over the seeds, late requests ranged from 50 (a batch size of 8) to 60 (a batch size of 12); single runs gave 10 to 110.",
+    );
+    expect(headlineOf({ 8: [40, 60], 12: [10, 90] })).toMatch(
+      /requests was 50 with each value; single runs gave 10 to 90\.$/,
+    );
+  });
+
   it("counts the runs that had no value", () => {
     const none = { results: [] };
     expect(answerTo({ 8: [5, none], 12: [none, none], null: [1, 2] }).detail).toMatch(

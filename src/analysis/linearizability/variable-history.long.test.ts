@@ -5,8 +5,11 @@ import { createVersionedModel } from "../../dev/testkit/linearizability/versione
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
-import { VARIABLE_CLIENT_MODULE, variableClientChild } from "../../platform/mabeam/coordination/variable-client.ts";
 import { rolloutPreset } from "../../features/distributed-training/index.ts";
+import {
+  VARIABLE_CLIENT_MODULE,
+  variableClientChild,
+} from "../../platform/mabeam/coordination/variable-client.ts";
 import { decide } from "./decide.ts";
 import { recordHistory } from "./recorded-run.ts";
 import { verdictLine } from "./verdict.ts";

@@ -30,10 +30,11 @@ export function matching<T extends Searchable>(things: readonly T[], text: strin
     .map(({ thing }) => thing);
 }
 
-/** Without case, punctuation and plurals, and with American spellings made British. */
+/** Without case, punctuation and plurals, and with American spellings made British. "10x" is "10", as "10×" is. */
 export function wordsOf(text: string): readonly string[] {
   return (text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).map((word) =>
     word
+      .replace(/(?<=^\d+)x$/, "")
       .replace(/(?<=\p{L}{3}[iy])z/gu, "s")
       .replace(/(?<=behavi|neighb)or/, "our")
       .replace(/(?<=\p{L}{2}[^su\d])s$/u, ""),

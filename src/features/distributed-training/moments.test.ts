@@ -14,7 +14,7 @@ testMoments(MOMENTS, {
   },
   "nobody-moves-alone"(run) {
     expect(justBefore(run, "variables.activated", 20_000)).toHaveLength(1);
-    expect(justBefore(run, "agent.applied", 20_000)).toHaveLength(5);
+    expect(justBefore(run, "agent.applied", 20_000)).toHaveLength(4);
     run.advance(run.world.nowUs + 50_000, Number.POSITIVE_INFINITY);
     expect(justBefore(run, "agent.applied", 70_000)).toHaveLength(10);
   },

@@ -19,11 +19,11 @@ export const MOMENTS: readonly NamedMoment[] = [
     position: 60,
     title: "Rollout of a new learning rate",
     story:
-      "The agents measured that another learning rate is better and voted for it. Step forward and watch all ten apply it within milliseconds.",
+      "The agents measured that the proposed learning rate is better, and voted for it. Step forward and watch all ten apply it within milliseconds.",
     scenario: "partition-3-2",
     seed: 42,
-    atUs: 2_248_000,
     page: "tuning",
+    atUs: 3_510_000,
     selection: "learning_rate",
   },
 ];

@@ -217,6 +217,7 @@ export const ACTIONS: readonly ActionSpec[] = [
     role: "order",
     target: "world",
     title: "Restore the inference load",
+    keywords: ["end the surge"],
     what: "The load generators return to the traffic that the run began with, including its varying pattern.",
     retunes: "live",
     opening: () => "Traffic returned to its usual pattern",

@@ -25,14 +25,14 @@ test("the first election outlives any amount of routine events, played, sought o
   expect(createNews()(other, "operator")).toEqual(lines);
 });
 
-test("ten agents change their mind: half use the value, and nobody is absent", () => {
+test("ten agents change their mind: some use the value, and nobody is absent", () => {
   const moment = MOMENTS.find(({ id }) => id === "nobody-moves-alone");
   if (moment === undefined) throw new Error("the moment is gone");
   const run = new Run(optionsFor(moment.scenario, moment.seed, {}));
   run.advance(moment.atUs, ALL);
   const { variables, proposals } = createVariablesView().render(run, DRIVING, {});
-  expect(variables["learning_rate"]).toMatchObject({ applied: 5, agents: 10 });
+  expect(variables["learning_rate"]).toMatchObject({ applied: 4, agents: 10 });
   const stages = Object.values(proposals[0]?.stages ?? {}).map(({ stage }) => stage);
-  expect(stages.filter((stage) => stage === "applied")).toHaveLength(5);
+  expect(stages.filter((stage) => stage === "applied")).toHaveLength(4);
   expect(stages).not.toContain("absent");
 });

@@ -61,7 +61,8 @@ function Moment({ title, text, divergence, jump, onJump }: MomentProps) {
   return (
     <section className="card compare-moment" aria-label={title}>
       <h3>
-        {title} <span className="number">{`${formatTime(atUs)} on ${node}`}</span>
+        {title}{" "}
+        <span className="number">{`${formatTime(atUs)} ${node === "clients" ? "at the" : "on"} ${node}`}</span>
       </h3>
       <p className="hint compare-hint">
         {`${text} The ${counted(common, "earlier event is", "earlier events are")} identical.`.trim()}

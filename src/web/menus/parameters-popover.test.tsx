@@ -1,7 +1,7 @@
 // The Parameters panel: typed controls from the scenario's specs, validation, and reset.
 // @vitest-environment happy-dom
 
-import { cleanup, fireEvent, render, screen } from "@testing-library/react";
+import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
 import { loadScenario } from "../../catalog/load-scenario.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
@@ -150,4 +150,38 @@ test.each([
   );
   reset();
   expect(calls).toEqual([["openRun", { parameters }]]);
+});
+
+function showFeatures(scenario: string, ...ids: readonly string[]) {
+  const calls = show(
+    [...SPECS, { name: "with", title: "Features", initial: "", isSet: true }],
+    { with: ids.join() },
+    scenario,
+  );
+  const features = ids.map((id) => ({ id, title: id, summary: "", isFixed: false }));
+  act(() => runStore.setState(({ assigns }) => ({ assigns: { run: { ...assigns.run, features } } })));
+  return calls;
+}
+
+test.each([
+  ["without-preset", ["edge"], []],
+  ["platform", ["edge", "serving"], ["serving"]],
+  ["platform", [], ["serving"]],
+])(
+  "reset gives %s with %j the features that it opens with, and their values",
+  (scenario, running, expected) => {
+    const calls = showFeatures(scenario, ...running);
+    reset();
+    const preset = SUMMARIES.find(({ id }) => id === scenario)?.preset ?? {};
+    expect(calls).toEqual([["setFeatures", expected, { parameters: expect.objectContaining(preset) }]]);
+  },
+);
+
+test("reset turns off a switch that has not been applied yet", () => {
+  const calls = showFeatures("without-preset");
+  const findSwitch = () => screen.getByLabelText<HTMLInputElement>(/^Edge/);
+  fireEvent.click(findSwitch());
+  expect(findSwitch().checked).toBe(true);
+  reset();
+  expect([findSwitch().checked, calls]).toEqual([false, []]);
 });

@@ -6,7 +6,7 @@ import { defaultsOf, overridesIn } from "../../engine/world/parameter-defaults.t
 import type { ParameterSpec, Parameters, ParameterValue } from "../../engine/world/scenario.ts";
 import { belongsToFile, problemWith } from "../../engine/world/scenario.ts";
 import { codeIn } from "../../host/user-code.ts";
-import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
+import { featureIdsIn, WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { Form } from "../parts/form.tsx";
 import type { Field } from "../parts/form-fields.ts";
@@ -47,12 +47,17 @@ function useFeatures(isOpen: boolean) {
   const [draft, setDraft] = useState<readonly string[]>();
   const running = addedFeatures(active ?? []);
   const added = draft ?? running;
+  const isRunning = (features: readonly string[]): boolean =>
+    String(features.toSorted()) === String(running.toSorted());
   return {
+    isRunning,
+    dropDraft: () => setDraft(undefined),
     switches: active && <FeatureSwitches {...{ active, added, isOpen }} onChange={setDraft} />,
-    restartWith: (change: { readonly parameters: Parameters; readonly seed?: number }): Promise<void> =>
-      String(added.toSorted()) === String(running.toSorted())
-        ? session.openRun(change)
-        : session.setFeatures(added, change),
+    restartWith: (
+      change: { readonly parameters: Parameters; readonly seed?: number },
+      features = added,
+    ): Promise<void> =>
+      isRunning(features) ? session.openRun(change) : session.setFeatures(features, change),
   };
 }
 
@@ -60,7 +65,7 @@ function ParametersForm({
   close,
   showsFeatures = false,
 }: ParametersProps & { readonly close: () => void }): ReactNode {
-  const { switches, restartWith } = useFeatures(showsFeatures);
+  const { switches, restartWith, isRunning, dropDraft } = useFeatures(showsFeatures);
   const allSpecs = useRun((run) => run.parameterSpecs) ?? [];
   const scenario = useRun((run) => run.scenario);
   const values = useRun((run) => run.parameters) ?? {};
@@ -73,7 +78,8 @@ function ParametersForm({
   const seed = useRun((run) => run.seed) ?? 0;
   const isSeedHidden = useIsSeedHidden();
   const [resets, setResets] = useState(0);
-  const preset = presetOf(scenario, allSpecs, values);
+  const wholePreset = presetOf(scenario, allSpecs, values);
+  const preset = keepAllowed(wholePreset, allSpecs);
   const shown = { ...defaultsOf(allSpecs), ...values };
   const restart = (changes: Parameters, newSeed?: unknown): void => {
     close();
@@ -86,9 +92,16 @@ function ParametersForm({
     const defaults = specs
       .filter(({ name, survivesReset }) => name in preset || !survivesReset)
       .map((spec) => [spec.name, preset[spec.name] ?? spec.initial] as const);
-    if (defaults.some(([name, initial]) => (values[name] ?? initial) !== initial))
-      restart(Object.fromEntries(defaults));
-    else setResets(resets + 1);
+    const features = switches ? featureIdsIn(wholePreset[WITH_PARAMETER]) : [];
+    const parameters = overridesIn(allSpecs, { ...values, ...Object.fromEntries(defaults) });
+    if (isRunning(features) && defaults.every(([name, initial]) => (values[name] ?? initial) === initial)) {
+      dropDraft();
+      setResets(resets + 1);
+      return;
+    }
+    close();
+    // The preset may have values for a feature that is off now.
+    void restartWith({ parameters: { ...parameters, ...(!isRunning(features) && wholePreset) } }, features);
   };
   return (
     <>
@@ -133,14 +146,18 @@ function isChosenElsewhere(spec: ParameterSpec): boolean {
 }
 
 /**
- * The values with which the gallery opens the scenario, as far as the run's features allow them. There are none for a run on
+ * The values with which the gallery opens the scenario. There are none for a run on
  * other code or data, because a preset is chosen for the scenario's own.
  */
 function presetOf(scenario: string | null, specs: readonly ParameterSpec[], values: Parameters): Parameters {
   const preset = SUMMARIES.find(({ id }) => id === scenario)?.preset ?? {};
   const defaults = { ...defaultsOf(specs), ...preset };
   const hasOtherFile = specs.some(({ name, file }) => file !== undefined && values[name] !== defaults[name]);
-  if (hasOtherFile || codeIn(values) !== undefined) return {};
+  return hasOtherFile || codeIn(values) !== undefined ? {} : preset;
+}
+
+/** The values that the run's features allow. */
+function keepAllowed(preset: Parameters, specs: readonly ParameterSpec[]): Parameters {
   return Object.fromEntries(
     Object.entries(preset).filter(([name, value]) =>
       specs.some((spec) => spec.name === name && problemWith(spec, value) === undefined),

@@ -6,10 +6,12 @@
  * - The field keeps the focus; the chosen line is told to a screen reader (combobox with a listbox, ARIA 1.2).
  * - It closes before the command runs, so the command finds the page as it was left.
  */
+
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { counted } from "../widgets/words.ts";
+import { useButtonCommands } from "./button-commands.ts";
 import { type Command, commandsOf, listPlacesFirst, needsDashboard, typedCommands } from "./command.ts";
 import { useFetchedCommands } from "./fetched-commands.ts";
 import { closePalette, firstText } from "./open-palette.ts";
@@ -26,7 +28,8 @@ export function PaletteDialog() {
   const [chosen, setChosen] = useState(0);
   const context = useMemo(() => ({ session, runStore, uiStore }), [session]);
   const fetched = useFetchedCommands();
-  const all = useMemo(() => [...commandsOf(context), ...fetched], [context, fetched]);
+  const buttons = useButtonCommands();
+  const all = useMemo(() => [...commandsOf(context), ...buttons, ...fetched], [context, buttons, fetched]);
   const results = useResults(all, text);
   const found =
     text.trim() === "" ? listPlacesFirst(results.found, context) : [...typedCommands(text), ...results.found];

@@ -67,6 +67,8 @@ test.each([
   ["predict", "page data"],
   ["CSV", "page data"],
   ["batch_size", "page overview"],
+  ["compare without", "key B"],
+  ["end the surge", "fault restore_inference_load"],
   ["save progress", "progress"],
   ["hand in", "menu Course Labs"],
   ...["licence", "license", "third-party"].map((query) => [query, "licence licenses/libraries.txt"]),

@@ -10,15 +10,21 @@ const INFO_SHOWN_MS = 6_000;
 /** A longer notice stays until a slow reader has finished it. */
 const READING_MS_PER_WORD = 600;
 
-export function Notices() {
-  const notices = useUi((state) => state.notices);
+/** The shell renders the floating notices, and the page area the docked ones. */
+export function Notices({ isDocked = false }: { readonly isDocked?: boolean }) {
+  const notices = useUi((state) => state.notices).filter(
+    ({ coversPage, action }) => !coversPage && isDocked === (action?.isDocked ?? false),
+  );
+  if (isDocked && notices.length === 0) return null;
   return (
-    <div className="notices" role="log" aria-label="Notices">
-      {notices
-        .filter(({ coversPage }) => !coversPage)
-        .map((notice) => (
-          <NoticeCard key={notice.id} notice={notice} />
-        ))}
+    <div
+      className={isDocked ? "notices-docked" : "notices"}
+      role="log"
+      aria-label={isDocked ? "About this run" : "Notices"}
+    >
+      {notices.map((notice) => (
+        <NoticeCard key={notice.id} notice={notice} />
+      ))}
     </div>
   );
 }

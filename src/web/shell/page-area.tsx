@@ -20,6 +20,7 @@ import { ConnectionPanel } from "./connection-panel.tsx";
 import { ErrorBoundary } from "./error-boundary.tsx";
 import { Headline } from "./headline.tsx";
 import { ShowsOpenRun, TellsIncident } from "./incident-line.tsx";
+import { Notices } from "./notices.tsx";
 import { useIsPlayground } from "./open-playground.ts";
 import { PageTabs } from "./page-tabs.tsx";
 import { ReplayProgress } from "./replay-progress.tsx";
@@ -71,6 +72,7 @@ function OpenPage({ replacement }: OpenPageProps) {
       <h2 id="page-title" className="visually-hidden">
         {PAGE_ENTRIES[page].title} page
       </h2>
+      <Notices isDocked />
       <PageTabs />
       <ShowsOpenRun value>
         <TellsIncident value={tellsIncident}>

@@ -21,6 +21,7 @@ import { DemoSlot } from "./demo-slot.tsx";
 import { EditorSlot } from "./editor-slot.tsx";
 import { Headline } from "./headline.tsx";
 import { HelpSheet } from "./help-sheet.tsx";
+import { ignoreSecondClick } from "./ignore-second-click.ts";
 import { Inspector } from "./inspector.tsx";
 import { LabsSlot } from "./labs-slot.tsx";
 import { NarrationLine } from "./narration-line.tsx";
@@ -68,6 +69,7 @@ function showsWhyWhilePresenting({ display, selection, lens, demoOpen, carried }
 function Frame() {
   useShortcuts();
   useEffect(rescueFocus, []);
+  useEffect(ignoreSecondClick, []);
   const display = useUi((state) => state.display);
   const isInCourse = useUi((state) => state.course !== null);
   const isWhyAsked = useUi(showsWhyWhilePresenting);

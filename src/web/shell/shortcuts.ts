@@ -165,6 +165,7 @@ const PAGE: readonly Shortcut[] = [
     face: "B",
     group: "General",
     text: "Compare with another run",
+    keywords: ["compare without", "compare without tuning", "compare without one fault"],
     isTool: true,
     run: () => toggleCompare(compareStore),
   },

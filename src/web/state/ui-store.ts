@@ -41,6 +41,8 @@ export interface NoticeAction {
   readonly press: () => void;
   /** The notice gets the focus, because it is the way back from a page that the user has just been taken to. */
   readonly takesFocus?: boolean;
+  /** The notice stands above the page, because it stays for long and must cover nothing. */
+  readonly isDocked?: boolean;
   /** A second button, which stands before this one. */
   readonly other?: Pick<NoticeAction, "label" | "press">;
 }

@@ -38,7 +38,14 @@ type IconProps = { readonly size?: number } & (
 export function Icon({ name, path, size = 20 }: IconProps) {
   const isDotted = name === "menu";
   return (
-    <svg width={size} height={size} viewBox="0 0 20 20" aria-hidden="true" className="icon">
+    <svg
+      width={size}
+      height={size}
+      viewBox="0 0 20 20"
+      aria-hidden="true"
+      className="icon"
+      data-closes={name === "close" || undefined}
+    >
       <path
         d={name === undefined ? path : PATHS[name]}
         fill={name === "play" ? "currentColor" : "none"}

@@ -97,6 +97,8 @@ export type ActionOf<K extends ActionKind> = {
     readonly student?: number;
     /** The node that a button took for the leader. The worker refuses the action if it no longer is, and does not record this. */
     readonly aimedAtLeader?: string;
+    /** The app has planned it, as the Roadmap does, so it is told as the script's and not as the user's. */
+    readonly scripted?: true;
   } & ActionsByKind[Kind];
 }[K];
 

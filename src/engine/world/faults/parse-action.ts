@@ -13,7 +13,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export function parseAction(value: unknown, actions: ActionSet): Result<Action> {
   if (typeof value !== "object" || value === null)
     return err("an action must be an object with kind and target");
-  const { kind, target, student } = value as Fields;
+  const { kind, target, student, scripted } = value as Fields;
   const spec = actions.find(kind);
   if (spec === undefined) return err(`unknown action "${String(kind)}"`);
   if (typeof target !== "string" || target === "")
@@ -31,6 +31,7 @@ export function parseAction(value: unknown, actions: ActionSet): Result<Action> 
       return err("student must be a whole number from 1");
     fields["student"] = student;
   }
+  if (scripted === true) fields["scripted"] = true;
   const problem = problemOf(spec, fields);
   return problem === undefined ? ok(fields as unknown as Action) : err(problem);
 }

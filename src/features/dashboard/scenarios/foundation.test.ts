@@ -47,6 +47,7 @@ import {
   createConfigClient,
   handleConfigMessage,
 } from "../../../platform/foundation/config/index.ts";
+import { CONSENSUS_ACTIONS } from "../../../platform/foundation/consensus/index.ts";
 import {
   createEvent,
   createEventBuffer,
@@ -56,9 +57,8 @@ import {
 import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";
 import type { SettingValue } from "../../../platform/foundation/service/index.ts";
 import { readMetrics } from "../../../platform/foundation/telemetry/index.ts";
-import { CONSENSUS_ACTIONS } from "../../../platform/foundation/consensus/index.ts";
-import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 import { AGENT_MODULES, agentNodeChildren } from "../../../platform/mabeam/agents/index.ts";
+import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 
 /** One setting, or `fallback` while neither the server nor the cache has it. */
 function readSetting<V extends SettingValue>(

@@ -8,6 +8,7 @@ import { TeamPicture } from "../../../web/picture/agents/team-picture.tsx";
 import { IncidentLine, useIncidentLine } from "../../../web/shell/incident-line.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { AgentsSlots } from "../../../web/slots/agents-slots.ts";
+import { playIfPaused } from "../../../web/state/play-if-paused.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { FaultButtons } from "../../shared/ui/fault-buttons.tsx";
 import { NoPlatform, openPage } from "../../shared/ui/page-elements.tsx";
@@ -19,7 +20,8 @@ import { agentsCards, agentsIntroduction } from "./agents-words.ts";
 import "./agents-page.css";
 
 export function PageComponent(props: PageProps<"agents">): ReactNode {
-  const { assigns, act, selection, select } = props;
+  const { assigns, selection, select } = props;
+  const act = useActAndPlay(props.act);
   const { data, served, trainsOn, hasNeverShared } = assigns;
   const { story, side, answers } = use(AgentsSlots);
   const [section, setSection] = useState<Section | null>(null);
@@ -84,6 +86,18 @@ export function PageComponent(props: PageProps<"agents">): ReactNode {
         </div>
       )}
     </Page>
+  );
+}
+
+/** The picture shows an action only once the agents have responded to it. */
+function useActAndPlay(act: PageProps<"agents">["act"]): PageProps<"agents">["act"] {
+  const session = useSession();
+  return useCallback(
+    (action) => {
+      act(action);
+      playIfPaused(session);
+    },
+    [act, session],
   );
 }
 

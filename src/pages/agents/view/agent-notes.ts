@@ -106,7 +106,10 @@ export function noteOf(
     return { text: `moved; old copy on ${listed(staleCopies.map(nodeName))}`, tone: "warning" };
   const restart = restartIn(steps);
   if (restart && nowUs - restart.atUs < SHOWN_US.restart)
-    return { text: restart.from === null ? "restarted" : `moved from ${restart.from}`, tone: "good" };
+    return {
+      text: restart.from === null ? "restarted" : `moved from ${restart.from} to ${nodeName(node)}`,
+      tone: "good",
+    };
   const [proposal] = proposals;
   if (proposal && (proposal.state === "open" || nowUs - (proposal.decidedUs ?? 0) < SHOWN_US.vote)) {
     if (proposal.by === agent) return { text: "made the proposal", tone: "vote" };

@@ -41,7 +41,9 @@ export const CAPTIONS = {
   overload: () => "Watch the queues. A full queue turns requests away.",
   trial: () => "Compare the nodes: whose queue gets shorter?",
   vote: ({ decision }) =>
-    `${decision?.outcome === "open" ? "Time is stopped in the middle of their vote." : "No vote is open."} The leader counts the ballots. Crash it.`,
+    decision?.outcome === "open"
+      ? "Time is stopped in the middle of their vote. The leader counts the ballots. Crash it."
+      : "The leader orders every decision. Crash it.",
   election: () => "The first node whose timer runs out asks to take over.",
   log: () => "This is Raft consensus: an entry counts once most nodes have a copy.",
   recovery: (facts) =>

@@ -163,7 +163,10 @@ function restartWait({ progress }: Stage): void {
 function togglePause(stage: Stage): void {
   const now = { isAutomatic: stage.progress.getState().isAutomatic, isPlaying: run()?.playing === true };
   const isMoving = now.isAutomatic || now.isPlaying;
-  const next = (isMoving ? undefined : stage.beforePause) ?? { isAutomatic: false, isPlaying: !isMoving };
+  // A scene that stops time shows one moment, and its caption would be wrong at any other.
+  const { speed, looksBack } = SCENES[stage.progress.getState().index] ?? SCENES[0];
+  const isPlaying = !isMoving && (speed > 0 || looksBack === true);
+  const next = (isMoving ? undefined : stage.beforePause) ?? { isAutomatic: false, isPlaying };
   stage.beforePause = isMoving ? now : undefined;
   stage.progress.setState({ isAutomatic: next.isAutomatic });
   void stage.session.transport({ kind: next.isPlaying ? "play" : "pause" });

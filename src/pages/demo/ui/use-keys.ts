@@ -19,6 +19,12 @@ function findCommand(director: Director, event: KeyboardEvent): (() => void) | u
   return shortcut?.run === togglePlay && mayRun(shortcut, event.target) ? director.togglePause : undefined;
 }
 
+/** A clicked button gives up the focus, because Space would press it again, and should pause. A button pressed by key keeps it. */
+function releaseClickedButton({ detail, target }: MouseEvent): void {
+  const button = (target as Partial<Element>).closest?.("button:not([aria-haspopup], .popover *, dialog *)");
+  if (detail > 0 && button === document.activeElement) document.querySelector<HTMLElement>(".demo")?.focus();
+}
+
 /** The keys also work in `popup`, which has the focus while the presenter reads it. */
 export function useKeys(
   director: Director,
@@ -55,10 +61,12 @@ export function useKeys(
     };
     window.addEventListener("keydown", onKey, true);
     popup?.addEventListener("keydown", onKey, true);
+    window.addEventListener("click", releaseClickedButton);
     window.addEventListener("pointerdown", director.postpone, true);
     return () => {
       window.removeEventListener("keydown", onKey, true);
       if (popup?.closed === false) popup.removeEventListener("keydown", onKey, true);
+      window.removeEventListener("click", releaseClickedButton);
       window.removeEventListener("pointerdown", director.postpone, true);
     };
   }, [director, onEnd, onNotes, popup]);

@@ -25,19 +25,19 @@ function addressOf({ scenario, parameters, inputs, atUs, page }: ShownRun, seed:
     atUs,
     untilUs: null,
     speed: null,
-    inputs,
+    inputs: inputs.map((input) => ({ ...input, action: { ...input.action, scripted: true } })),
     parameters,
   };
 }
 
-/** It plays from just before the fault. `title` says which side it is. */
+/** It plays from just before the fault. `title` says which side it is, and what its run will show. */
 export async function openSide(session: Session, { run }: Side, seed: number, title: string): Promise<void> {
   const wayBack = createWayBack(session);
   const viewParams = run.page === "registry" && { viewParams: { isAtBench: true } };
   if (!(await session.openLink({ ...addressOf(run, seed), ...viewParams }, true))) return;
   expectRefusals(run.inputs.map(({ atUs }) => atUs));
   dismissWayBack();
-  addNotice(uiStore, "info", title, wayBack);
+  addNotice(uiStore, "info", title, { ...wayBack, isDocked: true });
 }
 
 /** Runs a debt's program in the Playground, and offers the other side of the fix and the way back. */

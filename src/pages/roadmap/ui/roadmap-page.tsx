@@ -25,7 +25,7 @@ import { type SideIndex, StepPicture } from "./pictures/step-picture.tsx";
 import { RECORDED } from "./recorded.ts";
 import { FailoverCard, FixCard, MetricCard, SnippetCards } from "./step-cards.tsx";
 import { changeParams, useSlideAsStep, useStepKeys } from "./use-step.ts";
-import { describeSide, describeStep, STEP_TITLES } from "./wording.ts";
+import { describeOpenedSide, describeStep, STEP_TITLES } from "./wording.ts";
 import "./details/details.css";
 import "./roadmap.css";
 
@@ -112,8 +112,7 @@ const Steps = memo(function Steps({ step, more }: StepsProps): ReactNode {
   }, [story]);
   const onOpen = (side: SideIndex): void => {
     if (step === "scorecard") return;
-    const sides = story.steps[step];
-    void openSide(session, sides[side], story.seed, describeSide(sides, side));
+    void openSide(session, story.steps[step][side], story.seed, describeOpenedSide(story, step, side));
   };
   return (
     <div className="roadmap" data-step={step}>

@@ -1,5 +1,6 @@
 /** The page's sentences. Each number and each verdict in them is computed from a story's facts. */
 
+import { lowerFirst } from "../../../analysis/experiments/sweep-text.ts";
 import {
   type CallsFacts,
   type FailoverFacts,
@@ -152,4 +153,11 @@ export function judgeStep({ steps }: Story, step: FaultStep): readonly Verdict[]
   if (step === "supervision") return steps.supervision.map(({ facts }) => judgeSupervision(facts));
   if (step === "calls") return steps.calls.map(({ facts }) => judgeCalls(facts));
   return steps.failover.map(({ facts }) => judgeFailover(facts));
+}
+
+/** The result of the side that is opened as the live run, and that of the other side. */
+export function describeOpenedSide(story: Story, step: FaultStep, index: number): string {
+  const verdicts = judgeStep(story, step);
+  const other = `${index === 0 ? "After" : "Before"}: ${lowerFirst(verdicts[1 - index]?.text ?? "")}`;
+  return `${describeSide(story.steps[step], index)}. ${verdicts[index]?.text}. (${other}.)`;
 }

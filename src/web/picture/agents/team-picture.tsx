@@ -9,7 +9,7 @@ import { fitted } from "../search/scales.ts";
 import { AgentShape, Label } from "../shapes.tsx";
 import { type AgentRow, AgentRows, type BodySize } from "./agent-rows.tsx";
 import { DIGIT_SIDE, DigitInk } from "./digit-ink.tsx";
-import { ERROR_PERCENT_HIGH, ErrorCells } from "./error-cells.tsx";
+import { chooseErrorScale, DIGITS_SCALE, ErrorCells, type ErrorScale } from "./error-cells.tsx";
 import { ARROW_MARK } from "./row-arrows.tsx";
 
 export interface TeamPictureProps extends Pick<AgentsSlots, "answers"> {
@@ -38,6 +38,8 @@ const showsErrors = ({ team, trainsOn }: TeamPictureProps): boolean =>
 
 export const TeamPicture = memo(function TeamPicture(props: TeamPictureProps): ReactNode {
   const { team, onSelect } = props;
+  const scale =
+    team.target === null ? DIGITS_SCALE : chooseErrorScale(team.rows.flatMap(({ errors }) => errors ?? []));
   const servers = team.servers.map((id): Row => ({ id, badge: "S", label: id, kind: "server" }));
   const title = {
     classes: showsErrors(props)
@@ -56,13 +58,13 @@ export const TeamPicture = memo(function TeamPicture(props: TeamPictureProps): R
       rows={[...servers, ...team.rows.map((member) => rowOf(member, props))]}
       arrows={team.arrows}
       selected={team.selected}
-      legend={legendOf(props)}
+      legend={legendOf(props, scale)}
       noteWidth={team.shows === "interests" ? 320 : 200}
       {...(showsErrors(props) && team.examples?.length && { headingHeight: EXAMPLE_SIDE_MAX + 8 })}
       heading={(size) => <Heading {...props} {...size} />}
       body={({ id, member }, size) =>
         member ? (
-          <Body {...props} {...size} member={member} />
+          <Body {...props} {...size} {...{ member, scale }} />
         ) : (
           <BodyText {...size} text={id.replace(/^the /, "")} />
         )
@@ -108,12 +110,15 @@ function describe({ rows, arrows, sendsModels }: TeamData): string {
   return `${working} of ${rows.length} agents are working.${exchange}`;
 }
 
-const ERROR_LEGEND: readonly LegendEntry[] = [
+const listErrorLegend = ({ highPercent }: ErrorScale): readonly LegendEntry[] => [
   { mark: <circle className="agent-errors-low" r={7} />, text: "share that it gets wrong" },
-  { mark: <circle className="agent-errors-high" r={10} />, text: `${ERROR_PERCENT_HIGH}% or more` },
+  { mark: <circle className="agent-errors-high" r={10} />, text: `${highPercent}% or more` },
 ];
 
-function legendOf({ team, served, trainsOn, hasNeverShared }: TeamPictureProps): readonly LegendEntry[] {
+function legendOf(
+  { team, served, trainsOn, hasNeverShared }: TeamPictureProps,
+  scale: ErrorScale,
+): readonly LegendEntry[] {
   if (team.shows === "interests") return [];
   const cell = (kind: string, text: string): LegendEntry => ({
     text,
@@ -126,7 +131,7 @@ function legendOf({ team, served, trainsOn, hasNeverShared }: TeamPictureProps):
       ]
     : team.shows === "r2"
       ? [cell("known", "1 is a perfect fit")]
-      : ERROR_LEGEND;
+      : listErrorLegend(scale);
   return [
     { mark: ARROW_MARK, text: `${team.sendsModels ? "model" : "message"} sent (a sample)` },
     ...cells,
@@ -192,8 +197,10 @@ function BodyText({ text, width, height }: BodySize & { readonly text: string })
   );
 }
 
-function Body(props: TeamPictureProps & BodySize & { readonly member: TeamRow }): ReactNode {
-  const { team, member, trainsOn, answers, width, height } = props;
+function Body(
+  props: TeamPictureProps & BodySize & { readonly member: TeamRow; readonly scale: ErrorScale },
+): ReactNode {
+  const { team, member, scale, trainsOn, answers, width, height } = props;
   const { agent, score, isWorking } = member;
   if (team.shows === "interests")
     return <BodyText {...{ width, height }} text={member.interest ?? "Better settings"} />;
@@ -212,7 +219,11 @@ function Body(props: TeamPictureProps & BodySize & { readonly member: TeamRow })
   if (showsErrors(props))
     return (
       <>
-        <ErrorCells {...{ isWorking, height }} errors={member.errors ?? []} width={width - SCORE_WIDTH} />
+        <ErrorCells
+          {...{ isWorking, height, scale }}
+          errors={member.errors ?? []}
+          width={width - SCORE_WIDTH}
+        />
         {figure}
       </>
     );

@@ -53,7 +53,7 @@ export function TeamRows({ data, onSelect, namesField }: TeamPictureProps): Reac
       selected={selected?.id ?? null}
       arrowWidth={164}
       // Bars keep the room for notes free, so that a fault does not change their scale.
-      noteWidth={field?.type === "number" || rows.some(({ note }) => note !== null) ? 126 : 40}
+      noteWidth={field?.type === "number" || rows.some(({ note }) => note !== null) ? 150 : 40}
       legend={field?.type === "category" && rows.length > LEGEND_FROM_ROWS ? listColourLegend(field) : []}
       {...(!namesField && { headingHeight: 4 })}
       heading={({ height }) =>

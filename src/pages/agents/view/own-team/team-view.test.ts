@@ -52,7 +52,9 @@ describe("traders in a partition", () => {
     const copies = during?.rows.filter(({ isCopy }) => isCopy) ?? [];
     expect(copies.map(({ node }) => node).sort()).toEqual(["n4", "n4", "n5", "n5"]);
     const successors = copies.map(({ agent }) => during?.rows.find(({ id }) => id === agent));
-    expect(successors.map((row) => row?.note?.text)).toEqual(copies.map(({ node }) => `moved from ${node}`));
+    expect(successors.map((row) => row?.note?.text)).toEqual(
+      copies.map(({ node }, at) => `moved from ${node} to ${successors[at]?.node}`),
+    );
     expect(successors.map((row) => row?.fields)).not.toEqual(copies.map(({ fields }) => fields));
     expect(copyMessages?.messages.length).toBeGreaterThan(0);
     expect([before, after].map((data) => data?.rows.length)).toEqual([10, 10]);

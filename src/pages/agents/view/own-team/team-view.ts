@@ -176,10 +176,11 @@ function rowsOf(reading: OwnAgentReading, picture: ClusterPictureData): readonly
 function noteOf({ agent, status, node }: OwnAgentReading, picture: ClusterPictureData): RowNote | null {
   const { isHung, isRestarted, movedFrom = null } = picture.agents.find(({ name }) => name === agent) ?? {};
   if (status !== "running") return TROUBLE[status] ?? { text: status, tone: "neutral" };
-  if (isHung) return { text: "hung", tone: "warning" };
+  if (isHung) return { text: `hung on ${nodeName(node)}`, tone: "warning" };
   if (picture.nodes[node]?.isCutOff) return { text: `cut off on ${nodeName(node)}`, tone: "warning" };
-  if (movedFrom !== null) return { text: `moved from ${nodeName(movedFrom)}`, tone: "good" };
-  return isRestarted ? { text: "restarted", tone: "good" } : null;
+  if (movedFrom !== null)
+    return { text: `moved from ${nodeName(movedFrom)} to ${nodeName(node)}`, tone: "good" };
+  return isRestarted ? { text: `restarted on ${nodeName(node)}`, tone: "good" } : null;
 }
 
 /**

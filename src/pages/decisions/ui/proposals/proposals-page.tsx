@@ -79,7 +79,10 @@ function invitedProposal({
 }: TopicInput<"coordination">): TopicParts["action"] | undefined {
   const { label = "", action, within } = run.invitation ?? {};
   if (action?.kind !== "propose" || assigns.data?.proposals.length) return undefined;
-  const atUs = Math.min(Math.max(run.nowUs + 1, within?.fromUs ?? 0), within?.untilUs ?? Number.POSITIVE_INFINITY);
+  const atUs = Math.min(
+    Math.max(run.nowUs + 1, within?.fromUs ?? 0),
+    within?.untilUs ?? Number.POSITIVE_INFINITY,
+  );
   return { label, onPress: () => plan([{ atUs, action }]) };
 }
 

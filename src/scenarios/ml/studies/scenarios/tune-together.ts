@@ -4,28 +4,28 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
+import type { Invite } from "../../../../analysis/run/invitations.ts";
 import type { ChildSpec } from "../../../../engine/otp/index.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { rolloutPreset } from "../../../../features/distributed-training/index.ts";
 import type { PlatformFeature, PlatformParameters } from "../../../../platform/cluster/index.ts";
 import { createDatasetModule } from "../../../../platform/mabeam/agents/index.ts";
 import { digitsOf } from "../../../../platform/mabeam/learning/index.ts";
+import { pointAt } from "../../../../platform/mabeam/samplers/index.ts";
 import { proposesBest, STUDY_CHECKERS } from "../checkers/index.ts";
 import { manifest } from "../manifest.ts";
-import type { Invite } from "../../../../analysis/run/invitations.ts";
-import { pointAt } from "../../../../platform/mabeam/samplers/index.ts";
-import { readStudy } from "../readings/study.ts";
 import {
   bestTrial,
-  spaceOf,
   STUDY,
   STUDY_MODULES,
   STUDY_OWNER_CHILD,
   STUDY_ROOM,
+  spaceOf,
   studyOwnerModule,
   TUNER_ROOM,
   type TunerPlan,
 } from "../model/index.ts";
+import { readStudy } from "../readings/study.ts";
 import { STUDY_CHARTS, STUDY_PARAMETERS, studyPlan } from "./tune-digits.ts";
 
 const STUDY_NODE = 0;

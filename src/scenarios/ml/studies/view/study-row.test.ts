@@ -63,7 +63,9 @@ test("where its best trial is put to the vote, it is offered as the next proposa
   expect(createStudyExtension()(run, {}).study?.order).toEqual(["learning_rate", "momentum"]);
   const { changes } = readVariables(run.world.nodes).proposals.find(({ proposer }) => proposer === "study");
   const { target, value, also } = offered();
-  expect([`${target}=${value}`, ...also]).toEqual(changes.map((change) => `${change.variable}=${change.value}`));
+  expect([`${target}=${value}`, ...also]).toEqual(
+    changes.map((change) => `${change.variable}=${change.value}`),
+  );
 });
 
 test("a world without a study has none to show", () => {
