@@ -1,5 +1,6 @@
 /** The data of the single-file HTML replay: narration, node states, metric series and the journal. */
 
+import { isScripted } from "../run/input-note.ts";
 import { nodeName } from "../../engine/base/index.ts";
 import type { Pid } from "../../engine/kernel/index.ts";
 import { describeExpectedFailure } from "../../engine/world/checks.ts";
@@ -109,8 +110,7 @@ function momentsOf(run: Run, nameOf: (pid: Pid) => string, hidesValues: boolean)
     } = note;
     const outcome = statusOf(run, note);
     const refusal = outcome.status === "refused" ? ` Refused: ${shown(outcome.reason)}.` : "";
-    const isScripted = number <= (world.scenario.script?.length ?? 0);
-    const text = `${isScripted ? "The script" : "Input"}: ${describeAction(action, world.actions)}.${refusal}`;
+    const text = `${isScripted(world, note) ? "The script" : "Input"}: ${describeAction(action, world.actions)}.${refusal}`;
     return [{ atUs, kind: "input", importance: 3, text, id: `input ${number}` }];
   });
   for (const { number, atUs, action, reason } of run.skipped) {

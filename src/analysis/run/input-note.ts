@@ -93,8 +93,9 @@ export function noteInput(world: World, record: InputRecord, number: number, dom
   };
 }
 
-export function isScripted({ scenario }: World, { number }: InputNote): boolean {
-  return number <= (scenario.script?.length ?? 0);
+/** Whether the input is of the scenario's script, or was planned by the app. It is then never told as the user's. */
+export function isScripted({ scenario, inputs }: World, { number }: Pick<InputNote, "number">): boolean {
+  return number <= (scenario.script?.length ?? 0) || inputs[number - 1]?.action.scripted === true;
 }
 
 function noteKill(world: World, process: Process): KillNote {

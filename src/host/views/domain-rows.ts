@@ -1,5 +1,6 @@
 /** Domain events and inputs as rows of sentences. */
 
+import { isScripted } from "../../analysis/run/input-note.ts";
 import { describeInput } from "../../analysis/narration/action-descriptions.ts";
 import type { Level } from "../../analysis/narration/level.ts";
 import { tellEvent } from "../../analysis/narration/narrate.ts";
@@ -69,7 +70,7 @@ export function inputRow(run: Run, number: number): EventRow | undefined {
           links: links.map((one) => one.action.target),
         }
       : input.action;
-  const who = number <= (scenario.script?.length ?? 0) ? "script" : "you";
+  const who = isScripted(run.world, { number }) ? "script" : "you";
   const note = run.notes.findLast((one) => one.number === number);
   const processName = (target: string): string =>
     note?.processLabel === undefined ? target : `${note.processLabel} (${/n\d+/.exec(note.pid ?? "")?.[0]})`;

@@ -6,6 +6,7 @@
  * view asks for it.
  */
 
+import { isScripted } from "../../analysis/run/input-note.ts";
 import { describeInput } from "../../analysis/narration/action-descriptions.ts";
 import { tellEnd } from "../../analysis/narration/chain-ends.ts";
 import { foldChain, foldOf } from "../../analysis/narration/fold-chain.ts";
@@ -119,14 +120,14 @@ function searched(finder: CauseFinder, event: EventId, driving: Driving): FoundC
 /** The row for a chain's root: an input or the start. It is not a node's event, so its id ("input 3", "start") selects nothing. */
 function originRow(run: Run, { origin }: FoundChain): EventRow | undefined {
   const { world } = run;
-  const { title, script = [] } = world.scenario;
+  const { title } = world.scenario;
   const row = { node: "", actor: null, peer: null, cause: null };
   if (origin.kind === "start")
     return { ...row, id: "start", atUs: 0, kind: "start", text: tellEnd("start", title) };
   if (origin.kind !== "input") return undefined;
   const input = world.inputs[origin.number - 1];
   if (input === undefined) return undefined;
-  const who = origin.number <= script.length ? "script" : "you";
+  const who = isScripted(world, origin) ? "script" : "you";
   const text = describeInput(input.action, world.actions, {
     who,
     processName: namesOf(run).withName,

@@ -1,5 +1,6 @@
 /** The view of the Registry page: the names that match a search, by node, and the story of one name. */
 
+import { isScripted } from "../../../analysis/run/input-note.ts";
 import { readOutageWindow } from "../../../analysis/faults/fault.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
 import { type Holding, isVoluntary, NAMES_MAX } from "../../../analysis/run/ownership-log.ts";
@@ -124,14 +125,13 @@ function storyOf(name: RecordedName, run: Run): NameStory | null {
       fromUs <= during.fromUs &&
       during.fromUs <= (toUs ?? during.fromUs),
   );
-  const scripted = run.world.scenario.script?.length ?? 0;
   const isBack = ({ state, pids: [pid = ""] }: NamePeriod): boolean =>
     (state === "held" || state === "regained") && !failed.includes(pid);
   return {
     before,
     during,
     after: periods.slice(index + 1).find(isBack) ?? null,
-    killedBy: kill === undefined ? null : kill.number > scripted ? "user" : "script",
+    killedBy: kill === undefined ? null : isScripted(run.world, kill) ? "script" : "user",
     partition: cut === undefined ? null : cut.toUs === null ? "ongoing" : "healed",
   };
 }

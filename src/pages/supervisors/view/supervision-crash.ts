@@ -1,5 +1,6 @@
 /** The run's latest crash for the Supervisors page: its cards, its rows in the tree, and its numbered steps. */
 
+import { isScripted } from "../../../analysis/run/input-note.ts";
 import { type Crash, type Exit, exitsOf, liveProcess } from "../../../analysis/crash/crash.ts";
 import {
   causeText,
@@ -139,7 +140,7 @@ export function readCrash(
   const isByUser =
     note === undefined
       ? crashes.shown.isDeliberate && cause === "signal" && consoleSessionOf(world) === undefined
-      : note.number > (world.scenario.script?.length ?? 0);
+      : !isScripted(world, note);
   const isDue = ({ successor, spec, reason }: Exit): boolean =>
     successor === undefined &&
     spec !== undefined &&
