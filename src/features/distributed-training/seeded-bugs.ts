@@ -35,7 +35,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V8",
     checker: "variables_compare_and_set",
     scenario: "learning-cluster",
-    seed: 4,
+    plan: ["at 1 s: force learning_rate = 0.01", "at 1 s: force learning_rate = 0.02"],
   },
   {
     id: "accept_without_majority",
@@ -52,6 +52,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V11",
     checker: "variables_all_or_nothing",
     scenario: "variable-rollback",
+    plan: ["at 11 s: force learning_rate = 0.01 together with batch_size = 8"],
   },
   {
     id: "rollback_reuses_version",
@@ -72,9 +73,9 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "guard_ignored",
     component: "variables",
-    description: "A guarded change is settled as soon as all agents apply it, regardless of their reports.",
-    invariant: "V3, V13",
-    checker: "variables_guard_decides",
+    description: "The variables machine settles a change as soon as all agents apply it, although it is on probation.",
+    invariant: "Probation",
+    checker: "tuning_change_is_watched",
     scenario: "variable-rollback",
   },
   {
@@ -84,6 +85,8 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V14",
     checker: "variables_reads_are_current",
     scenario: "variable-rollback",
+    plan: ["at 11 s: cut off n4, n5 for 3 s", "at 11.2 s: force momentum = 0.77"],
+    seed: 2,
   },
   {
     id: "request_opens_two",
@@ -108,7 +111,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V7",
     checker: "variables_tokens_never_go_back",
     scenario: "learning-cluster",
-    seed: 3,
+    plan: ["at 10 s: kill n2:agent_02", "at 11 s: crash n2 for 300 ms"],
   },
   {
     id: "agent_keeps_old_version",
@@ -126,6 +129,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V12",
     checker: "converges_proposals",
     scenario: "learning-cluster",
+    seed: 2,
     plan: [
       "at 1 s: hang n1:agent_01",
       "at 1 s: hang n2:agent_02",

@@ -117,8 +117,10 @@ function handleInfo(ctx: Context, message: Term, state: DirectoryState): Noreply
 function enter(ctx: Context, spec: AgentSpec, pid: Pid): number | null {
   const key = incarnationKey(spec.id);
   const before = lookUpAgent(ctx, spec.id);
-  const last = ctx.hasDefect(FORGETS_INCARNATION) ? before?.incarnation : getDoubleWritten(ctx, key);
-  const incarnation = Math.max(Number(last ?? 0), (spec.epoch ?? 0) * INCARNATIONS_PER_EPOCH) + 1;
+  const last = ctx.hasDefect(FORGETS_INCARNATION)
+    ? (before?.incarnation ?? 0)
+    : Math.max(Number(getDoubleWritten(ctx, key) ?? 0), (spec.epoch ?? 0) * INCARNATIONS_PER_EPOCH);
+  const incarnation = last + 1;
   if (!writeUnlessRefused(ctx, () => putDoubleWritten(ctx, key, incarnation))) return null;
   const restarts = (before?.restarts ?? 0) + (before?.status === "failed" ? 1 : 0);
   const lastReason = before?.lastReason ?? null;

@@ -6,7 +6,7 @@ import { electorateIsFrozen, oneProposal, terminalIsFinal } from "./proposal-rul
 
 export { readsAreCurrent } from "./read-rules.ts";
 
-import { allOrNothing, guardDecides, rollbackRestores } from "./rollout-rules.ts";
+import { allOrNothing, rollbackRestores } from "./rollout-rules.ts";
 import { agentsFollow, compareAndSet, versionsWithoutGap } from "./version-rules.ts";
 import { decisionFollowsRule, votesCountOnce } from "./vote-rules.ts";
 
@@ -23,8 +23,7 @@ export const VARIABLE_CHECKERS: readonly Checker[] = [
   electorateIsFrozen,
   allOrNothing,
   rollbackRestores,
-  guardDecides,
-];
+ ];
 export { type AgentVersions, joinAgentChanges } from "./agents-at.ts";
 export { joinMachineChanges } from "./machine-changes.ts";
 export { firstProblem, variablesChecker } from "./variables-checker.ts";

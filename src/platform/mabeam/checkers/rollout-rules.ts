@@ -1,13 +1,7 @@
 /** V11 and V13: changes made together appear together, and a rollback restores exactly the previous values. */
 
-import { pluralize } from "../../../engine/base/index.ts";
 import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
 import {
-  agentsUp,
-  complainersOf,
-  guardVerdict,
-  type Proposal,
-  type VariablesState,
   type VariableValue,
   variableOf,
 } from "../variables/index.ts";
@@ -89,59 +83,3 @@ export const rollbackRestores = variablesChecker(
     };
   },
 );
-
-/** The guard's part of V3 and V13: it decides by its rule, recomputed from the reports in the log. */
-export const guardDecides = variablesChecker(
-  {
-    id: "variables_guard_decides",
-    title:
-      "Rollback guard: a guarded change settles or is rolled back only as its rule and the agents' reports require.",
-    source: `${SOURCE} V3, V13`,
-    appliesTo: ({ proposals }) =>
-      proposals.some(
-        ({ guard, state }) => guard !== null && (state === "settled" || state === "rolled_back"),
-      ),
-  },
-  () => ({
-    memory: [],
-    ofChange: ({ before, after, proposals }, node) =>
-      firstProblem(proposals, (proposal) => {
-        const { number, guard, health, state } = proposal;
-        if (guard === null) return undefined;
-        const complainers = complainersOf(guard, health).length;
-        if (
-          state === "rolled_back" &&
-          complainers < guard.complaints &&
-          isTakenBackByGuard(after, proposal)
-        ) {
-          return `${node.name} let the guard of proposal ${number} roll it back with ${complainers} of ${pluralize(guard.complaints, "complaint")}`;
-        }
-        const isNews = state === "settled" && before !== undefined && isSameCrowd(before, after);
-        if (!isNews || isPassed(after, proposal)) return undefined;
-        const verdict = guardVerdict(proposal, agentsUp(after));
-        if (verdict === "good") return undefined;
-        const why = verdict === "bad" ? "objects" : "still waits for reports";
-        return `${node.name} settled proposal ${number} although its guard ${why}`;
-      }),
-  }),
-);
-
-/** The set of agents that the guard waited for is known only if none joined or left in this change. */
-function isSameCrowd(before: VariablesState, after: VariablesState): boolean {
-  if (before.agents === after.agents) return true;
-  const crowdOf = (state: VariablesState): string =>
-    agentsUp(state)
-      .map(({ agent, incarnation }) => `${agent}#${incarnation}`)
-      .join();
-  return crowdOf(before) === crowdOf(after);
-}
-
-/** Whether a newer version has superseded one of the proposal's changes, so that its guard no longer applies. */
-function isPassed(state: VariablesState, { changes }: Proposal): boolean {
-  return changes.some(({ variable, version }) => (variableOf(state, variable)?.version ?? 0) > version);
-}
-
-function isTakenBackByGuard(state: VariablesState, { id, changes }: Proposal): boolean {
-  const history = variableOf(state, changes[0]?.variable ?? "")?.history ?? [];
-  return history.some(({ proposal, rollback }) => proposal === id && rollback?.reason === "guard");
-}

@@ -120,10 +120,11 @@ function changeFor(
   const wanted = rebased(variable, asked, functions);
   const value = checkValue(variable.spec, wanted.value, functions.validate);
   if (!value.ok) return err(["invalid_value", value.error]);
-  const refusal =
-    place.seededBug === "stale_base_accepted"
-      ? undefined
-      : timing(state, variable, { ...wanted, value: value.value });
+  // Without a limit, a burst would open so many proposals that the run could not go on.
+  const isUnchecked =
+    place.seededBug === "stale_base_accepted" &&
+    state.proposals.filter((one) => isUndecidedOrPending(one.state)).length < 2;
+  const refusal = isUnchecked ? undefined : timing(state, variable, { ...wanted, value: value.value });
   if (refusal !== undefined) return err(refusal);
   const { baseVersion } = wanted;
   return ok({

@@ -10,6 +10,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "R7",
     checker: "raft_commit_durable",
     scenario: "learning-cluster",
+    seed: 3,
   },
   {
     id: "raft_vote_lost_on_restart",
@@ -17,8 +18,8 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A restarted server forgets its vote in the current term.",
     invariant: "R3",
     checker: "raft_one_vote",
-    scenario: "learning-cluster",
-    seed: 60,
+    scenario: "consensus-five",
+    seed: 48,
   },
   {
     id: "raft_vote_ignores_log",
@@ -42,8 +43,8 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A follower skips the AppendEntries consistency check on the previous entry.",
     invariant: "R6",
     checker: "raft_log_matching",
-    scenario: "learning-cluster",
-    seed: 15,
+    scenario: "consensus-five",
+    seed: 4,
   },
   {
     id: "raft_old_term_append_accepted",
@@ -51,8 +52,8 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A server accepts entries from a leader with a stale term.",
     invariant: "R12",
     checker: "raft_no_truncation_below_commit",
-    scenario: "learning-cluster",
-    seed: 15,
+    scenario: "consensus-five",
+    seed: 11,
   },
   {
     id: "raft_conflict_keeps_tail",
@@ -60,8 +61,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A conflicting entry is replaced, but the entries after it are not truncated.",
     invariant: "R6",
     checker: "raft_log_matching",
-    scenario: "learning-cluster",
-    seed: 8,
+    scenario: "consensus-five",
   },
   {
     id: "raft_double_apply_on_retry",
