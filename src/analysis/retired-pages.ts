@@ -17,6 +17,7 @@ export const RETIRED_PAGES: ReadonlyMap<string, string> = new Map([
   // The tabs Trials and Variables of Decisions.
   ["search", "tuning"],
   ["variables", "tuning"],
+  // It showed one proposal's vote and probation.
   ["rollout", "coordination"],
 ]);
 

@@ -1,6 +1,5 @@
 /** The data of the single-file HTML replay: narration, node states, metric series and the journal. */
 
-import { isScripted } from "../run/input-note.ts";
 import { nodeName } from "../../engine/base/index.ts";
 import type { Pid } from "../../engine/kernel/index.ts";
 import { describeExpectedFailure } from "../../engine/world/checks.ts";
@@ -10,6 +9,7 @@ import { type Journal, journalOf } from "../../engine/world/journal.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { narrate } from "../narration/narrate.ts";
 import { eventIdText } from "../narration/why.ts";
+import { isScripted } from "../run/input-note.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 import { nodePhases, type PhaseStart } from "./node-phases.ts";

@@ -5,7 +5,7 @@
  * Invariants: a user's own parameter with a retired name stays, and a value that no release accepted is still refused.
  */
 
-import { listed } from "../base/index.ts";
+import { listed, nodeName } from "../base/index.ts";
 import { isEarlierEngine } from "./engine.ts";
 import { parsePid } from "./faults/targets.ts";
 import type { InputRecord } from "./input.ts";
@@ -91,10 +91,11 @@ const SMALL_TREE_SCENARIOS = ["learning-cluster", "partition-3-2", "variable-rol
 
 /** The names of that tree's processes on the node `n<number>`, in the order of their pids, which begin at 2. */
 function listSmallTree({ scenario, parameters = {} }: StoredRun, number: number): readonly string[] {
-  const perNode = Number(parameters["agentsPerNode"] ?? 2);
+  const { agentsPerNode = 2, tuners: tunerCount = 4, clients } = parameters;
+  const perNode = Number(agentsPerNode);
   const agent = (i: number): string => `agent_${String((number - 1) * perNode + i + 1).padStart(2, "0")}`;
   const tuners = [-1, 3, 7].flatMap((i) =>
-    number + i > Number(parameters["tuners"] ?? 4) ? [] : `tuner_${number + i}`,
+    number + i > Number(tunerCount) ? [] : `tuner_${number + i}`,
   );
   const study = number === 1 ? ["study_room", "study", "study_owner"] : ["tuner_room", ...tuners];
   return [
@@ -103,7 +104,7 @@ function listSmallTree({ scenario, parameters = {} }: StoredRun, number: number)
     ...Array.from({ length: perNode }, (_, i) => agent(i)),
     ...(scenario === "tune-together"
       ? study
-      : `${parameters["clients"]}` === "true"
+      : `${clients}` === "true"
         ? ["variable_client"]
         : []),
   ];
@@ -126,7 +127,7 @@ export function migrateInputs<T extends Pick<InputRecord, "action">>(
     const pid = parsePid(input.action.target);
     const name = pid && listSmallTree(run, pid.node + 1)[pid.serial - 2];
     return pid && name
-      ? { ...input, action: { ...input.action, target: `n${pid.node + 1}:${name}` } }
+      ? { ...input, action: { ...input.action, target: `${nodeName(pid.node)}:${name}` } }
       : input;
   });
 }

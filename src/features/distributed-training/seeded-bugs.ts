@@ -35,7 +35,13 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V8",
     checker: "variables_compare_and_set",
     scenario: "learning-cluster",
-    plan: ["at 1 s: force learning_rate = 0.01", "at 1 s: force learning_rate = 0.02"],
+    parameters: { agentsPerNode: 1, taskEveryMs: 500, trialEveryTasks: 0, examplesPerTask: 32 },
+    // The proposals are made before the forced value is known, and enter the log after it.
+    plan: [
+      "at 11 s: force learning_rate = 0.0001",
+      "at 11.015 s: propose learning_rate = 0.05, 5 times within 20 ms",
+      "at 14 s: heal every link",
+    ],
   },
   {
     id: "accept_without_majority",
@@ -73,7 +79,8 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
   {
     id: "guard_ignored",
     component: "variables",
-    description: "The variables machine settles a change as soon as all agents apply it, although it is on probation.",
+    description:
+      "The variables machine settles a change as soon as all agents apply it, although it is on probation.",
     invariant: "Probation",
     checker: "tuning_change_is_watched",
     scenario: "variable-rollback",
@@ -112,6 +119,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "variables_tokens_never_go_back",
     scenario: "learning-cluster",
     plan: ["at 10 s: kill n2:agent_02", "at 11 s: crash n2 for 300 ms"],
+    seed: 2,
   },
   {
     id: "agent_keeps_old_version",

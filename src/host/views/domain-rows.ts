@@ -1,10 +1,10 @@
 /** Domain events and inputs as rows of sentences. */
 
-import { isScripted } from "../../analysis/run/input-note.ts";
 import { describeInput } from "../../analysis/narration/action-descriptions.ts";
 import type { Level } from "../../analysis/narration/level.ts";
 import { tellEvent } from "../../analysis/narration/narrate.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
+import { isScripted } from "../../analysis/run/input-note.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { type VariableNames, variableNames } from "../../analysis/tuning/variable-wording.ts";
 import { nodeName } from "../../engine/base/index.ts";

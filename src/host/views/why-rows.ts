@@ -6,11 +6,11 @@
  * view asks for it.
  */
 
-import { isScripted } from "../../analysis/run/input-note.ts";
 import { describeInput } from "../../analysis/narration/action-descriptions.ts";
 import { tellEnd } from "../../analysis/narration/chain-ends.ts";
 import { foldChain, foldOf } from "../../analysis/narration/fold-chain.ts";
 import { eventIdText, whyChain } from "../../analysis/narration/why.ts";
+import { isScripted } from "../../analysis/run/input-note.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { CauseFinder, type FoundChain } from "../../analysis/timeline/cause-finder.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";

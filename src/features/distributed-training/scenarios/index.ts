@@ -11,14 +11,14 @@ import { rolloutPreset, trainingPreset } from "./preset.ts";
 import { SYNCHRONISED_SWITCH } from "./synchronised-switch.ts";
 
 /** A plan that the parameter `scripted` switches off. */
-function scripted(title: string, plan: string): PlatformFeature {
+function scripted(title: string, plan: string): PlatformFeature<{ readonly scripted?: boolean }> {
   const script = scriptOf(plan, platform.actions);
   return {
     id: "script",
     title: "Script",
     summary: title,
     parameters: [{ name: "scripted", title, initial: true }],
-    script: ({ parameters }) => (parameters["scripted"] === false ? [] : script),
+    script: ({ parameters }) => (parameters.scripted === false ? [] : script),
   };
 }
 
@@ -43,18 +43,19 @@ const RISKY = { kind: "propose", target: "learning_rate", value: 0.3, also: ["mo
 /** Earlier not all agents have trained. Later their models are so good that they may reject the change. */
 const RISKY_WITHIN = { fromUs: 1_500_000, untilUs: 5_000_000 };
 
+const RARE_TASKS = { taskEveryMs: 2_000, trialEveryTasks: 1 };
+
 export const SCENARIOS: readonly Scenario[] = [
   trainingPreset({
     summary: summaryIn(manifest, "learning-cluster"),
     invitation: inviteToKillLeader,
-    campaignParameters: { taskEveryMs: 2_000, trialEveryTasks: 1 },
+    campaignParameters: RARE_TASKS,
   }),
   trainingPreset({
     summary: summaryIn(manifest, "partition-3-2"),
     invitation: inviteToCutMinority,
     features: [PARTITION],
-    // Two agents on a node, so that they contend for the turn to experiment.
-    campaignParameters: { taskEveryMs: 2_000, trialEveryTasks: 1, agentsPerNode: 2 },
+    campaignParameters: { ...RARE_TASKS, agentsPerNode: 2 },
   }),
   rolloutPreset({
     summary: summaryIn(manifest, "variable-rollback"),

@@ -1,5 +1,6 @@
 /** What `variable-rollback` adds to the platform: agents that switch at one moment, and clients that check the reads of a variable. */
 
+import type { ParameterSpec, ParametersOf } from "../../../engine/world/scenario.ts";
 import { type PlatformFeature, VARIABLES_SETTINGS } from "../../../platform/cluster/index.ts";
 import { readsAreCurrent } from "../../../platform/mabeam/checkers/index.ts";
 import {
@@ -10,11 +11,7 @@ import {
 
 const CLIENT = { variable: "momentum", values: [0.5, 0.99], thinkUs: 600_000 } as const;
 
-export const SYNCHRONISED_SWITCH: PlatformFeature = {
-  id: "synchronised-switch",
-  title: "Synchronised switch",
-  summary: "All agents switch to a new value at one moment.",
-  parameters: [
+const PARAMETERS = [
     {
       name: "alignMs",
       title: "Delay before a synchronised switch (ms; 0: switch immediately)",
@@ -23,15 +20,21 @@ export const SYNCHRONISED_SWITCH: PlatformFeature = {
       max: 5_000,
     },
     { name: "clients", title: "Run a client on each node that reads and proposes momentum", initial: false },
-  ],
+  ] as const satisfies readonly ParameterSpec[];
+
+export const SYNCHRONISED_SWITCH: PlatformFeature<ParametersOf<typeof PARAMETERS>> = {
+  id: "synchronised-switch",
+  title: "Synchronised switch",
+  summary: "All agents switch to a new value at one moment.",
+  parameters: PARAMETERS,
   hooks({ parameters }) {
-    const alignTicks = Math.ceil((Number(parameters["alignMs"]) * 1_000) / TICK_US);
+    const alignTicks = Math.ceil((Number(parameters.alignMs) * 1_000) / TICK_US);
     return [VARIABLES_SETTINGS.add((args) => ({ ...args, alignTicks, leaseTicks: alignTicks }))];
   },
   cluster: ({ parameters }) => ({
     modules: [VARIABLE_CLIENT_MODULE],
     children: (node) =>
-      parameters["clients"] ? [variableClientChild({ ...CLIENT, name: `c${node + 1}` })] : [],
+      parameters.clients ? [variableClientChild({ ...CLIENT, name: `c${node + 1}` })] : [],
   }),
   checkers: [readsAreCurrent],
 };

@@ -84,7 +84,7 @@ describe("the default team", () => {
     expect(notes()).toEqual(["restarted", undefined, undefined, undefined, "down", "down"]);
     expect(JSON.stringify(show(run).team.arrows)).not.toMatch(/agent_0[56]/);
     at(run, 10);
-    expect(notes().slice(4)).toEqual(["moved from n3 to n1", "moved from n3 to n2"]);
+    expect(notes().slice(4)).toEqual(["moved from n3 to n2", "moved from n3 to n2"]);
     expect(stepsOf(run, "agent_05").join()).toMatch(/Moved from n3 to n[12], with its checkpoint/);
   });
 });

@@ -1,8 +1,8 @@
 /** The view of the Registry page: the names that match a search, by node, and the story of one name. */
 
-import { isScripted } from "../../../analysis/run/input-note.ts";
 import { readOutageWindow } from "../../../analysis/faults/fault.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
+import { isScripted } from "../../../analysis/run/input-note.ts";
 import { type Holding, isVoluntary, NAMES_MAX } from "../../../analysis/run/ownership-log.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { groupBy, labelNode, nodeName } from "../../../engine/base/index.ts";

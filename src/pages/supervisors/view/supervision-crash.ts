@@ -1,6 +1,5 @@
 /** The run's latest crash for the Supervisors page: its cards, its rows in the tree, and its numbered steps. */
 
-import { isScripted } from "../../../analysis/run/input-note.ts";
 import { type Crash, type Exit, exitsOf, liveProcess } from "../../../analysis/crash/crash.ts";
 import {
   causeText,
@@ -10,6 +9,7 @@ import {
   type Telling,
 } from "../../../analysis/crash/crash-words.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
+import { isScripted } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
 import { describeElixirCrash, type Pid } from "../../../engine/kernel/index.ts";

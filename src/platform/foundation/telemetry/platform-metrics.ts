@@ -113,5 +113,5 @@ const AGENT_METRICS: readonly DeclaredMetric[] = [
   }),
 ];
 
-/** To be put into `foundationChildren({ catalogue, metrics: PLATFORM_METRICS })`. */
+/** To be put into the `metrics` of `platformFoundationChildren`. */
 export const PLATFORM_METRICS: readonly DeclaredMetric[] = [...PROPOSAL_METRICS, ...AGENT_METRICS];

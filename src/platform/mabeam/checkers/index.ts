@@ -23,7 +23,7 @@ export const VARIABLE_CHECKERS: readonly Checker[] = [
   electorateIsFrozen,
   allOrNothing,
   rollbackRestores,
- ];
+];
 export { type AgentVersions, joinAgentChanges } from "./agents-at.ts";
 export { joinMachineChanges } from "./machine-changes.ts";
 export { firstProblem, variablesChecker } from "./variables-checker.ts";

@@ -97,8 +97,9 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "A registration overwrites a live one, and both processes believe they own the name.",
     invariant: "N1",
     checker: "one_holder",
-    scenario: "partition-3-2",
-    seed: 3,
+    scenario: "learning-cluster",
+    // The agents of a node contend for the turn to experiment, which is a name.
+    parameters: { nodes: 1, agentsPerNode: 6, taskEveryMs: 100, trialEveryTasks: 1, examplesPerTask: 16 },
   },
   {
     id: "supervisor_never_retries",
