@@ -5,7 +5,7 @@ import { type Context, createCode, Node, receive } from "../engine/kernel/index.
 import { defineSupervisor, OTP_MODULES } from "../engine/otp/index.ts";
 import { CLIENT_EVENTS } from "../engine/world/client-events.ts";
 import { ALERT_EVENTS } from "../platform/foundation/alerts/index.ts";
-import { FOUNDATION_EVENTS, FOUNDATION_EVENTS } from "../platform/foundation/catalogue.ts";
+import { FOUNDATION_EVENTS } from "../platform/foundation/catalogue.ts";
 import { CIRCUIT_EVENTS } from "../platform/foundation/circuit-breaker/index.ts";
 import { CONFIG_EVENTS } from "../platform/foundation/config/index.ts";
 import { DETECTOR_EVENTS } from "../platform/foundation/detectors/index.ts";

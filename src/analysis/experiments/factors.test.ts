@@ -1,7 +1,8 @@
 // Every value that a sweep suggests can be run.
 
 import { expect, test } from "vitest";
-import { defineFeature, definePlatform } from "../../api/index.ts";
+import { defineFeature } from "../../api/define-feature.ts";
+import { definePlatform } from "../../api/define-platform.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { readFactors } from "./factors.ts";
 

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { RETIRED_PAGES } from "../../analysis/retired-pages.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { ALL_FORMATS } from "../../catalog/export-formats.ts";
 import { PLATFORM_FEATURES } from "../../catalog/generated/features.ts";
@@ -87,7 +88,7 @@ describe.each(RELEASES)("the surface of release %s", (release) => {
     ["exportFormats", ALL_FORMATS.map(({ id }) => id)],
     ["actionKinds", ALL_ACTIONS.specs.map(({ kind }) => kind)],
     ["planPhrases", PHRASES.map((words) => words.replace("}%", "} %"))],
-    ["lenses", PAGE_IDS],
+    ["lenses", [...PAGE_IDS, ...RETIRED_PAGES.keys()]],
   ])("keeps all %s", (list, present) => {
     expect(
       missing(

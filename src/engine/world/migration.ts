@@ -94,19 +94,13 @@ function listSmallTree({ scenario, parameters = {} }: StoredRun, number: number)
   const { agentsPerNode = 2, tuners: tunerCount = 4, clients } = parameters;
   const perNode = Number(agentsPerNode);
   const agent = (i: number): string => `agent_${String((number - 1) * perNode + i + 1).padStart(2, "0")}`;
-  const tuners = [-1, 3, 7].flatMap((i) =>
-    number + i > Number(tunerCount) ? [] : `tuner_${number + i}`,
-  );
+  const tuners = [-1, 3, 7].flatMap((i) => (number + i > Number(tunerCount) ? [] : `tuner_${number + i}`));
   const study = number === 1 ? ["study_room", "study", "study_owner"] : ["tuner_room", ...tuners];
   return [
     ..."root telemetry event_store registry_sup registry_tables process_registry consensus".split(" "),
     ..."agent_layer agent_directory agent_states variables placed_children".split(" "),
     ...Array.from({ length: perNode }, (_, i) => agent(i)),
-    ...(scenario === "tune-together"
-      ? study
-      : `${clients}` === "true"
-        ? ["variable_client"]
-        : []),
+    ...(scenario === "tune-together" ? study : `${clients}` === "true" ? ["variable_client"] : []),
   ];
 }
 

@@ -22,7 +22,7 @@ export const MOMENTS: readonly NamedMoment[] = [
       "The agents measured that the proposed learning rate is better, and voted for it. Step forward and watch all ten apply it within milliseconds.",
     scenario: "partition-3-2",
     seed: 42,
-    page: "tuning",
+    page: "coordination",
     atUs: 3_510_000,
     selection: "learning_rate",
   },

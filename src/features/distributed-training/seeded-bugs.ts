@@ -36,11 +36,11 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "variables_compare_and_set",
     scenario: "learning-cluster",
     parameters: { agentsPerNode: 1, taskEveryMs: 500, trialEveryTasks: 0, examplesPerTask: 32 },
-    // The proposals are made before the forced value is known, and enter the log after it.
+    // n1 holds the forced change, made for version 1, until the others have agreed on version 2.
     plan: [
-      "at 11 s: force learning_rate = 0.0001",
-      "at 11.015 s: propose learning_rate = 0.05, 5 times within 20 ms",
-      "at 14 s: heal every link",
+      "at 11 s: cut off n1 for 4 s",
+      "at 11.1 s: force learning_rate = 0.001",
+      "at 13 s: propose learning_rate = 0.05 on every node, 1 times at once",
     ],
   },
   {

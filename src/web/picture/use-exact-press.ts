@@ -4,9 +4,11 @@
  * Invariant: a press is carried out on the run's exact state. The run stops for that, and then plays on. (A figure goes
  * back to its picture's moment instead.)
  */
+
 import { use, useEffect, useState } from "react";
 import { SessionContext } from "../shell/session-context.tsx";
 import { runStore, uiStore, useRun } from "../state/hooks.ts";
+import { playIfPaused } from "../state/play-if-paused.ts";
 import { addNotice } from "../state/ui-store.ts";
 import type { TopicAction } from "./contract.ts";
 
@@ -36,6 +38,6 @@ export function useExactPress(action: TopicAction, isAimed = true): () => void {
       return;
     }
     action.onPress();
-    if (!action.leavesClock && isSettled && !run.playing) void session?.transport({ kind: "play" });
+    if (!action.leavesClock && session) playIfPaused(session);
   };
 }

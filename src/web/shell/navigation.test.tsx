@@ -34,8 +34,8 @@ const pages = () =>
 test("pages that do not apply are left out", () => {
   show("torn-write");
   expect(pages()).toEqual([
+    "Overview",
     "Telemetry",
-    "Decisions",
     "Cluster",
     "Supervisors",
     "Registry",

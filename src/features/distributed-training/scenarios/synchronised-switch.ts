@@ -12,15 +12,15 @@ import {
 const CLIENT = { variable: "momentum", values: [0.5, 0.99], thinkUs: 600_000 } as const;
 
 const PARAMETERS = [
-    {
-      name: "alignMs",
-      title: "Delay before a synchronised switch (ms; 0: switch immediately)",
-      initial: 0,
-      min: 0,
-      max: 5_000,
-    },
-    { name: "clients", title: "Run a client on each node that reads and proposes momentum", initial: false },
-  ] as const satisfies readonly ParameterSpec[];
+  {
+    name: "alignMs",
+    title: "Delay before a synchronised switch (ms; 0: switch immediately)",
+    initial: 0,
+    min: 0,
+    max: 5_000,
+  },
+  { name: "clients", title: "Run a client on each node that reads and proposes momentum", initial: false },
+] as const satisfies readonly ParameterSpec[];
 
 export const SYNCHRONISED_SWITCH: PlatformFeature<ParametersOf<typeof PARAMETERS>> = {
   id: "synchronised-switch",

@@ -10,7 +10,6 @@ export type { StoredEvent, StoreEvent } from "./event.ts";
 export { createEvent, DATA_WEIGHT_MAX, problemWithEvent } from "./event.ts";
 export type { EventBuffer, OverflowPolicy } from "./event-buffer.ts";
 export { createEventBuffer, holdEvent, isStoreAvailable, offerEvent, syncEvents } from "./event-buffer.ts";
-export type { } from "./event-store.ts";
 export { EVENT_STORE, eventStoreModule, HOT_LIMIT } from "./event-store.ts";
 export { EVENT_STORE_EVENTS } from "./events.ts";
 export type { EventQuery } from "./query.ts";

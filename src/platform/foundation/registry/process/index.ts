@@ -44,7 +44,6 @@ export {
 export { DEAD_HOLDERS } from "./registry-server.ts";
 export type { RegistryState } from "./registry-state.ts";
 export { PROCESS_REGISTRY } from "./registry-state.ts";
-export type { } from "./registry-supervisor.ts";
 export { REGISTRY_SUPERVISOR, registryChild } from "./registry-supervisor.ts";
 export { readHolders, readRegistry } from "./registry-view.ts";
 export { giveUp } from "./replicating.ts";
