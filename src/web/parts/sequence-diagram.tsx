@@ -236,7 +236,7 @@ function Drawing({ row, layout: { lanes, width }, lives }: DrawingProps): ReactN
       <path className="sequence-guide" d={lanes.map(({ x }) => `M${x} 0V${height}`).join("")} />
       <path className="sequence-lifeline" d={alive.join("")} />
       {marginText(arrow) && (
-        <text className="sequence-margin" x={8} y={y + 4}>
+        <text className="sequence-margin" x={8} y={Math.min(y + 4, height - 7)}>
           {marginText(arrow)}
         </text>
       )}

@@ -50,9 +50,15 @@ export function orderMessages({
   phases,
 }: TimedMessages): Sequence & { readonly footnote: string } {
   const laneOf = (id: string): number => lanes.findIndex((lane) => lane.id === id);
-  // Equal messages of one moment follow each other, so that they share a row.
-  const contents = messages.map(({ kind, detail }) => `${kind} ${detail}`);
-  const rankOf = ({ kind, detail }: TimedMessage): number => contents.indexOf(`${kind} ${detail}`);
+  // Equal messages of one moment follow each other, so that they share a row. A second copy for the same receiver begins another.
+  const contents = messages.map(({ from, sentUs, kind, detail }) => `${from} ${sentUs} ${kind} ${detail}`);
+  const ranks = new Map(
+    messages.map((message, at) => {
+      const copies = messages.filter(({ to }, other) => other < at && to === message.to && contents[other] === contents[at]);
+      return [message, copies.length * messages.length + contents.indexOf(contents[at] ?? "")];
+    }),
+  );
+  const rankOf = (message: TimedMessage): number => ranks.get(message) ?? 0;
   const drawn = messages
     .filter(({ from, to }) => laneOf(from) >= 0 && laneOf(to) >= 0)
     .sort((a, b) => a.sentUs - b.sentUs || laneOf(a.from) - laneOf(b.from) || rankOf(a) - rankOf(b));

@@ -16,7 +16,7 @@ export function boxOf(axis: Span, [fromS, toS]: Span): CSSProperties {
   return { left: percent(shareOf(axis, fromS)), width: percent(shareOf(axis, toS) - shareOf(axis, fromS)) };
 }
 
-const roundedUp = (value: number): number => (value <= 0 ? 0 : (roundTicks([0, value], 15).at(-1) ?? value));
+const roundedUp = (value: number): number => (value <= 0 ? 0 : (roundTicks([0, value], 10).at(-1) ?? value));
 
 /** The margin left of a row has room for seven characters. A longer tick label stands inside the plot. */
 export const fitsMargin = (label: string): boolean => label.length <= 7;
