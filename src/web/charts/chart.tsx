@@ -10,7 +10,7 @@
  * - The height is the same before and after the first sample.
  */
 import { useMemo } from "react";
-import type { FaultSpan } from "../../host/assigns/views.ts";
+import { type Fault, joinFaults } from "../../analysis/faults/fault.ts";
 import { useRun } from "../state/hooks.ts";
 import { EmptyState } from "../widgets/empty-state.tsx";
 import { formatNumber } from "../widgets/format.ts";
@@ -81,9 +81,9 @@ export function Chart(props: ChartProps) {
 }
 
 /** Adds the faults as marks. Links cut together at the same instant share one mark. */
-function withFaults(data: ChartData, faults: readonly FaultSpan[]): ChartData {
+function withFaults(data: ChartData, faults: readonly Fault[]): ChartData {
   if (faults.length === 0) return data;
-  const marks = faults.map(({ label, fromUs, toUs }) => ({
+  const marks = joinFaults(faults).map(({ label, fromUs, toUs }) => ({
     id: `fault ${fromUs} ${label}`,
     label,
     atS: fromUs / 1e6,

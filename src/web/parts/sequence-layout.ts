@@ -109,7 +109,8 @@ function placeLanes(
         ...(one.note ? fill(one.note.split(/(?<= )/), columns) : []),
       ];
       const width =
-        Math.max(isTight ? 2 : 4, widest(lines)) * NAME_CHAR_PX + (isTight ? TIGHT_PADDING_PX : LANE_PADDING_PX);
+        Math.max(isTight ? 2 : 4, widest(lines)) * NAME_CHAR_PX +
+        (isTight ? TIGHT_PADDING_PX : LANE_PADDING_PX);
       return { ...one, ...(pid && { pid }), lines, width };
     });
     return { boxes, needed: boxes.reduce((sum, { width }) => sum + width + GAP_PX.edge, marginPx) };

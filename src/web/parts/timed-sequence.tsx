@@ -54,7 +54,9 @@ export function orderMessages({
   const contents = messages.map(({ from, sentUs, kind, detail }) => `${from} ${sentUs} ${kind} ${detail}`);
   const ranks = new Map(
     messages.map((message, at) => {
-      const copies = messages.filter(({ to }, other) => other < at && to === message.to && contents[other] === contents[at]);
+      const copies = messages.filter(
+        ({ to }, other) => other < at && to === message.to && contents[other] === contents[at],
+      );
       return [message, copies.length * messages.length + contents.indexOf(contents[at] ?? "")];
     }),
   );
