@@ -64,7 +64,7 @@ export async function giveAction(
     .getByRole("main")
     .getByRole("button", { name: `${button}…` })
     .press("Enter");
-  const form = page.locator(".panel-action");
+  const form = page.locator(".panel-action form");
   for (const [label, value] of Object.entries(fields)) {
     const field = form.getByLabel(label).first();
     if (await field.evaluate(({ tagName }) => tagName === "SELECT")) await field.selectOption(value);

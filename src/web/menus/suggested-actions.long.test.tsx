@@ -8,6 +8,7 @@ import type { Run } from "../../analysis/run/run.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openLivePage } from "../../dev/testkit/live-page.tsx";
 import { readClients } from "../../features/serving/read-clients.ts";
+import { readDriftedDigits } from "../../platform/cluster/index.ts";
 import { uiStore } from "../state/hooks.ts";
 
 /** What the world must show afterwards. `events` are those since the press, as name and data in one line. */
@@ -137,7 +138,11 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
     atS: 4,
     takesS: 1,
   },
-  primitives: { label: /^Crash the leader$/, effect: logs(/^raft.leader_elected/), atS: 3, takesS: 2 },
+  primitives: {
+    label: /^Change the handwriting$/,
+    effect: ({ run: { world } }) => expect(readDriftedDigits(world.nodes, world.parameters)).toHaveLength(10),
+    atS: 2,
+  },
   federated: {
     label: /^Poison 2 clients$/,
     effect: () => expect(sentence()).toMatch(/rejected 2 poisoned updates/),

@@ -7,8 +7,7 @@ import type { Parameters } from "../../../host/protocol.ts";
 import { type CardPanel, defineTable, formatCell, type Sections } from "../../../web/parts/panel-types.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { reopenWith } from "../../../web/state/reopen-with.ts";
-import { formatTime } from "../../../web/widgets/format.ts";
-import { counted } from "../../../web/widgets/words.ts";
+import { counted, secondsText } from "../../../web/widgets/words.ts";
 import { parseMemory, whyTooLarge } from "../memory-file.ts";
 import { type Outcome, RADIUS, type Situation } from "../model/vector-store.ts";
 import type { MemoryData, RetrievalRow } from "../view/memory-view.ts";
@@ -78,7 +77,7 @@ function declareRetrievals(
         selected: shown?.id,
         onSelect,
         columns: {
-          Time: (row) => formatCell(row.atUs, formatTime),
+          Time: (row) => formatCell(row.atUs, secondsText),
           Agent: (row) => row.agent,
           Change: (row) => changeOf(row.situation),
           Effect: effectOf,

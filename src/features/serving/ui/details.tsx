@@ -98,7 +98,7 @@ function declareBodies({ assigns: { prediction, exchange }, act }: ServingProps)
     },
     {
       title: answer === null ? "Response" : `Response: ${answer.status}`,
-      code: formatBody(answer?.body ?? ""),
+      code: answer === null ? "None yet." : formatBody(answer.body),
     },
   ];
 }

@@ -128,7 +128,10 @@ function declarePlots(study: StudyRow, picked: number | null, onPick: (trial: nu
     const { low, high } = study.parameters[name] ?? {};
     // A place is the value on the hyperparameter's own scale, from 0 to 1.
     const x: XyAxis = { domain: [0, 1], ticks: [0, 1], format: (place) => String(place === 0 ? low : high) };
-    const dots = listDots((trial) => trial.places[index] ?? 0);
+    const dots = listDots((trial) => trial.places[index] ?? 0).map((dot) => ({
+      ...dot,
+      label: `${dot.label} at ${valueText(study.trials[dot.id]?.values[index])}`,
+    }));
     return { title: `Error by ${parameterText(name)}`, onPick, plot: { x, y: ERROR_AXIS, series: [], dots } };
   });
   const bars = study.order.map((name) => {

@@ -6,9 +6,12 @@ import { fitAxis } from "../../../../web/charts/fit-axis.ts";
 import { defineTable, formatCell, type Sections } from "../../../../web/parts/panel-types.ts";
 import { valueText } from "../../../../web/picture/trials/trials-picture.tsx";
 
+/** A user may give a parameter one of these names. */
+const OWN_COLUMNS: readonly string[] = ["Trial", "Value", "State", "Worker"];
+
 export function declareDetails(study: StudyData, select: (pid: string) => void): Sections {
   const values = study.parameters.map((name) => [
-    name,
+    OWN_COLUMNS.includes(name) ? `${name} (parameter)` : name,
     ({ point: { [name]: value } }: TrialData) =>
       typeof value === "number" ? formatCell(value, valueText) : valueText(value),
   ]);

@@ -12,7 +12,8 @@ import {
 } from "../../../../web/parts/panel-types.ts";
 import { Panels } from "../../../../web/parts/panels.tsx";
 import { useRunState } from "../../../../web/state/hooks.ts";
-import { formatCount, formatTime } from "../../../../web/widgets/format.ts";
+import { formatCount } from "../../../../web/widgets/format.ts";
+import { secondsText } from "../../../../web/widgets/words.ts";
 import { withFileName } from "../model/contract.ts";
 import type { CallRow, CallsAssigns } from "../view/python-view.ts";
 
@@ -29,7 +30,7 @@ export function Calls({ calls, isPython }: Props): ReactNode {
   const panels: PanelList = [
     failure && {
       title: isPython ? "Latest traceback" : "Latest error",
-      hint: `${failure.caller} exited at ${formatTime(failure.atUs)}`,
+      hint: `${failure.caller} exited at ${secondsText(failure.atUs)}`,
       code: withFileName(failure.traceback, fileName),
     },
     {
@@ -42,7 +43,7 @@ export function Calls({ calls, isPython }: Props): ReactNode {
         selected: chosen?.id,
         onSelect: setChosen,
         columns: {
-          Time: (row) => formatCell(row.atUs, formatTime),
+          Time: (row) => formatCell(row.atUs, secondsText),
           Process: (row) => row.caller,
           Result: (row) => flagCell(row.result, row.isFailure),
           "New state": (row) => row.stateAfter ?? "process exited",
@@ -64,7 +65,7 @@ function declareCall(call: CallRow): CardPanel {
   ];
   return {
     title: "Selected call",
-    hint: `${call.caller} ${call.pid} at ${formatTime(call.atUs)}`,
+    hint: `${call.caller} ${call.pid} at ${secondsText(call.atUs)}`,
     code: lines.join("\n"),
   };
 }
