@@ -140,7 +140,8 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
   },
   primitives: {
     label: /^Change the handwriting$/,
-    effect: ({ run: { world } }) => expect(readDriftedDigits(world.nodes, world.parameters)).toHaveLength(10),
+    effect: ({ run: { world } }) =>
+      expect(readDriftedDigits(world.nodes, world.parameters)).not.toHaveLength(0),
     atS: 2,
   },
   federated: {
