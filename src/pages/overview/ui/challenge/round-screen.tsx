@@ -52,16 +52,10 @@ export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactN
   const agents = useMemo(() => ofAgents.map(({ traffic }) => traffic), [ofAgents]);
   const atS = seconds.at(-1)?.atS ?? ROUND.startS;
   const isOver = atS >= ROUND.endS || !isIntact;
-  const rivalScore = (all: RivalSeconds): Score | undefined =>
-    scoreOf(
-      all.map(({ traffic }) => traffic),
-      atS,
-      all[atS - 1]?.goals,
-    );
   const scores = {
     you: scoreOf(seconds, atS, round.goals),
-    agents: rivalScore(ofAgents),
-    untuned: rivalScore(untuned),
+    agents: scoreRival(ofAgents, atS),
+    untuned: scoreRival(untuned, atS),
   };
   const status = isIntact ? statusAt(atS, page.playing, rules, scores) : BROKEN_ROUND;
   const others = useMemo(
@@ -118,6 +112,11 @@ export function RoundScreen({ rules, round, ...page }: RoundScreenProps): ReactN
       </div>
     </Page>
   );
+}
+
+function scoreRival(rival: RivalSeconds, atS: number): Score | undefined {
+  const seconds = rival.map(({ traffic }) => traffic);
+  return scoreOf(seconds, atS, rival[atS - 1]?.goals);
 }
 
 /** The slider has the focus at the start, and after a press of the round's buttons. */
