@@ -1,5 +1,7 @@
 /** Writes the lines of the command line's run summary about a user's own agents: their results, fields and messages. */
 
+import { formatSeconds } from "../analysis/figures/numbers.ts";
+import { SECOND_US } from "../engine/base/index.ts";
 import type { ModelResult, TeamSummary } from "../platform/cluster/index.ts";
 import { wrappedLines } from "./summary-text.ts";
 
@@ -15,7 +17,7 @@ function resultLine(result: ModelResult): string {
   if (result.type === "number")
     return `  ${result.name}: ${result.value === null ? "no value" : numberText(result.value)}`;
   const { name, heldAtUs } = result;
-  return `  ${name}: ${heldAtUs === null ? "has not held" : `first held at ${(heldAtUs / 1e6).toFixed(3)} s`}`;
+  return `  ${name}: ${heldAtUs === null ? "has not held" : `first held at ${formatSeconds(heldAtUs / SECOND_US, 3)}`}`;
 }
 
 function oldCopyLines(copies: NonNullable<TeamSummary["oldCopies"]>): string[] {
@@ -61,7 +63,7 @@ export function teamLines({
   return [
     ...crashes.map(
       ({ agent, kind, reason, atUs }) =>
-        `${agent} (${kind}) crashed at ${(atUs / 1e6).toFixed(3)} s: ${reason}`,
+        `${agent} (${kind}) crashed at ${formatSeconds(atUs / SECOND_US, 3)}: ${reason}`,
     ),
     ...notes.map((text) => `note: ${text}`),
     ...(results.length === 0 ? [] : ["results:", ...results.map(resultLine)]),

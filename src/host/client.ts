@@ -8,6 +8,8 @@
  *   in a new worker. A worker that fails while rebuilding branches does not lose them.
  */
 
+import { formatSeconds } from "../analysis/figures/numbers.ts";
+import { SECOND_US } from "../engine/base/index.ts";
 import type { InputRecord } from "../engine/world/input.ts";
 import { migrateParameters, migrateSeededBugs } from "../engine/world/migration.ts";
 import type { RunAssigns, TimelineAssigns, ViewName } from "./assigns/views.ts";
@@ -277,5 +279,5 @@ function settingsOf(opened: OpenRequest | null): RunSettings {
 
 function lastEvents(memory: Memory): readonly string[] {
   const lines = memory.run?.narration ?? [];
-  return lines.map((line) => `t ${(line.atUs / 1e6).toFixed(3)} s  ${line.text}`);
+  return lines.map((line) => `t ${formatSeconds(line.atUs / SECOND_US, 3)}  ${line.text}`);
 }

@@ -7,6 +7,7 @@
  * @format ONNX trees
  */
 
+import { sum } from "../../engine/numeric/index.ts";
 import type { AdditiveLayer, BoostedLayer, IntervalTree } from "../../platform/mabeam/learning/index.ts";
 import { type OnnxGraph, scalar, TYPE } from "./onnx-graph.ts";
 
@@ -36,7 +37,7 @@ export function addBoosted(graph: OnnxGraph, values: string, { biases, trees }: 
   const largest = flat.map((one) =>
     one.reduce((most, { children, value }) => (children ? most : Math.max(most, Math.abs(value))), 0),
   );
-  const unit = largest.reduce((sum, value) => sum + value, 0) / EXACT_SINGLE || 1;
+  const unit = sum(largest) / EXACT_SINGLE || 1;
   const nodes = flat.flat();
   const leaves = nodes.filter(({ children }) => children === null);
   const ofNodes = (read: (node: EnsembleNode) => number) => ({ integers: nodes.map(read) });

@@ -31,6 +31,11 @@ export function formatCount(value: number | null): string {
   return value < 0 ? `−${grouped}` : grouped;
 }
 
+/** A count with its noun: `1 request`, `1 200 requests`. */
+export function counted(count: number, noun: string, plural = `${noun}s`): string {
+  return `${formatCount(count)} ${count === 1 ? noun : plural}`;
+}
+
 /** How long clients wait, in whole milliseconds unless it is less than one: `65 ms`, `1.23 s`. */
 export function formatLatency(ms: number | null): string {
   return formatNumber(ms === null ? null : ms < 1 ? Number(ms.toPrecision(2)) : Math.round(ms), "ms");
@@ -52,9 +57,14 @@ export function formatRoundedDuration(us: number): string {
   return `${us < 10_000 ? Math.max(1, Math.round(us / 100)) / 10 : Math.round(us / 1_000)} ms`;
 }
 
-/** A time in a sentence or a label, to a tenth of a second: `12.0 s`. */
-export function formatSeconds(seconds: number): string {
-  return `${seconds.toFixed(1)} s`;
+/** A time in a sentence or a label, by default to a tenth of a second: `12.0 s`. */
+export function formatSeconds(seconds: number, decimals = 1): string {
+  return `${seconds.toFixed(decimals)} s`;
+}
+
+/** A time to a hundredth of a second, which tells the steps of a protocol apart: `12.05 s`. */
+export function formatExactSeconds(us: number): string {
+  return `${(us / SECOND_US).toFixed(2)}${NBSP}s`;
 }
 
 /** A variable's value. A fraction is rounded to three significant digits, and anything else is written in full. */

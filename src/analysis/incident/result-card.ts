@@ -10,6 +10,7 @@
 
 import { percentText, pluralize, SECOND_US } from "../../engine/base/index.ts";
 import {
+  counted,
   formatCount,
   formatLatency,
   formatNumber,
@@ -243,7 +244,7 @@ function harmText({ failed, late, worstP95Ms, usesErrorBudget }: Impact, isOpen:
   if (failed > 0 && late && usesErrorBudget)
     return `${formatCount(failed + late)} requests were late or failed${suffix || " in this incident"}`;
   const verb = isOpen ? `${failed > 1 ? "have" : "has"} failed` : "failed";
-  if (failed > 0) return `${formatCount(failed)} ${failed === 1 ? "request" : "requests"} ${verb}${suffix}`;
+  if (failed > 0) return `${counted(failed, "request")} ${verb}${suffix}`;
   if (!late) return `The p95 latency reached ${formatLatency(worstP95Ms)}`;
   return describeTotals(0, late) + suffix;
 }

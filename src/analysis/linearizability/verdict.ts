@@ -1,6 +1,7 @@
 /** The result of a linearizability check, and its wording. */
 
 import { pluralize, SECOND_US } from "../../engine/base/index.ts";
+import { formatSeconds } from "../figures/numbers.ts";
 import { type Completed, type Operation, operationText } from "./operation.ts";
 
 /**
@@ -43,7 +44,7 @@ const TOLD = 5;
 /** The sentences of a piece of evidence. */
 export function evidenceText(evidence: Omit<Evidence, "text">): string {
   const { key, operation, prefix, states } = evidence;
-  const when = `called at ${seconds(operation.call)}, returned at ${seconds(operation.return)}`;
+  const when = `called at ${formatSeconds(operation.call / SECOND_US, 6)}, returned at ${formatSeconds(operation.return / SECOND_US, 6)}`;
   const told = prefix.slice(-TOLD).map(operationText).join("; ");
   const before =
     prefix.length === 0
@@ -69,8 +70,4 @@ export function verdictLine(verdict: Verdict): string {
       return `undecided: ${verdict.ordered} of ${pluralize(verdict.of, "operation")}${where} linearized after ${pluralize(verdict.steps, "step")}`;
     }
   }
-}
-
-function seconds(us: number): string {
-  return `${(us / SECOND_US).toFixed(6)} s`;
 }

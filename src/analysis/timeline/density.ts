@@ -3,6 +3,8 @@
  * run of any length fits one picture.
  */
 
+import { sum } from "../../engine/numeric/index.ts";
+
 const BINS_MAX = 512;
 const FIRST_BIN_US = 100_000;
 
@@ -40,7 +42,7 @@ export class Density {
   until(nowUs: number, events: number): Density {
     const bin = Math.max(0, Math.ceil(nowUs / this.binUs) - 1);
     const whole = this.#counts.slice(0, bin);
-    const before = whole.reduce((sum, count) => sum + count, 0);
+    const before = sum(whole);
     return new Density(this.binUs, [...whole, Math.max(0, events - before)]);
   }
 

@@ -7,6 +7,7 @@
 
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
+import { percentText } from "../../engine/base/index.ts";
 import type { Block, BlockReport } from "./block.ts";
 import { pageText } from "./page.ts";
 import type { Plan } from "./plan.ts";
@@ -63,7 +64,9 @@ export async function proveCatalogue(plan: Plan): Promise<number> {
   if (plan.isJson)
     process.stdout.write(`${JSON.stringify({ defects: SEEDED_BUGS.length, found, share, seconds })}\n`);
   else
-    process.stdout.write(`\n${found} of ${SEEDED_BUGS.length} found (${percent(share)}) in ${seconds} s\n`);
+    process.stdout.write(
+      `\n${found} of ${SEEDED_BUGS.length} found (${percentText(share)}) in ${seconds} s\n`,
+    );
   return isProven ? 0 : 1;
 }
 
@@ -103,10 +106,6 @@ function textOf({ id, checker, scenario, seed, seconds, faults, faultsShrunk }: 
 
 function cells(texts: readonly string[]): string {
   return texts.map((text, i) => text.padEnd(WIDTHS[i] ?? 0)).join("");
-}
-
-function percent(share: number): string {
-  return `${Math.floor(share * 100)} %`;
 }
 
 function writePage(file: string, rows: readonly Row[]): void {

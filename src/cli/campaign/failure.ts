@@ -1,9 +1,10 @@
 /** Formats a failing seed as a report, and as a journal that other commands and the page can open. */
 
 import { replaySeed } from "../../analysis/campaign/seed-run.ts";
+import { formatSeconds } from "../../analysis/figures/numbers.ts";
 import { allActionsFor } from "../../catalog/actions.ts";
 import { providedScenario } from "../../catalog/load-scenario.ts";
-import { pluralize } from "../../engine/base/index.ts";
+import { pluralize, SECOND_US } from "../../engine/base/index.ts";
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { embeddedFiles, JOURNAL_VERSION } from "../../engine/world/journal.ts";
@@ -59,15 +60,15 @@ export function failureText(
   const actions = allActionsFor(providedScenario(scenario) ?? {});
   const healing = inputs[faults.length];
   return [
-    `FAILED ${name} seed ${seed}: ${violation?.checker} at t ${secondsOf(violation?.atUs ?? 0)} s`,
+    `FAILED ${name} seed ${seed}: ${violation?.checker} at t ${formatSeconds((violation?.atUs ?? 0) / SECOND_US, 6)}`,
     `  ${violation?.text}`,
     `  ${pluralize(outcome.faults.length, "fault")}${shrinking}${faults.length === 0 ? ": it fails without any fault" : ":"}`,
-    ...faults.map(({ atUs, action }) => `    t ${secondsOf(atUs)} s  ${describeAction(action, actions)}`),
-    ...(healing === undefined ? [] : [`    t ${secondsOf(healing.atUs)} s  heal all faults`]),
+    ...faults.map(
+      ({ atUs, action }) => `    t ${formatSeconds(atUs / SECOND_US, 6)}  ${describeAction(action, actions)}`,
+    ),
+    ...(healing === undefined
+      ? []
+      : [`    t ${formatSeconds(healing.atUs / SECOND_US, 6)}  heal all faults`]),
     `  reproduce: mabeam campaign ${file?.includes(" ") ? file : `--scenario ${file ?? scenario}`} --first ${seed} --seeds 1${chosen}${phaseOptions}${planted}`,
   ].join("\n");
-}
-
-function secondsOf(us: number): string {
-  return (us / 1e6).toFixed(6);
 }

@@ -2,7 +2,7 @@
 
 import { nodeName } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
-import { quantiles } from "../../engine/numeric/index.ts";
+import { quantiles, sum } from "../../engine/numeric/index.ts";
 import { readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { type AgentType, byPool } from "./model/agent-types.ts";
 import type { Balancer } from "./model/balancer-state.ts";
@@ -93,8 +93,7 @@ export function readTraffic(nodes: readonly Node[]): Traffic {
       recent.length === 0
         ? null
         : rounded((100 * recent.filter((one) => one.isRemote).length) / recent.length, 0),
-    evaluationLoss:
-      losses.length === 0 ? null : rounded(losses.reduce((sum, loss) => sum + loss, 0) / losses.length, 3),
+    evaluationLoss: losses.length === 0 ? null : rounded(sum(losses) / losses.length, 3),
     inService: byPool((pool) => serving.filter(({ type }) => type === pool).length),
     trouble: troubleOf(balancers, nodes.length, nowUs),
   };

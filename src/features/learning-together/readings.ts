@@ -4,6 +4,7 @@
  */
 
 import type { Node } from "../../engine/kernel/index.ts";
+import { sum } from "../../engine/numeric/index.ts";
 import type { RunResult } from "../../engine/world/run-result.ts";
 import {
   readAccuracy,
@@ -52,7 +53,7 @@ export function takeTogetherSample(nodes: readonly Node[]): TogetherSample {
   return {
     sharing: readSharing(nodes),
     accuracy: readAccuracy(nodes).accuracy?.mean ?? null,
-    aloneAccuracy: scores.length === 0 ? null : scores.reduce((sum, score) => sum + score, 0) / scores.length,
+    aloneAccuracy: scores.length === 0 ? null : sum(scores) / scores.length,
   };
 }
 

@@ -11,6 +11,7 @@ import {
   telemetryOn,
 } from "../../elixir/index.ts";
 import { formatElixir, formatTerm, isTagged, type Node, type Term } from "../../engine/kernel/index.ts";
+import { sum } from "../../engine/numeric/index.ts";
 import { callbackStateOf } from "../../engine/otp/index.ts";
 import { CONSOLE_EVENT, type ConsoleFact } from "../../engine/world/console.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
@@ -101,11 +102,9 @@ function totalsOf(
   return totals;
 }
 
-const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
-
 function countsOf(nodes: readonly Node[]): (readonly [string, number])[] {
   const counts = nodes.flatMap(telemetryOn).map(([event, count]) => [event, count] as const);
-  return [...totalsOf(counts)].map(([event, values]) => [event, sumOf(values)]);
+  return [...totalsOf(counts)].map(([event, values]) => [event, sum(values)]);
 }
 
 /** The clocks of `:telemetry.span/3` are too large to share an axis with anything. */
@@ -117,7 +116,7 @@ function measurementsOf(nodes: readonly Node[]): (readonly [string, number])[] {
         /^(monotonic|system)_time$/.test(key) ? [] : [[`${event}.${key}`, value] as const],
       ),
     );
-  return [...totalsOf(latest)].map(([name, values]) => [name, sumOf(values) / values.length]);
+  return [...totalsOf(latest)].map(([name, values]) => [name, sum(values) / values.length]);
 }
 
 /** For exports and claims. The Telemetry page and Compare draw each measurement by itself instead. */

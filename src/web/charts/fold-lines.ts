@@ -5,6 +5,7 @@
  * The lines that stay are chosen by their given order, not by their values: a line keeps its colour while the run
  * goes on.
  */
+import { sum } from "../../engine/numeric/index.ts";
 import { type ChartBand, type ChartLine, LINES_MAX } from "./chart-types.ts";
 
 /** Id of the line that aggregates the folded ones. It is drawn in a neutral colour. */
@@ -41,7 +42,7 @@ function spreadOf(lines: readonly ChartLine[]): Spread {
   for (let i = 0; i < length; i++) {
     const values = lines.map((line) => line.values[i] ?? null).filter((value) => value !== null);
     const none = values.length === 0;
-    spread.mean.push(none ? null : values.reduce((sum, value) => sum + value, 0) / values.length);
+    spread.mean.push(none ? null : sum(values) / values.length);
     spread.low.push(none ? null : Math.min(...values));
     spread.high.push(none ? null : Math.max(...values));
   }

@@ -1,5 +1,7 @@
 /** Which virtual times a video shows. It plays at the figure's speed, but slows down so that each step can be seen. */
 
+import { sum } from "../../engine/numeric/index.ts";
+
 export interface VideoFrame {
   readonly atUs: number;
   /** For how many frames it stays. */
@@ -20,7 +22,7 @@ export function videoFrames(
 ): VideoFrame[] {
   const spans = stepsUs.slice(1).map((toUs, index) => ({ fromUs: stepsUs[index] ?? 0, toUs }));
   const seconds = spans.map(({ fromUs, toUs }) => (toUs - fromUs) / 1e6 / speed);
-  const hurry = Math.max(1, seconds.reduce((sum, one) => sum + one, 0) / MOTION_MAX_S);
+  const hurry = Math.max(1, sum(seconds) / MOTION_MAX_S);
   const frames = new Map<number, number>();
   const add = (atUs: number, count: number): void => void frames.set(atUs, (frames.get(atUs) ?? 0) + count);
   add(stepsUs[0] ?? 0, FIRST_HOLD_S * framesPerSecond);

@@ -1,6 +1,8 @@
 /** The printed summary: the run's settings, a picture, its interventions, its results and a link to it. */
 
 import type { ReactNode } from "react";
+import { formatSeconds } from "../../analysis/figures/numbers.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import { QrCode } from "../../teaching/class/ui/teach/qr-code.tsx";
 import { countOf } from "../shell/invariant-state.ts";
@@ -102,7 +104,7 @@ function Lines({ lines, otherwise }: LinesProps) {
     <ul>
       {lines.slice(0, LINES_MAX).map(({ id, atUs, text }) => (
         <li key={id}>
-          <span className="number">{`${(atUs / 1e6).toFixed(3)} s`}</span> {text}
+          <span className="number">{formatSeconds(atUs / SECOND_US, 3)}</span> {text}
         </li>
       ))}
       {more > 0 ? <li>{`and ${more} more, all in the link`}</li> : null}

@@ -1,10 +1,6 @@
 /** Counts, times and names as parts of a sentence. It is apart from `format.ts`, which the first load includes. */
 
-import { formatCount } from "./format.ts";
-
-export function counted(count: number, noun: string, plural = `${noun}s`): string {
-  return `${formatCount(count)} ${count === 1 ? noun : plural}`;
-}
+export { counted } from "../../analysis/figures/numbers.ts";
 
 /** To a tenth of a second: "1.5 s", "4 s". */
 export function secondsText(us: number): string {

@@ -1,5 +1,7 @@
 /** The statistics of all benchmarks. Values may be infinite, as for a request that failed. Of no values, each gives NaN. */
 
+import { sum } from "../../../engine/numeric/index.ts";
+
 /** The nearest-rank quantile, which is always one of the values. */
 export function quantileOf(values: readonly number[], share: number): number {
   const sorted = Float64Array.from(values).sort();
@@ -32,7 +34,7 @@ export function spreadOf(values: readonly number[]): Spread {
 }
 
 export function meanOf(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
+  return sum(values) / values.length;
 }
 
 /** The mean of ratios: twice as fast here and half as fast there make 1. */

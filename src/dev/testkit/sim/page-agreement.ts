@@ -3,6 +3,7 @@
 import { expect } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { createPrng, nodeName, type Prng, SECOND_US } from "../../../engine/base/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
@@ -156,7 +157,7 @@ function compareAgents(
   expect(picture.hasQuorum, where).toBe(figures.quorum !== null && figures.quorum.state !== "lost");
   const scores = rows.flatMap(({ accuracy }) => accuracy ?? []);
   if (scores.length === 0) return;
-  const mean = scores.reduce((sum, score) => sum + score, 0) / scores.length;
+  const mean = sum(scores) / scores.length;
   expect(figures.accuracy, where).toBeCloseTo(mean, 6);
   // The chart ends at the last sample.
   if (!isSampled) return;

@@ -4,6 +4,7 @@
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Balancer, Batches } from "./balancer-state.ts";
 import { admit } from "./job-book.ts";
 import { jobOf } from "./jobs.ts";
@@ -52,7 +53,7 @@ function resultOf(
   return {
     strategy,
     completed: completed.length,
-    meanUs: Math.round(latenciesUs.reduce((sum, us) => sum + us, 0) / Math.max(1, completed.length)),
+    meanUs: Math.round(sum(latenciesUs) / Math.max(1, completed.length)),
     makespanUs: Math.max(0, ...latenciesUs),
     jobsByAgent,
   };

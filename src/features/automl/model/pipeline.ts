@@ -1,6 +1,7 @@
 /** A pipeline: a scaler, a dimensionality reduction and a model; and how one is fitted and scored. */
 
 import { createPrng } from "../../../engine/base/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Dataset, Layer } from "../../../platform/mabeam/learning/index.ts";
 import { extraTrees } from "./families/extra-trees.ts";
 import type { Family, Prediction } from "./families/family.ts";
@@ -134,7 +135,7 @@ function stepsOf({ scaler, reduction, keepPercent }: Pipeline, columns: number):
 
 function scoreOf(predicted: ArrayLike<number>, { rows, labels, targets }: Dataset): number {
   if (targets === undefined) return labels.filter((label, row) => label === predicted[row]).length / rows;
-  const mean = targets.reduce((sum, value) => sum + value, 0) / rows;
+  const mean = sum(targets) / rows;
   const squares = (guess: (row: number) => number): number =>
     targets.reduce((sum, value, row) => sum + (value - guess(row)) * (value - guess(row)), 0);
   const [error, total] = [squares((row) => predicted[row] as number), squares(() => mean)];

@@ -6,7 +6,7 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
-import { shuffledIndices, type UniformSource } from "../../../engine/numeric/index.ts";
+import { shuffledIndices, sum, type UniformSource } from "../../../engine/numeric/index.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { getOriginalDataset } from "../../../platform/mabeam/agents/index.ts";
 import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
@@ -82,7 +82,7 @@ export function sampleOf(rows: Rows, count: number, source: UniformSource): Rows
 }
 
 export function countTestRows({ isTest }: Rows): number {
-  return isTest.reduce((sum, mark) => sum + mark, 0);
+  return sum(isTest);
 }
 
 export function joined(a: Rows, b: Rows): Rows {

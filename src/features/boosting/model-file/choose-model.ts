@@ -14,6 +14,7 @@
  * @reference parameters Training: choice of model
  */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Frame, FrameTask } from "../../../platform/mabeam/learning/index.ts";
 import { sampleOf } from "../model/training-data.ts";
 import { type Predictor, predictBatch, widthOf } from "./predictor.ts";
@@ -177,7 +178,7 @@ interface Mean {
 
 function meanOf(values: Float64Array): Mean {
   const count = Math.max(1, values.length);
-  const mean = values.reduce((sum, value) => sum + value, 0) / count;
+  const mean = sum(values) / count;
   const squares = values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0);
   return { mean, standardError: Math.sqrt(squares) / count };
 }

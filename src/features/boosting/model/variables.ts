@@ -1,5 +1,6 @@
 /** Tree depth, learning rate and regularisation as platform variables. */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import type {
   TuningContext,
   VariableDefinition,
@@ -55,5 +56,5 @@ export function votedIn(
   const versions = Object.values(VARIABLE_NAMES).map((name) => variableOf(view, name)?.version ?? 0);
   if (versions.includes(0)) return undefined;
   const values = valuesBy((name) => Number(variableOf(view, name)?.value));
-  return { values, version: versions.reduce((sum, version) => sum + version, 0) };
+  return { values, version: sum(versions) };
 }

@@ -5,6 +5,7 @@
  * Invariants: nodes of a level keep their order, so edges never cross; labels neither overlap nor leave the area.
  */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Point } from "../../../web/picture/geometry.ts";
 
 export interface PlacedNode extends Point {
@@ -123,7 +124,7 @@ function slotsOf(widths: readonly number[], room: number): readonly number[] {
 function spread(wanted: readonly number[], slots: readonly number[], room: number): readonly number[] {
   const push = (xs: readonly number[], sizes: readonly number[]): readonly number[] => {
     let edge = 0;
-    let remaining = sizes.reduce((sum, size) => sum + size, 0);
+    let remaining = sum(sizes);
     return sizes.map((size, i) => {
       const start = Math.min(room - remaining, Math.max(edge, (xs[i] as number) - size / 2));
       edge = start + size;

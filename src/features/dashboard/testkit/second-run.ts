@@ -14,6 +14,7 @@ import type { RunCapture } from "../../../analysis/run/run-capture.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { type DomainEvent, eventsNamed } from "../../../engine/world/domain-log.ts";
 import { findProcess } from "../../../engine/world/find-process.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
@@ -282,7 +283,7 @@ function checkCost(story: Story): void {
     0,
   );
   const failures = story.seconds.map(({ failed }) => failed);
-  const total = failures.reduce((sum, failed) => sum + failed, 0);
+  const total = sum(failures);
   // A few failures long after an action are too few for an incident.
   const strays = story.seconds.reduce(
     (sum, { failed, sent }) => sum + (failed < Math.max(3, 0.01 * sent) ? failed : 0),

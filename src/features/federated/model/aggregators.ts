@@ -3,6 +3,7 @@
  * 2018), Krum and Multi-Krum (Blanchard et al. 2017). All commute with a shift, so they take models instead of differences.
  */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Aggregator } from "./names.ts";
 
 export interface Aggregation {
@@ -55,7 +56,7 @@ export function aggregate(vectors: readonly Float32Array[], options: Aggregation
 }
 
 function weightedMean(vectors: readonly Float32Array[], rows: readonly number[]): Aggregate {
-  const total = rows.reduce((sum, weight) => sum + weight, 0);
+  const total = sum(rows);
   const sums = new Float64Array(vectors[0]?.length ?? 0);
   for (const [i, vector] of vectors.entries()) {
     const share = (rows[i] as number) / total;
@@ -97,11 +98,12 @@ function meanOfRanks(vectors: readonly Float32Array[], from: number, to: number)
 function krumOrder(vectors: readonly Float32Array[], attackers: number): readonly number[] {
   const neighbours = Math.max(1, vectors.length - attackers - 2);
   const scores = vectors.map((vector, i) =>
-    vectors
-      .flatMap((other, j) => (i === j ? [] : squaredDistance(vector, other)))
-      .sort((a, b) => a - b)
-      .slice(0, neighbours)
-      .reduce((sum, distance) => sum + distance, 0),
+    sum(
+      vectors
+        .flatMap((other, j) => (i === j ? [] : squaredDistance(vector, other)))
+        .sort((a, b) => a - b)
+        .slice(0, neighbours),
+    ),
   );
   return Array.from(scores.keys()).sort((a, b) => (scores[a] as number) - (scores[b] as number));
 }

@@ -7,6 +7,7 @@ import {
   nextOpenUnit,
   sample,
   shuffledIndices,
+  sum,
   type UniformSource,
 } from "../../../engine/numeric/index.ts";
 import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
@@ -59,7 +60,7 @@ function dirichlet(count: number, alpha: number, source: UniformSource): readonl
   const logs = Array.from({ length: count }, () => logGammaVariate(alpha, source));
   const largest = Math.max(...logs);
   const shares = logs.map((value) => exp(value - largest));
-  const total = shares.reduce((sum, share) => sum + share, 0);
+  const total = sum(shares);
   return shares.map((share) => share / total);
 }
 

@@ -1,5 +1,6 @@
 /** What the last round did to the global model, in one sentence, and what to try next. */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import { scoreText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { counted } from "../../../web/widgets/words.ts";
@@ -44,12 +45,10 @@ const SKEW_MIN = 0.2;
 
 /** Whether the shards are non-IID. With a large α they are not. */
 export function isSkewed({ clients }: FederatedData): boolean {
-  const total = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
-  const all = total(clients.flatMap(({ counts }) => counts));
-  const shareOf = (i: number): number => total(clients.map(({ counts }) => counts[i] ?? 0)) / all;
+  const all = sum(clients.flatMap(({ counts }) => counts));
+  const shareOf = (i: number): number => sum(clients.map(({ counts }) => counts[i] ?? 0)) / all;
   return clients.some(
-    ({ counts }) =>
-      total(counts.map((count, i) => Math.abs(count / total(counts) - shareOf(i)))) / 2 > SKEW_MIN,
+    ({ counts }) => sum(counts.map((count, i) => Math.abs(count / sum(counts) - shareOf(i)))) / 2 > SKEW_MIN,
   );
 }
 

@@ -1,5 +1,6 @@
 /** How the ensemble compares with single agents, in figures and in one sentence. */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import { scoreText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { SessionReading } from "../readings.ts";
@@ -15,8 +16,7 @@ interface Figures {
 /** On a few hundred rows, a smaller lead is a matter of two or three of them. */
 const LEAD_MIN = 0.01;
 
-const mean = (values: readonly number[]): number =>
-  values.reduce((sum, value) => sum + value, 0) / values.length;
+const mean = (values: readonly number[]): number => sum(values) / values.length;
 
 export function figuresOf({ scores, tournament }: ContestData): Figures | undefined {
   if (scores === null) return undefined;

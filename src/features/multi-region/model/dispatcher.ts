@@ -11,7 +11,7 @@ import {
   type Pid,
   type Term,
 } from "../../../engine/kernel/index.ts";
-import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../engine/numeric/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram, recordValue, sum } from "../../../engine/numeric/index.ts";
 import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
 import { connectedMembers } from "../../../platform/cluster/index.ts";
 import { SET_RUNNING, UNAVAILABLE } from "./gateway.ts";
@@ -60,7 +60,7 @@ export const NO_DISPATCH: Dispatch = {
 };
 
 export function billedTotalUs({ billedUs }: Dispatch): number {
-  return billedUs.reduce((sum, us) => sum + us, 0);
+  return sum(billedUs);
 }
 
 function bill(state: Dispatch, node: number, us: number): Dispatch {

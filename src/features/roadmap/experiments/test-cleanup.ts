@@ -1,6 +1,7 @@
 /** Counts what is alive in the whole cluster before and after the suites that start processes. */
 
 import { type Node, takeSnapshot } from "../../../engine/kernel/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
 import { serverStateOf } from "../../../engine/otp/index.ts";
 import { CLEAN_CYCLES, LEAKY_CYCLES } from "../../../platform/cluster/index.ts";
 import { CONSENSUS, type ConsensusState } from "../../../platform/foundation/consensus/index.ts";
@@ -20,14 +21,12 @@ function subscriptionsOn(node: Node): number {
 
 /** The least of each count over a second, which leaves out the platform's short-lived tasks and time-outs. */
 function censusUntil({ run, runTo }: ObservedRun, seconds: number): Census {
-  const sum = (count: (node: Node) => number): number =>
-    run.world.nodes.reduce((total, node) => total + count(node), 0);
   const looks = Array.from({ length: LOOKS }, (_, look): Census => {
     runTo(seconds - WINDOW_S + (WINDOW_S * look) / LOOKS);
     return {
-      processes: sum((node) => node.processCount),
-      timers: sum((node) => takeSnapshot(node).timers.length),
-      subscriptions: sum(subscriptionsOn),
+      processes: sumBy(run.world.nodes, (node) => node.processCount),
+      timers: sumBy(run.world.nodes, (node) => takeSnapshot(node).timers.length),
+      subscriptions: sumBy(run.world.nodes, subscriptionsOn),
     };
   });
   const least = (name: keyof Census): number => Math.min(...looks.map((census) => census[name]));

@@ -1,5 +1,6 @@
 /** What the experiments on the platform's test suites share. */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Parameters } from "../../../engine/world/scenario.ts";
 import { readTests, type Suite, type TestResult } from "../../../platform/cluster/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
@@ -19,7 +20,7 @@ export function resultsOf({ run }: ObservedRun, suite: Suite): readonly TestResu
 /** Null if there is no result, or one lacks the figure. */
 export function totalOf(results: readonly TestResult[], figure: string): number | null {
   const values = results.map(({ figures }) => figures[figure] ?? Number.NaN);
-  const total = values.reduce((sum, value) => sum + value, 0);
+  const total = sum(values);
   return results.length === 0 || Number.isNaN(total) ? null : total;
 }
 

@@ -2,6 +2,7 @@
 
 import { ensure, SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import { readAgents, readCensus, readStage } from "../../../platform/cluster/index.ts";
 import { HEALTH_MONITOR } from "../../../platform/foundation/health/index.ts";
@@ -92,7 +93,7 @@ function readRegistry(observed: ObservedRun, inputs: readonly InputRecord[]): Re
   const asked = [...named(observed, "registry.registered"), ...named(observed, "registry.name_taken")];
   return {
     backend: BACKEND,
-    namesInBackend: partitions.reduce((sum, count) => sum + count, 0),
+    namesInBackend: sum(partitions),
     namesInOwnStores,
     claims: asked
       .filter(({ data }) => String(data.key).startsWith("drill_"))

@@ -1,6 +1,6 @@
 /** How an incident names a change of the traffic. */
 
-import { formatCount } from "../../../analysis/figures/numbers.ts";
+import { counted } from "../../../analysis/figures/numbers.ts";
 import type { FaultDeclaration } from "../../../engine/world/faults/fault-declaration.ts";
 import type { ServingParameters } from "../feature.ts";
 
@@ -26,5 +26,5 @@ export function declareSurge(requests: number, parameters: ServingParameters): F
 }
 
 function rateText(requests: number): string {
-  return `${formatCount(requests)} ${requests === 1 ? "request" : "requests"} a second`;
+  return `${counted(requests, "request")} a second`;
 }

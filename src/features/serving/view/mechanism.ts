@@ -3,7 +3,7 @@
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { formatCount } from "../../../analysis/figures/numbers.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { pluralize, SECOND_US } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { eventsNamed } from "../../../engine/world/domain-log.ts";
 import { fieldOf } from "../../../engine/world/faults/action.ts";
@@ -40,7 +40,7 @@ const nominalRate = (second: Second): number =>
   Math.round((1_000 * second.gateways * second.batchSize) / batchMs(second));
 
 function capacityText(second: Second): string {
-  return `A batch of ${second.batchSize} takes about ${batchMs(second)} ms, so ${second.gateways} ${second.gateways === 1 ? "node" : "nodes"} can serve about ${formatCount(second.capacity ?? nominalRate(second))} requests a second.`;
+  return `A batch of ${second.batchSize} takes about ${batchMs(second)} ms, so ${pluralize(second.gateways, "node")} can serve about ${formatCount(second.capacity ?? nominalRate(second))} requests a second.`;
 }
 
 /** A count of one second can exceed the capacity by this factor, because batches straddle its ends. */

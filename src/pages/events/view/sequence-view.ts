@@ -3,9 +3,11 @@
 import { CausalLog, NO_EVENT } from "../../../analysis/causality/causal-log.ts";
 import { coneSizes, futureCut, messagePath, relationOf } from "../../../analysis/causality/relation.ts";
 import { unwrap } from "../../../analysis/console/sequence.ts";
+import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import { describeRecord } from "../../../analysis/narration/describe-record.ts";
 import { eventIdText, parseEventId } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { EVENT_KIND, type EventKind, INPUT_NODE, type TraceRecord } from "../../../engine/kernel/index.ts";
 import { valueText } from "../../../engine/world/messages.ts";
 import type { SelectedEvent, SequenceArrow, SequenceAssigns } from "../../../host/assigns/sequence.ts";
@@ -141,7 +143,7 @@ function describeRow(history: History, at: number): SequenceArrow {
   const [from, to] = [findSource(history, at), log.lineOf(at)];
   const row = {
     event: eventIdText(record.node, record.seq),
-    time: `${(record.timeUs / 1e6).toFixed(6)} s`,
+    time: formatSeconds(record.timeUs / SECOND_US, 6),
     from,
     to,
   };

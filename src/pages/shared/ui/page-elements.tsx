@@ -1,6 +1,7 @@
-/** What the platform's pages share: formats, the status label, navigation, and the notice for other scenarios. */
+/** What the platform's pages share: the status label, navigation, and the notice for other scenarios. */
 
 import type { ReactNode } from "react";
+import { formatExactSeconds } from "../../../analysis/figures/numbers.ts";
 import type { PageId } from "../../../web/navigation/index.ts";
 import type { Stat } from "../../../web/parts/stat-cards.tsx";
 import type { Column } from "../../../web/parts/table.tsx";
@@ -9,12 +10,8 @@ import { type Params, setPage, setParams } from "../../../web/state/ui-store.ts"
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import "./page-elements.css";
 
-export function seconds(us: number): string {
-  return `${(us / 1_000_000).toFixed(2)}\u00a0s`;
-}
-
 export function timeColumn<Row>(title: string, atUs: (row: Row) => number): Column<Row> {
-  return { title, value: atUs, render: (row) => seconds(atUs(row)), numeric: true, widthPx: 104 };
+  return { title, value: atUs, render: (row) => formatExactSeconds(atUs(row)), numeric: true, widthPx: 104 };
 }
 
 export function Status(props: { readonly tone: Stat["tone"]; readonly children: string }): ReactNode {

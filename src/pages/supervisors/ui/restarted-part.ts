@@ -1,5 +1,6 @@
 /** The part of a large supervision tree that shows one restart, and the sentences about it. */
 
+import { formatExactSeconds } from "../../../analysis/figures/numbers.ts";
 import { groupBy, listed } from "../../../engine/base/index.ts";
 import type { Failover, Restart } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
@@ -115,7 +116,7 @@ function failoverText({ atUs, moves }: Failover): string {
     (a, b) => a.length - b.length || a.localeCompare(b),
   );
   const who = children.length > 2 ? `${children.length} processes` : listed(children);
-  const time = `${(atUs / 1e6).toFixed(2)}\u00a0s`;
+  const time = formatExactSeconds(atUs);
   // A node restarts its own agents also without distributed supervision.
   if (moves.every(({ from, to }) => from === to)) return `${listed(nodes)} restarted ${who} at ${time}.`;
   return `The distributed supervisor restarted ${who} on ${listed(nodes)} at ${time}.`;

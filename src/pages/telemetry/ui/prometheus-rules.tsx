@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
+import { formatExactSeconds } from "../../../analysis/figures/numbers.ts";
 import { PROMETHEUS_VERSIONS, type PrometheusVersion } from "../../../analysis/promql/version.ts";
 import { decodeText } from "../../../engine/base/index.ts";
 import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../../../platform/cluster/index.ts";
@@ -12,7 +13,7 @@ import { saveFile } from "../../../web/shell/save-file.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { counted } from "../../../web/widgets/words.ts";
-import { Status, seconds, timeColumn } from "../../shared/ui/page-elements.tsx";
+import { Status, timeColumn } from "../../shared/ui/page-elements.tsx";
 import type { AlertRow, MetricRow, PendingRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
 import { rulesStore } from "./rules-store.ts";
 import "./prometheus-rules.css";
@@ -59,7 +60,7 @@ const ALERT_COLUMNS: readonly Column<AlertRow>[] = [
     title: "Resolved",
     value: ({ resolvedAtS }) => resolvedAtS,
     render: ({ resolvedAtS }) =>
-      resolvedAtS === null ? <Status tone="bad">firing</Status> : seconds(resolvedAtS * 1e6),
+      resolvedAtS === null ? <Status tone="bad">firing</Status> : formatExactSeconds(resolvedAtS * 1e6),
     numeric: true,
     widthPx: 100,
   },

@@ -1,11 +1,12 @@
 /** The Services tab: every service on every node, beside the alerts that are firing. */
 
 import type { ReactNode } from "react";
+import { formatExactSeconds } from "../../../analysis/figures/numbers.ts";
 import type { ServiceRow } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { type TopicAction, TopicBar } from "../../../web/picture/topic.tsx";
-import { NoPlatform, seconds } from "../../shared/ui/page-elements.tsx";
+import { NoPlatform } from "../../shared/ui/page-elements.tsx";
 import type { ServicesData } from "../view/assigns.ts";
 import { healthOutcome, observersOf, plainWords, subjectOf } from "./health-outcome.ts";
 import { ServiceDetails } from "./service-details.tsx";
@@ -96,8 +97,8 @@ function Alerts({ alerts, nodes }: Pick<ServicesData, "alerts" | "nodes">): Reac
           >
             <b>{alert.title}:</b> {subjectOf(alert)}, {observersOf(alert, nodes)},{" "}
             {alert.resolvedAtUs === null
-              ? `since ${seconds(alert.firedAtUs)}`
-              : `resolved at ${seconds(alert.resolvedAtUs)}`}
+              ? `since ${formatExactSeconds(alert.firedAtUs)}`
+              : `resolved at ${formatExactSeconds(alert.resolvedAtUs)}`}
           </li>
         ))}
       </ul>

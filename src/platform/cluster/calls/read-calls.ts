@@ -1,7 +1,7 @@
 /** The hot calls, Comms and the data guard of a running cluster. */
 
 import type { Node, Process } from "../../../engine/kernel/index.ts";
-import { quantiles } from "../../../engine/numeric/index.ts";
+import { quantiles, sumBy } from "../../../engine/numeric/index.ts";
 import { readCallTrace } from "../../foundation/call-trace/index.ts";
 import { breakerOn } from "../../foundation/circuit-breaker/index.ts";
 import { readFlag } from "../../foundation/feature-flags/index.ts";
@@ -90,7 +90,7 @@ function resultsOf(nodes: readonly Node[], call: string, isCured: boolean): HotC
 export function readCalls(all: readonly Node[]): CallsReading {
   const nodes = all.filter(({ up }) => up);
   const flag = (id: string) => nodes[0] && readFlag(nodes[0], id);
-  const sum = (of: (node: Node) => number | undefined) => nodes.reduce((n, node) => n + (of(node) ?? 0), 0);
+  const sum = (read: (node: Node) => number | undefined): number => sumBy(nodes, (node) => read(node) ?? 0);
   const metrics = mergeMetrics(nodes.map(readMetrics));
   const series = (metric: string) => metrics.filter(({ id }) => id === metric);
   const latencies = series(HOT_CALL_LATENCY.id);

@@ -13,6 +13,7 @@ import {
   readObservations,
   type Term,
 } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import type { WorldView } from "../../../engine/world/checkers/checker.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import { MEMBERS_MAX } from "../model/roster.ts";
@@ -153,7 +154,7 @@ function heldOn(node: Node): readonly Envelope[] {
 }
 
 function totalOf(nodes: readonly Node[], key: number): number {
-  return readObservations<number>(nodes, TOTALS, key).reduce((sum, count) => sum + count, 0);
+  return sum(readObservations<number>(nodes, TOTALS, key));
 }
 
 export function countSentMessages(nodes: readonly Node[]): number {

@@ -2,6 +2,7 @@
 
 import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { type RunResult, TEAM_MESSAGES_RESULT, TEXT_VALUES_MAX } from "../../../engine/world/run-result.ts";
 import type { SummaryInput } from "../../../engine/world/scenario.ts";
 import type { PlatformFeature } from "../features/feature.ts";
@@ -158,9 +159,12 @@ function statisticsOf(
   );
   const numbers = values.filter((value) => typeof value === "number");
   if (numbers.length > 0) {
-    const sum = numbers.reduce((total, value) => total + value, 0);
+    const total = sum(numbers);
     return [
-      [name, { sum, mean: sum / numbers.length, min: Math.min(...numbers), max: Math.max(...numbers) }],
+      [
+        name,
+        { sum: total, mean: total / numbers.length, min: Math.min(...numbers), max: Math.max(...numbers) },
+      ],
     ];
   }
   const words = values.map(String);

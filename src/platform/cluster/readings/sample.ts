@@ -1,6 +1,7 @@
 /** The platform's figures at one moment. A run keeps one for every virtual second, in `Sample.custom`. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import { getDataset, initialModelOf } from "../../mabeam/agents/index.ts";
 import { evaluate, type Metric, metricOf } from "../../mabeam/learning/index.ts";
 import { isTraining } from "../features/training-need.ts";
@@ -79,7 +80,7 @@ export function readMetric([node]: readonly Node[]): Metric {
 
 function rangeOf(values: readonly number[]): AccuracyRange | null {
   if (values.length === 0) return null;
-  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
+  const mean = sum(values) / values.length;
   return { mean, low: Math.min(...values), high: Math.max(...values) };
 }
 

@@ -7,7 +7,7 @@
 
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Context } from "../../../engine/kernel/index.ts";
-import { meanInterval } from "../../../engine/numeric/index.ts";
+import { meanInterval, sum } from "../../../engine/numeric/index.ts";
 import { measureProposal } from "../../mabeam/agents/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
 import { type Comparison, SCORE_MAX } from "../../mabeam/learning/index.ts";
@@ -133,7 +133,7 @@ function combined(parts: readonly (Comparison & { readonly kind: "scored" })[]):
   if (parts.length === 1) return parts[0] as Scored;
   const shares = (field: "score" | "margin"): readonly number[] =>
     parts.map((part) => part[field] / Math.max(1, part.baseLoss ?? 1) / parts.length);
-  const gain = shares("score").reduce((sum, share) => sum + share, 0);
+  const gain = sum(shares("score"));
   const margin = Math.sqrt(shares("margin").reduce((sum, share) => sum + share * share, 0));
   return {
     ...scored(gain, margin),

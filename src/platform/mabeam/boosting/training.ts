@@ -5,7 +5,7 @@
  */
 
 import { assert, mistake } from "../../../engine/base/index.ts";
-import { ln } from "../../../engine/numeric/index.ts";
+import { ln, sum } from "../../../engine/numeric/index.ts";
 import type { Frame } from "../learning/index.ts";
 import { type BinnedFrame, binFrame } from "./binning.ts";
 import { type FixedPoint, fixedPointFor, powerOfTwoAbove } from "./fixed-point.ts";
@@ -85,7 +85,7 @@ function crossEntropy(counts: Float64Array, { classWeights }: Hyperparameters): 
   });
   const largest = Math.max(...given);
   assert(largest > 0, "a class with training rows has a weight above 0");
-  const rows = counts.reduce((sum, count) => sum + count, 0);
+  const rows = sum(counts);
   const total = counts.reduce((sum, count, k) => sum + count * ((given[k] as number) / largest), 0);
   const weights = given.map((weight) => (weight / largest) * (rows / total));
   const priors = Array.from(counts, (count, k) =>

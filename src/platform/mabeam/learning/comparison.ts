@@ -21,6 +21,7 @@ import {
   EMPTY_MOMENTS,
   meanIntervalOfMoments,
   shuffledIndices,
+  sum,
 } from "../../../engine/numeric/index.ts";
 import type { BatchCursor } from "./batches.ts";
 import { drawRows } from "./batches.ts";
@@ -99,7 +100,7 @@ export function compareLosses(before: Float64Array, after: Float64Array, flops: 
   for (let i = 0; i < before.length; i++)
     saved = addToMoments(saved, (before[i] as number) - (after[i] as number));
   const { estimate, high } = meanIntervalOfMoments(saved);
-  const baseLoss = toScore(before.reduce((sum, loss) => sum + loss, 0) / before.length);
+  const baseLoss = toScore(sum(before) / before.length);
   return { kind: "scored", score: toScore(estimate), margin: toScore(high - estimate), baseLoss, flops };
 }
 

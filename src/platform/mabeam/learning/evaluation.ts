@@ -1,7 +1,7 @@
 /** Measuring a model on rows it was not trained on. */
 
 import { assert } from "../../../engine/base/index.ts";
-import { isSameVector } from "../../../engine/numeric/index.ts";
+import { isSameVector, sum } from "../../../engine/numeric/index.ts";
 import type { Dataset } from "./dataset.ts";
 import type { Model, PackedModel } from "./model.ts";
 import { checkFit } from "./training.ts";
@@ -69,7 +69,7 @@ export function validationOf(model: PackedModel, dataset: Dataset): Validation {
 }
 
 function rSquared(squaredError: number, targets: Float32Array): number {
-  const mean = targets.reduce((sum, value) => sum + value, 0) / targets.length;
+  const mean = sum(targets) / targets.length;
   const total = targets.reduce((sum, value) => sum + square(value - mean), 0);
   return squaredError < total ? 1 - squaredError / total : 0;
 }

@@ -2,7 +2,7 @@
 
 import type { Result } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
-import { exp } from "../../../engine/numeric/index.ts";
+import { exp, sum } from "../../../engine/numeric/index.ts";
 import type { Parameters, Resources } from "../../../engine/world/scenario.ts";
 import type { Target } from "./dataset.ts";
 import type { FrameTask } from "./frame.ts";
@@ -67,6 +67,6 @@ export function layersOf(shape: ModelShape, weights: Float32Array | Float64Array
 export function softmax(logits: readonly number[]): number[] {
   const max = Math.max(...logits);
   const powers = logits.map((logit) => exp(logit - max));
-  const sum = powers.reduce((total, power) => total + power, 0);
-  return powers.map((power) => power / sum);
+  const total = sum(powers);
+  return powers.map((power) => power / total);
 }

@@ -5,7 +5,14 @@
  * all generations on each call.
  */
 
-import { choleskyFactor, euclideanNorm, exp, ln, solveLowerInPlace } from "../../../engine/numeric/index.ts";
+import {
+  choleskyFactor,
+  euclideanNorm,
+  exp,
+  ln,
+  solveLowerInPlace,
+  sum,
+} from "../../../engine/numeric/index.ts";
 
 /** Bounds of the step size, as a share of the range. Below them points are indistinguishable; above, the search is random. */
 const SIZE_MIN = 1e-12;
@@ -45,7 +52,7 @@ export function paceOf(n: number): Pace {
     { length: Math.floor(generation / 2) },
     (_, i) => ln((generation + 1) / 2) - ln(i + 1),
   );
-  const total = raw.reduce((sum, weight) => sum + weight, 0);
+  const total = sum(raw);
   const weights = raw.map((weight) => weight / total);
   const mass = 1 / weights.reduce((sum, weight) => sum + weight * weight, 0);
   const sizeRate = (mass + 2) / (n + mass + 5);

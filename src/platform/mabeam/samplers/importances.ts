@@ -3,7 +3,7 @@
  * densities of good trials and of all trials, per parameter, normalised to sum to 1. It ignores interactions.
  */
 
-import { exp } from "../../../engine/numeric/index.ts";
+import { exp, sum } from "../../../engine/numeric/index.ts";
 import { lnDensityAt, parzenOf } from "./parzen.ts";
 import { appliesAt, pointAt, type Space, settledAt } from "./space.ts";
 import { byMerit, isTold, type ToldTrial, type Trial } from "./trial.ts";
@@ -21,7 +21,7 @@ export function importancesOf(space: Space, trials: readonly Trial[]): readonly 
   if (told.length < TRIALS_MIN) return undefined;
   const good = told.slice(0, Math.ceil(GOOD_SHARE * told.length));
   const apart = space.map((_, axis) => divergence(space, axis, good, told));
-  const total = apart.reduce((sum, one) => sum + one, 0);
+  const total = sum(apart);
   return total === 0 ? undefined : apart.map((one) => one / total);
 }
 

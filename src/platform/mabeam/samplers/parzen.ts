@@ -12,6 +12,7 @@ import {
   nextOpenUnit,
   normalCdf,
   normalQuantile,
+  sum,
   type UniformSource,
 } from "../../../engine/numeric/index.ts";
 import { cellOf } from "./space.ts";
@@ -60,7 +61,7 @@ function sharesOf(trials: number): Float64Array {
   const shares = new Float64Array(trials + 1).fill(1);
   const old = trials - FRESH;
   for (let k = 0; k < old; k++) shares[k] = (1 + ((trials - 1) * k) / old) / trials;
-  const total = shares.reduce((sum, share) => sum + share, 0);
+  const total = sum(shares);
   return shares.map((share) => share / total);
 }
 

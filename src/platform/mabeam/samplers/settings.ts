@@ -3,7 +3,7 @@
  * conditional parameters.
  */
 
-import { cos, ln } from "../../../engine/numeric/index.ts";
+import { cos, ln, sum } from "../../../engine/numeric/index.ts";
 import type { Objective } from "./objective.ts";
 import type { Point } from "./space.ts";
 
@@ -82,10 +82,6 @@ export const cond9: Objective = {
     const widths = WIDTHS.slice(0, layers).map((best, i) =>
       square(log2(numberIn(point, `units${i + 1}`)) - best),
     );
-    return (
-      0.15 * square(layers - 2) +
-      0.2 * square(log10(numberIn(point, "lr")) + 2.5) +
-      0.05 * widths.reduce((total, width) => total + width, 0)
-    );
+    return 0.15 * square(layers - 2) + 0.2 * square(log10(numberIn(point, "lr")) + 2.5) + 0.05 * sum(widths);
   },
 };

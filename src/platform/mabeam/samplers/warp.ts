@@ -3,7 +3,7 @@
  * worse half keeps only its ranks, so that outliers do not distort the fit.
  */
 
-import { euclideanNorm, normalQuantile } from "../../../engine/numeric/index.ts";
+import { euclideanNorm, normalQuantile, sum } from "../../../engine/numeric/index.ts";
 
 const OUTLIER_RATIO = 1_000;
 
@@ -22,7 +22,7 @@ export function tamed(sorted: readonly number[]): Float64Array {
 
 /** Mean 0 and variance 1; warped instead where the values are all alike, too large, or have outliers that would flatten the rest. */
 export function standardised(sorted: readonly number[]): Float64Array {
-  const mean = sorted.reduce((sum, value) => sum + value, 0) / sorted.length;
+  const mean = sum(sorted) / sorted.length;
   const off = Float64Array.from(sorted, (value) => value - mean);
   const spread = euclideanNorm(off) / Math.sqrt(off.length);
   const betterHalf = (sorted[sorted.length >> 1] as number) - (sorted[0] as number);

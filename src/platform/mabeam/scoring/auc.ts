@@ -1,5 +1,6 @@
 /** The area under the ROC curve, each class against the rest. A tie counts as half. */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import { Z_95 } from "./intervals.ts";
 import type { Estimate } from "./model-report.ts";
 import type { Predictions } from "./predictions.ts";
@@ -16,7 +17,7 @@ export function aucOf(predictions: Predictions): Auc {
   const byClass = Array.from({ length: predictions.width }, (_, k) => aucOfClass(predictions, k, influence));
   const areas = byClass.filter((area) => area !== null);
   if (areas.length === 0) return { byClass, mean: undefined };
-  const value = areas.reduce((sum, area) => sum + area, 0) / areas.length;
+  const value = sum(areas) / areas.length;
   const half = (Z_95 * Math.sqrt(influence.reduce((sum, part) => sum + part * part, 0))) / areas.length;
   return { byClass, mean: { value, low: Math.max(0, value - half), high: Math.min(1, value + half) } };
 }

@@ -1,5 +1,6 @@
 /** Rows of one group are right or wrong together, so they tell less than as many independent rows. */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Estimate, MetricName } from "./model-report.ts";
 import { largestOf, type Predictions } from "./predictions.ts";
 
@@ -17,7 +18,7 @@ export function clusterFactor(
     const residual = y - (outputs[at] as number);
     return width === 1 ? residual * residual : Number(largestOf(outputs, at * width, width) !== y);
   });
-  const mean = errors.reduce((sum, error) => sum + error, 0) / errors.length;
+  const mean = sum(errors) / errors.length;
   const sums = new Map<number, number>();
   let byRow = 0;
   for (const [at, error] of errors.entries()) {

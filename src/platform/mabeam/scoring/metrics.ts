@@ -1,6 +1,6 @@
 /** One model's metrics on held-out rows, defined as in scikit-learn. */
 
-import { ln } from "../../../engine/numeric/index.ts";
+import { ln, sum } from "../../../engine/numeric/index.ts";
 import { aucOf } from "./auc.ts";
 import { bootstrap, estimateOf, type Resampled, wilson } from "./intervals.ts";
 import type { Estimate, MetricName } from "./model-report.ts";
@@ -37,7 +37,7 @@ function meanOf(index: number): (sums: Float64Array) => number {
 
 function measureValues({ actual, outputs }: Predictions): Measures {
   // Without centring, the variance of values such as timestamps would cancel out.
-  const centre = actual.reduce((sum, value) => sum + value, 0) / actual.length;
+  const centre = sum(actual) / actual.length;
   const { resample } = bootstrap(actual.length, Object.keys(VALUE_SUMS).length, (row, add) => {
     const centred = (actual[row] as number) - centre;
     const error = (actual[row] as number) - (outputs[row] as number);
@@ -83,7 +83,7 @@ function measureClasses(predictions: Predictions, hasProbabilities: boolean): Me
     estimateOf(
       resample((sums) => {
         const ratios = countsOf(sums).map(ratio).filter(Number.isFinite);
-        return ratios.reduce((sum, value) => sum + value, 0) / ratios.length;
+        return sum(ratios) / ratios.length;
       }),
     );
   const auc = aucOf(predictions);

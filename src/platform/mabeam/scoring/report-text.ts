@@ -1,6 +1,7 @@
 /** A report in words and columns, for terminals. The page uses the same names and number formats. */
 
 import { percentText, pluralize } from "../../../engine/base/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Baselines, Compared, Estimate, MetricName, ModelReport, SplitScore } from "./model-report.ts";
 import { LINEAR_BASELINE } from "./verdict.ts";
 
@@ -171,7 +172,7 @@ function residualLines({ residuals }: ModelReport): string[] {
     );
     const errors = part.map(({ residual }) => residual);
     const [from, to] = [part[0], part.at(-1)].map((one) => amountText(one?.predicted ?? 0));
-    const mean = errors.reduce((sum, error) => sum + error, 0) / errors.length;
+    const mean = sum(errors) / errors.length;
     return [`${from} to ${to}`, ...[mean, Math.min(...errors), Math.max(...errors)].map(amountText)];
   });
   const header = ["predicted", "mean", "lowest", "highest"];

@@ -7,6 +7,7 @@
  * @format Preprocessing
  */
 
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Frame, FrameColumn } from "../learning/index.ts";
 
 const SAMPLE_ROWS = 2_000;
@@ -84,7 +85,7 @@ const mistakes: Score = (answers, neighbours) => {
 
 const squaredError: Score = (answers, neighbours) => {
   const others = answers.length === 1 ? neighbours : answers;
-  const mean = others.reduce((sum, answer) => sum + answer, 0) / Math.max(1, others.length);
+  const mean = sum(others) / Math.max(1, others.length);
   const leftOut = answers.length === 1 ? 1 : answers.length / (answers.length - 1);
   return answers.reduce((sum, answer) => sum + (answer - mean) * (answer - mean), 0) * leftOut * leftOut;
 };

@@ -1,5 +1,6 @@
 /** The range and scale of each column in training, and what follows from them for a new file. */
 
+import { pluralize } from "../../../engine/base/index.ts";
 import type { ColumnRange, ColumnRule, Frame, FrameSchema } from "../learning/index.ts";
 import { isNumber, readCell } from "./cells.ts";
 import type { TypedColumn } from "./column-types.ts";
@@ -190,7 +191,7 @@ export class RangeWatch {
     if (2 * farRows <= rows) return undefined;
     const { column } = this.#range;
     const advice = this.#hasDays() ? "The" : "Check its unit; the";
-    const note = `${column} lies far outside its training range in ${farRows} of ${rows} ${rows === 1 ? "row" : "rows"}: ${this.#spanOf(this.#seen)} here, and ${this.#spanOf(this.#range)} in training. ${advice} predictions may be wrong.`;
+    const note = `${column} lies far outside its training range in ${farRows} of ${pluralize(rows, "row")}: ${this.#spanOf(this.#seen)} here, and ${this.#spanOf(this.#range)} in training. ${advice} predictions may be wrong.`;
     return { column, farRows, rows, note };
   }
 

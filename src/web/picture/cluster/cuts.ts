@@ -1,7 +1,9 @@
 /** Turns a stroke across the cluster picture into an action, and finds what an incomplete cut has left connected. */
+
 import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
 import { nodeName } from "../../../engine/base/index.ts";
+import { sum } from "../../../engine/numeric/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { Point } from "../geometry.ts";
 import { type Segment, segmentsCross, turn } from "../segments.ts";
@@ -31,8 +33,7 @@ export function sidesOf(count: number, cuts: Cuts): Sides {
       [...reached.flat(), node].sort((a, b) => a - b),
     ];
   }
-  const middleOf = (side: readonly number[]): number =>
-    side.reduce((sum, node) => sum + node, 0) / side.length;
+  const middleOf = (side: readonly number[]): number => sum(side) / side.length;
   return sides.toSorted((a, b) => middleOf(a) - middleOf(b) || b.length - a.length);
 }
 

@@ -1,5 +1,6 @@
 /** A restart as one lifeline per process, with numbered marks and the reason for each, and as one sentence. */
 
+import { formatExactSeconds } from "../../../analysis/figures/numbers.ts";
 import { groupBy, listed, pluralize } from "../../../engine/base/index.ts";
 import type { Restart, RestartStep } from "../../../host/assigns/supervision.ts";
 import { formatDuration } from "../../widgets/format.ts";
@@ -126,7 +127,7 @@ function namesOf(lanes: readonly Lane[]): string {
 export function restartOutcome(lanes: readonly Lane[], restart: Restart): TopicOutcome {
   const laneOf = (id: string | null | undefined): Lane | undefined => lanes.find((lane) => lane.id === id);
   const first = laneOf(restart.steps[0]?.row);
-  const crash = `${first?.label} ${first?.end?.word} at ${(restart.atUs / 1e6).toFixed(2)}\u00a0s`;
+  const crash = `${first?.label} ${first?.end?.word} at ${formatExactSeconds(restart.atUs)}`;
   const chief = laneOf(first?.parent)?.label;
   const others = lanes.filter((lane) => lane.end !== null && lane !== first);
   const lost = others.filter(({ startStep, isRunning }) => startStep === null && !isRunning);

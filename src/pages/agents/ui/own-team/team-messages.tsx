@@ -1,7 +1,11 @@
 /** The Messages picture: a sequence diagram with a lane for each of a user's agents, coloured by a field of its state. */
 
 import type { ReactNode } from "react";
-import { formatCount, formatRoundedDuration } from "../../../../analysis/figures/numbers.ts";
+import {
+  formatCount,
+  formatExactSeconds,
+  formatRoundedDuration,
+} from "../../../../analysis/figures/numbers.ts";
 import { pluralize } from "../../../../engine/base/index.ts";
 import { drawLegendArrow, type Fate, MessageArrow } from "../../../../web/parts/sequence-arrow.tsx";
 import type { Path } from "../../../../web/picture/geometry.ts";
@@ -28,7 +32,7 @@ import {
   listTroubleLegend,
   type TeamPictureProps,
 } from "./team-parts.tsx";
-import { describeRow, describeTeam, exactSeconds, valueText } from "./team-words.ts";
+import { describeRow, describeTeam, valueText } from "./team-words.ts";
 
 type Props = TeamPictureProps & { readonly sequence: TeamSequence };
 
@@ -201,7 +205,7 @@ function Scene(props: Props & { readonly canvas: Canvas }): ReactNode {
             tone="neutral"
             anchor={end && isNarrow ? "end" : "middle"}
           >
-            {exactSeconds(us)}
+            {formatExactSeconds(us)}
           </Label>
         ))}
       <Label

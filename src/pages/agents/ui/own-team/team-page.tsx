@@ -1,6 +1,7 @@
 /** The Agents page of a user's own team: a picture of the agents, their results and one field over time, and the selected agent's messages. */
 
 import { type CSSProperties, type KeyboardEvent, memo, type ReactNode, use } from "react";
+import { formatExactSeconds } from "../../../../analysis/figures/numbers.ts";
 import { isLabRun } from "../../../../host/user-code.ts";
 import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { NextMessageButton } from "../../../../web/figures/next-message-button.tsx";
@@ -32,7 +33,7 @@ import { TeamMessages } from "./team-messages.tsx";
 import type { TeamPictureProps } from "./team-parts.tsx";
 import { CONDITIONS_TOLD_MAX, capitalize, describePoint } from "./team-point.ts";
 import { TeamRows } from "./team-rows.tsx";
-import { describeKinds, exactSeconds, failureText, fieldsText, messagesText } from "./team-words.ts";
+import { describeKinds, failureText, fieldsText, messagesText } from "./team-words.ts";
 import "./team-page.css";
 
 type Push = ReturnType<typeof usePush>;
@@ -237,7 +238,8 @@ function Conditions({ data: { conditions } }: Pick<CardProps, "data">): ReactNod
   const untold = conditions.filter(({ heldAtUs }, at) => heldAtUs === null || at >= CONDITIONS_TOLD_MAX);
   if (untold.length === 0) return null;
   const texts = untold.map(
-    ({ name, heldAtUs }) => `${capitalize(name)}: ${heldAtUs === null ? "not yet" : exactSeconds(heldAtUs)}`,
+    ({ name, heldAtUs }) =>
+      `${capitalize(name)}: ${heldAtUs === null ? "not yet" : formatExactSeconds(heldAtUs)}`,
   );
   return <span className="team-messages">{texts.join(" · ")}</span>;
 }

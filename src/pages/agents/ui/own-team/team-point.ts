@@ -1,6 +1,6 @@
 /** The sentence at the top of the page of a user's own agents: what their model shows at this moment. */
 
-import { formatRoundedDuration } from "../../../../analysis/figures/numbers.ts";
+import { formatExactSeconds, formatRoundedDuration } from "../../../../analysis/figures/numbers.ts";
 import { labelAgent, listed, listedUpTo, pluralize } from "../../../../engine/base/index.ts";
 import type { Fields } from "../../../../platform/cluster/index.ts";
 import type {
@@ -11,7 +11,7 @@ import type {
   TeamSequence,
 } from "../../view/own-team/assigns.ts";
 import { findAgentState } from "./team-parts.tsx";
-import { exactSeconds, introduction, valueText } from "./team-words.ts";
+import { introduction, valueText } from "./team-words.ts";
 
 type CategoryField = ChosenField & { readonly type: "category" };
 
@@ -204,14 +204,14 @@ function describeField(data: OwnTeamData): string | undefined {
 /** The model's own results come first. Without any, the sentence is about the field that the page shows. */
 export function describePoint(data: OwnTeamData): string {
   const crash = data.crash
-    ? [`${data.crash.name} crashed at ${exactSeconds(data.crash.atUs)} (${data.crash.reason}).`]
+    ? [`${data.crash.name} crashed at ${formatExactSeconds(data.crash.atUs)} (${data.crash.reason}).`]
     : [];
   if (!data.rows.some(({ fields, isWorking }) => fields !== null && isWorking))
     return [...crash, introduction(data)].join(" ");
   const held = data.conditions
     .slice(0, CONDITIONS_TOLD_MAX)
     .flatMap(({ name, heldAtUs }) =>
-      heldAtUs === null ? [] : `“${capitalize(name)}” became true at ${exactSeconds(heldAtUs)}.`,
+      heldAtUs === null ? [] : `“${capitalize(name)}” became true at ${formatExactSeconds(heldAtUs)}.`,
     );
   const state = data.results.length === 0 ? describeField(data) : describeResults(data.results);
   // The sentence has room for two parts, and the picture shows the state too.

@@ -4,7 +4,7 @@ import { formatCount } from "../../../../analysis/figures/numbers.ts";
 import { listed, pluralize } from "../../../../engine/base/index.ts";
 import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { Fields, MessageCounts, Mistake } from "../../../../platform/cluster/index.ts";
-import { secondsText } from "../../../../web/widgets/words.ts";
+import { counted, secondsText } from "../../../../web/widgets/words.ts";
 import type { InvariantError, OwnRow, OwnTeamData } from "../../view/own-team/assigns.ts";
 
 export function introduction({ kinds, rows }: OwnTeamData): string {
@@ -57,7 +57,7 @@ export const fieldsText = (fields: Fields): string => listFieldTexts(fields).joi
 
 export function messagesText({ sent, lost }: MessageCounts): string {
   if (sent === 0) return "No message yet";
-  const all = `${formatCount(sent)} ${sent === 1 ? "message" : "messages"}`;
+  const all = counted(sent, "message");
   return lost === 0 ? `${all}, none lost` : `${formatCount(lost)} of ${all} lost`;
 }
 
@@ -71,11 +71,6 @@ export function describeRow({ agent, kind, node, fields, note }: OwnRow, only?: 
   const value = only === undefined ? undefined : fields?.[only];
   const state = value === undefined ? fields && fieldsText(fields) : `${only} ${valueText(value)}`;
   return [`${agent} (${kind}) on ${node}`, state, note?.text].filter(Boolean).join(", ");
-}
-
-/** A time to a hundredth of a second, which tells the steps of a protocol apart. */
-export function exactSeconds(us: number): string {
-  return `${(us / 1_000_000).toFixed(2)}\u00a0s`;
 }
 
 function mistakeSentence(mistake: Mistake | InvariantError): string {

@@ -3,6 +3,7 @@
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
+import { sum } from "../../../../engine/numeric/index.ts";
 import { shownSamples } from "../../../../host/views/scenario-series.ts";
 import {
   CATEGORIES_MAX,
@@ -225,8 +226,8 @@ function categoryOf(
 function totalOf(statistic: "sum" | "mean", seconds: readonly Second[]): FieldLine {
   const points = seconds.flatMap(({ atS, values }): readonly CurvePoint[] => {
     const numbers = values.map(([, value]) => value).filter(isNumber);
-    const sum = numbers.reduce((total, value) => total + value, 0);
-    return numbers.length === 0 ? [] : [[atS, statistic === "sum" ? sum : sum / numbers.length]];
+    const total = sum(numbers);
+    return numbers.length === 0 ? [] : [[atS, statistic === "sum" ? total : total / numbers.length]];
   });
   return { name: statistic, points };
 }

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import { listed } from "../../../../engine/base/index.ts";
+import { sum } from "../../../../engine/numeric/index.ts";
 import type { FailoverFacts } from "../../../../features/roadmap/index.ts";
 import { Branches } from "../../../../web/picture/lifeline.tsx";
 import { Link } from "../../../../web/picture/links.tsx";
@@ -21,8 +22,7 @@ export function FailoverDrawing({ facts, width, height }: DrawingProps<FailoverF
   ];
   // On a phone a node that takes in agents needs more room than the others.
   const weights = nodes.map((node) => (isNarrow ? shownOn(node).length + 1.5 : 1));
-  const unit =
-    (width - 2 * edge - GAP * (nodes.length - 1)) / weights.reduce((sum, weight) => sum + weight, 0);
+  const unit = (width - 2 * edge - GAP * (nodes.length - 1)) / sum(weights);
   return (
     <>
       <Tag

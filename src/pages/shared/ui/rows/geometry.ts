@@ -8,12 +8,15 @@ export function shareOf([fromS, toS]: Span, atS: number): number {
   return Math.min(1, Math.max(0, (atS - fromS) / (toS - fromS)));
 }
 
-export function percent(share: number): string {
+export function cssPercent(share: number): string {
   return `${(100 * share).toFixed(2)}%`;
 }
 
 export function boxOf(axis: Span, [fromS, toS]: Span): CSSProperties {
-  return { left: percent(shareOf(axis, fromS)), width: percent(shareOf(axis, toS) - shareOf(axis, fromS)) };
+  return {
+    left: cssPercent(shareOf(axis, fromS)),
+    width: cssPercent(shareOf(axis, toS) - shareOf(axis, fromS)),
+  };
 }
 
 const roundedUp = (value: number): number => (value <= 0 ? 0 : (roundTicks([0, value], 10).at(-1) ?? value));

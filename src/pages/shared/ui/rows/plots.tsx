@@ -12,7 +12,7 @@ import { GHOST_STYLE, type SeriesStyle, seriesStyle } from "../../../../web/char
 import { CHAR_WIDTH_PX } from "../../../../web/charts/ticks.ts";
 import { useTextScale } from "../../../../web/charts/use-width.ts";
 import { useContainerSize } from "../../../../web/widgets/use-container-size.ts";
-import { boxOf, fitsMargin, percent, scaleOf, shareOf } from "./geometry.ts";
+import { boxOf, cssPercent, fitsMargin, scaleOf, shareOf } from "./geometry.ts";
 import { covers, figureText, isWorking, ROLE_WORDS } from "./readings.ts";
 
 interface PlotProps {
@@ -83,7 +83,7 @@ export const LinePlot = memo(function LinePlot({
       })) ?? []),
     ];
   }, [row, ghost, span, timeS, heightOf]);
-  const at = (value: number): CSSProperties => ({ bottom: percent(heightOf(value)) });
+  const at = (value: number): CSSProperties => ({ bottom: cssPercent(heightOf(value)) });
   return (
     <div className="board-plot" ref={box}>
       {ticks.map((value) => (
@@ -129,7 +129,7 @@ function Excess({ points, limit }: Pick<RowPlotLine, "points"> & { readonly limi
       className="board-excess"
       viewBox={`0 0 1000 ${1_000 * visible}`}
       preserveAspectRatio="none"
-      style={{ height: percent(visible) }}
+      style={{ height: cssPercent(visible) }}
       aria-hidden="true"
     >
       <path d={fillTo(1_000, line)} />

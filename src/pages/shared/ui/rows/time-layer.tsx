@@ -5,7 +5,7 @@ import type { Board, Span } from "../../../../host/assigns/board.ts";
 import { rangeAround } from "../../../../host/board/params.ts";
 import { timeTicks } from "../../../../web/charts/ticks.ts";
 import { useTextScale, useWidth } from "../../../../web/charts/use-width.ts";
-import { boxOf, percent, placeLabels, shareOf } from "./geometry.ts";
+import { boxOf, cssPercent, placeLabels, shareOf } from "./geometry.ts";
 import { OWN_EFFECT_S, timeText } from "./readings.ts";
 
 type Axis = Pick<Board, "span" | "nowS" | "latestS" | "timeS" | "happenings">;
@@ -102,7 +102,7 @@ export function TimeLayer(props: TimeLayerProps): ReactNode {
   const isAtCursor = (atS: number): boolean =>
     cursorS !== null &&
     width * Math.abs(shareOf(span, atS) - shareOf(span, cursorS)) < textScale * CURSOR_CLEARANCE_PX;
-  const at = (atS: number) => ({ left: percent(shareOf(span, atS)) });
+  const at = (atS: number) => ({ left: cssPercent(shareOf(span, atS)) });
   return (
     <div
       ref={ref}

@@ -16,6 +16,7 @@ import {
   type Process,
   type Term,
 } from "../../../../engine/kernel/index.ts";
+import { sum } from "../../../../engine/numeric/index.ts";
 import {
   call,
   defineServer,
@@ -143,7 +144,7 @@ function* end(ctx: Context, state: AuctioneerState, open: OpenRound): Blocking<N
   }
   observeClosed(ctx, closed);
   if (settled.receipt !== null) tell(ctx, state.seats, settled.receipt);
-  const sold = unitsWon(closed).reduce((sum, units) => sum + units, 0);
+  const sold = sum(unitsWon(closed));
   const revenue = awards.reduce((sum, { payment }) => sum + payment, 0);
   emit(ctx, "market.round_settled", { round, rule, sold, revenue });
   return noreply(changed(state, { accounts: settled.accounts, open: null, closed }));

@@ -8,6 +8,7 @@
  */
 
 import { err, ok, type Result } from "../../../../engine/base/index.ts";
+import { sum } from "../../../../engine/numeric/index.ts";
 
 export type Accounts = { readonly [account: string]: number };
 
@@ -43,5 +44,5 @@ export function post(
 }
 
 export function totalOf(accounts: Accounts): number {
-  return Object.values(accounts).reduce((sum, balance) => sum + balance, 0);
+  return sum(Object.values(accounts));
 }

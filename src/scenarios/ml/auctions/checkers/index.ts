@@ -1,5 +1,6 @@
 /** Checks that a market conserves money, sells no more than its supply, and sells only to bidders that accepted the price. */
 
+import { sum } from "../../../../engine/numeric/index.ts";
 import type { Checker } from "../../../../engine/world/checkers/checker.ts";
 import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
 import {
@@ -86,7 +87,7 @@ const unitsSold = roundRule(
   },
   (closed) => {
     const { round, rule, supply, awards } = closed;
-    const sold = unitsWon(closed).reduce((sum, units) => sum + units, 0);
+    const sold = sum(unitsWon(closed));
     if (sold > supply) return `round ${round} sold ${sold} of ${supply} units`;
     const places = isPackageRule(rule) ? awards.flatMap(({ units }) => placesOf(units)) : [];
     const twice = places.find((place, i) => places.indexOf(place) !== i);

@@ -1,6 +1,7 @@
 /** Reads a market: its auctioneer, accounts and agents, including the true values that its processes hide from each other. */
 
 import type { Node } from "../../../../engine/kernel/index.ts";
+import { sum } from "../../../../engine/numeric/index.ts";
 import { processAt } from "../../../../engine/world/process-at.ts";
 import {
   AUCTIONEER,
@@ -93,7 +94,7 @@ export function figuresOf({ closed, agents }: MarketReading): RoundFigures | und
     units.push(closed.awards[at]?.units ?? 0);
     got.push(won[at] ?? 0);
   }
-  const sold = won.reduce((sum, count) => sum + count, 0);
+  const sold = sum(won);
   return {
     round: closed.round,
     pricePerUnit: sold === 0 ? undefined : revenue(closed.awards) / sold,

@@ -7,6 +7,7 @@
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
 import { nodeName } from "../../../../engine/base/index.ts";
+import { sum } from "../../../../engine/numeric/index.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { scenarioSeries, shownSamples, timeOf } from "../../../../host/views/scenario-series.ts";
 import { hoursWanted, isPackageRule, isPackages, rulesLike, unitsWon } from "../auction/index.ts";
@@ -105,7 +106,7 @@ function roundOf(market: MarketReading, closed: NonNullable<Closed>, bids: reado
     number: round,
     rule,
     supply,
-    sold: isVoid ? 0 : unitsWon(closed).reduce((sum, units) => sum + units, 0),
+    sold: isVoid ? 0 : sum(unitsWon(closed)),
     revenue: isVoid ? 0 : awards.reduce((sum, { payment }) => sum + payment, 0),
     price: isVoid ? null : price,
     voidReason,

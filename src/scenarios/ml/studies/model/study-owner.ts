@@ -19,6 +19,7 @@ import {
   getDoubleWritten,
   putDoubleWritten,
 } from "../../../../engine/kernel/index.ts";
+import { sum } from "../../../../engine/numeric/index.ts";
 import {
   defineServer,
   multiCall,
@@ -134,6 +135,5 @@ function* measureAgents(ctx: Context): Blocking<number | null> {
   const [replies] = yield* multiCall(ctx, { name: AGENT_STATES }, ACCURACIES, ANSWER_WITHIN_US);
   const accuracies = replies.flatMap(([, shares]) => shares as readonly number[]);
   if (accuracies.length === 0) return null;
-  const sum = accuracies.reduce((total, share) => total + share, 0);
-  return Math.round((1_000 * sum) / accuracies.length) / 10;
+  return Math.round((1_000 * sum(accuracies)) / accuracies.length) / 10;
 }

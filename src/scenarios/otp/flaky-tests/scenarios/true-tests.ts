@@ -13,7 +13,7 @@ import {
   type Pid,
   receiveWithin,
 } from "../../../../engine/kernel/index.ts";
-import { sampleDurationUs } from "../../../../engine/numeric/index.ts";
+import { sampleDurationUs, sum } from "../../../../engine/numeric/index.ts";
 import {
   type ChildSpec,
   call,
@@ -117,8 +117,7 @@ function eachWay(pick: (state: Tester) => number | undefined): ScenarioChart["re
 
 /** The mean duration of the last `count` tests in ms; undefined until that many have run. */
 function meanOfLast(count: number): (state: Tester) => number | undefined {
-  return ({ tookUs }) =>
-    tookUs.length < count ? undefined : tookUs.slice(-count).reduce((sum, us) => sum + us, 0) / count / MS_US;
+  return ({ tookUs }) => (tookUs.length < count ? undefined : sum(tookUs.slice(-count)) / count / MS_US);
 }
 
 const CHARTS: readonly ScenarioChart[] = [

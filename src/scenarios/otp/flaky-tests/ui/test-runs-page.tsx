@@ -1,6 +1,7 @@
 /** Each run of the test as a bar: how long its service took to be ready, against how long the test waited. */
 
 import type { ReactNode } from "react";
+import { percentText } from "../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { ValueAxis } from "../../../../web/picture/axes.tsx";
@@ -40,8 +41,7 @@ const LEGEND: readonly LegendEntry[] = [
 ];
 
 const msText = (us: number | null): string => `${Math.round((us ?? 0) / 1_000)}\u00a0ms`;
-const percentFailed = ({ failed, tests }: Variant): string =>
-  `${Math.round((100 * failed) / Math.max(1, tests))}%`;
+const percentFailed = ({ failed, tests }: Variant): string => percentText(failed / Math.max(1, tests));
 
 function verdictOf(variant: Variant): Verdict {
   const { tests, failed, meanUs } = variant;

@@ -6,6 +6,7 @@
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import { SECOND_US } from "../../../../engine/base/index.ts";
 import type { Node } from "../../../../engine/kernel/index.ts";
+import { sum } from "../../../../engine/numeric/index.ts";
 import { defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
 import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../engine/world/root.ts";
@@ -131,7 +132,7 @@ function slowest(nodes: readonly Node[]): Readonly<Record<string, number>> {
   const servers = readAlertServers(nodes);
   const all = valuesOf(servers, SLEEPERS[0])["all"];
   const each = Object.values(valuesOf(servers, SERVER));
-  const mean = each.reduce((sum, value) => sum + value, 0) / each.length;
+  const mean = sum(each) / each.length;
   return {
     ...(all === undefined ? {} : { p99: all }),
     ...(each.length === 0 ? {} : { "mean of p99s": mean }),

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import { labelAgent, pluralize } from "../../../../../engine/base/index.ts";
+import { sum } from "../../../../../engine/numeric/index.ts";
 import { type Canvas, Picture } from "../../../../../web/picture/picture.tsx";
 import { fitted } from "../../../../../web/picture/search/scales.ts";
 import { NO_MOTION } from "../../../../../web/picture/search/search-layout.ts";
@@ -79,7 +80,7 @@ function areasOf(sides: readonly Side[], { width, height }: Canvas): readonly Ar
   }
   const counts = sides.map(({ rows }) => Math.min(rows.length, 6));
   const room = height - TOP - sides.length * (TITLE_HEIGHT + GAP);
-  const pitch = Math.min(PITCH.max, room / counts.reduce((sum, count) => sum + count, 0));
+  const pitch = Math.min(PITCH.max, room / sum(counts));
   let y = TOP;
   return counts.map((count) => {
     const area = { x: 1, y, width: width - 2, height: TITLE_HEIGHT + count * pitch };

@@ -1,4 +1,3 @@
-/** Hierarchical consensus: the coordinator above its clusters, with failed representatives and their successors. */
 import type { ReactNode } from "react";
 import { betweenRims, type Point } from "../../../../../web/picture/geometry.ts";
 import { Link } from "../../../../../web/picture/links.tsx";
@@ -23,8 +22,8 @@ export function TreeScene(props: TreeProps): ReactNode {
   const width = canvas.isNarrow ? 320 : 400;
   const verdict = shown === null ? "undecided" : verdictOf(shown);
   const sizes = clusters.flatMap((one) => (one.verdict === verdict ? one.groups.flat().length : []));
-  const size = sizes.reduce((total, one) => total + one, 0);
-  const sum =
+  const size = sum(sizes);
+  const cast =
     sizes.length > 1 && sizes.length < 5
       ? `clusters cast ${sizes.join(" + ")} = ${size}`
       : `clusters cast ${size}`;
@@ -46,7 +45,7 @@ export function TreeScene(props: TreeProps): ReactNode {
         <Label at={{ x: width / 2, y: 34 }}>
           {verdict === "undecided"
             ? `needs ${Math.floor(voters.length / 2) + 1} of the ${voters.length} votes, cast by clusters`
-            : `${sum} of the ${voters.length} votes ${verdict === "accepted" ? "for" : "against"}`}
+            : `${cast} of the ${voters.length} votes ${verdict === "accepted" ? "for" : "against"}`}
         </Label>
       </Box>
     </>

@@ -8,6 +8,7 @@
  *   nothing (the exposure problem).
  */
 
+import { sum } from "../../../../../engine/numeric/index.ts";
 import type { Award } from "../mechanism.ts";
 import { HOURS, type Hours, type PackageBid } from "../package.ts";
 import type { PackageRule } from "../rule-names.ts";
@@ -32,7 +33,7 @@ export type Allocation = { readonly worth: number; readonly won: readonly Hours[
 /** The allocation worth most, one package for each bidder at most. Among equals, the first bidders are served. */
 export function bestAllocation(bids: readonly PackageBid[]): Allocation {
   const most = bids.map((bid) => Math.max(0, ...bid.map(({ credits }) => credits)));
-  const hope = most.map((_, i) => most.slice(i).reduce((a, b) => a + b, 0));
+  const hope = most.map((_, i) => sum(most.slice(i)));
   let best: Allocation = { worth: -1, won: [] };
   const branch = (at: number, taken: Hours, { worth, won }: Allocation): void => {
     if (worth + (hope[at] ?? 0) <= best.worth) return;
