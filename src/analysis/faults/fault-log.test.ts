@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { Action } from "../../engine/world/input.ts";
-import { joinFaults, listCures, listStanding } from "./fault.ts";
+import { joinFaults, listCures, listMarksOn, listStanding } from "./fault.ts";
 
 const run = openRun("consensus-five", 1);
 run.advance(1_000_000, Infinity);
@@ -83,4 +83,16 @@ test("faults that hit several nodes alike are joined, and a second one of a kind
   expect(joinFaults(run.faults).map(({ label }) => label)).toEqual(["n1, n2 at half speed"]);
   give({ ...node, kind: "slow_node", factor: 5 });
   expect(standing()).toEqual(["n1 at half speed", "n2 5× slower"]);
+});
+
+test("a link's fault is marked at both ends, and one of the whole cluster once", () => {
+  run.restore(start);
+  give({ kind: "clog_link", target: "n2-n3" });
+  const ofWorld = { ...run.faults[0], links: [], subject: "", label: "data service slow" };
+  expect(["n1", "n2", "n3", "n4"].map((name) => listMarksOn([...run.faults, ofWorld], name))).toEqual([
+    ["cluster: data service slow"],
+    ["link n2-n3 clogged"],
+    ["link n2-n3 clogged"],
+    [],
+  ]);
 });

@@ -130,7 +130,10 @@ function createFault(world: World, note: InputNote, declared: FaultDeclaration):
     ...{ input: note.number, action, effect, subject, mark, label, nodes, pid: pid ?? null },
     links: links.map((link) => link.split(/[->]/)),
     began: declared.began?.(hit) ?? null,
-    ended: declared.ended?.(hit) ?? null,
+    // Another node may lead by the time it ends.
+    ended:
+      declared.ended?.(nameHit(world, { ...note, leaderNode: undefined, isLeaderProcess: false }, subject)) ??
+      null,
     still: declared.still ?? `the fault “${label}” is still on`,
     cure: cureAction
       ? { title: title ?? world.actions.get(cureAction.kind).title, action: cureAction }

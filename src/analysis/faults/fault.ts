@@ -64,13 +64,15 @@ export function listMarked(faults: readonly Fault[] = []): readonly Fault[] {
   );
 }
 
-/** What a picture writes on a node for the marked faults of the node, its processes, its links and its agents. */
+/** What a picture writes on a node for the marked faults of the node, its processes, its links and its agents. The first node also has those of the whole cluster. */
 export function listMarksOn(
   faults: readonly Fault[],
   node: string,
   agents: readonly string[] = [],
 ): readonly string[] {
   return listMarked(faults).flatMap(({ nodes, links, subject, mark, label, pid }) => {
+    const isOfWorld = nodes.length + links.length === 0 && !/^agent_\d+$/.test(subject);
+    if (isOfWorld) return node === "n1" ? `cluster: ${label}` : [];
     if (agents.includes(subject) || links.flat().includes(node)) return label;
     return nodes.includes(node) ? (pid === null || subject === node ? mark : label) : [];
   });

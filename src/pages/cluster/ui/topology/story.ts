@@ -1,4 +1,5 @@
 /** The sentence and the primary button of a run that has no picture of its own. */
+import { listCures } from "../../../../analysis/faults/fault.ts";
 import { listed } from "../../../../engine/base/index.ts";
 import type { RunAssigns, StageAssigns, StageNode, StageProcess } from "../../../../host/assigns/views.ts";
 import type { Action } from "../../../../host/protocol.ts";
@@ -77,7 +78,13 @@ interface Suggestion {
 /** The scenario's own suggestion, else the repair of what is broken, else a crash. */
 export function suggestionFor(stage: StageAssigns, run: RunAssigns): Suggestion {
   const nodes = nodesOf(stage).filter(({ isOutside }) => !isOutside);
-  return run.invitation ?? repairOf(stage, nodes) ?? crashOf(stage, nodes);
+  const [cure] = listCures(run.faults);
+  return (
+    run.invitation ??
+    repairOf(stage, nodes) ??
+    (cure && { label: cure.title, action: cure.action }) ??
+    crashOf(stage, nodes)
+  );
 }
 
 function repairOf(stage: StageAssigns, nodes: readonly StageNode[]): Suggestion | undefined {
