@@ -89,3 +89,12 @@ test("a probation without traffic stays open, and rolls the change back when tra
   ]);
   expect(serving.failed).toBeLessThan(400);
 }, 300_000);
+
+const slowed = (atS: number) => [1, 2, 3, 4, 5].map((node) => `at ${atS} s: slow n${node} by 2`);
+
+test("machines that slow down just after a surge get a smaller batch size within seconds", async () => {
+  const plan = [traffic(5, 1_000), traffic(9, 250), ...slowed(9)];
+  const { serving, variables } = await servingSummary(plan, 14);
+  expect(variables.inference_batch_size.value).toBe(4);
+  expect(serving.late + serving.failed).toBeLessThan(2_500);
+}, 300_000);
