@@ -13,8 +13,7 @@ test("the buttons of a paused Agents page start the clock", async ({ page }) => 
 });
 
 test("a double click that closes Why? does not end the presentation", async ({ page }) => {
-  await openPaused(page, "#/run/platform?v=7&lens=overview&t=3&do=1.5:kill:n2&present=1");
-  await page.getByRole("button", { name: "Why?" }).first().click();
+  await openPaused(page, "#/run/platform?v=7&lens=overview&t=3&do=1.5:kill:n2&present=1&sel=action.1");
   await page.getByRole("button", { name: "Close the inspector" }).dblclick({ delay: 60 });
   await expect(page.getByRole("complementary", { name: "Inspector" })).toBeHidden();
   await page.getByRole("button", { name: "Exit to the full dashboard" }).click();
@@ -29,7 +28,7 @@ test("Search has the fault buttons under their present names, also on another pa
     ["end the surge", /^ActionEnd the surge/],
     ["compare without", /Compare with another run/],
   ] as const) {
-    await page.keyboard.press("/");
+    await page.getByRole("banner").getByRole("button", { name: "Search" }).click();
     await page.getByRole("combobox", { name: "Command" }).fill(query);
     await expect(first).toHaveText(title);
     await page.keyboard.press("Enter");

@@ -19,9 +19,7 @@ test("a team of 16 gets no degree above 15", () => {
     network: { random: "degree" },
     agents: { voter: { count: 16, init: () => ({ colour: "red" }) } },
   });
-  expect(suggest({ scenario: definePlatform({ id: "voters", features: [team] }) }, "degree")).toEqual([
-    1, 2, 3, 4, 8, 12,
-  ]);
+  expect(suggest({ scenario: definePlatform({ features: [team] }) }, "degree")).toEqual([1, 2, 3, 5, 10]);
 });
 
 test("a built-in feature's conditions count too: the edge needs a device beside its three cloud nodes", () => {

@@ -35,13 +35,6 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V8",
     checker: "variables_compare_and_set",
     scenario: "learning-cluster",
-    parameters: { agentsPerNode: 1, taskEveryMs: 500, trialEveryTasks: 0, examplesPerTask: 32 },
-    // n1 holds the forced change, made for version 1, until the others have agreed on version 2.
-    plan: [
-      "at 11 s: cut off n1 for 4 s",
-      "at 11.1 s: force learning_rate = 0.001",
-      "at 13 s: propose learning_rate = 0.05 on every node, 1 times at once",
-    ],
   },
   {
     id: "accept_without_majority",

@@ -71,8 +71,16 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
     takesS: 2,
   },
   "learning-cluster": KILL_LEADER,
-  "tune-together": { ...KILL_LEADER, page: "stage" },
-  "variable-rollback": { ...KILL_LEADER, page: "stage" },
+  "tune-together": {
+    label: /^Propose the best trial so far$/,
+    effect: logs(/^variables.proposal_opened .*momentum/),
+    atS: 2,
+  },
+  "variable-rollback": {
+    label: /^Propose a risky change$/,
+    effect: logs(/^variables.rolled_back .*probation/),
+    takesS: 4,
+  },
   registers: CUT_OFF,
   "seven-trainers": says(/^Crash 3 of 7 and propose 128$/, /all 4 running trainers use batch size 128/, 3),
   "supervision-basics": { ...CRASH_WORKER, page: "stage" },

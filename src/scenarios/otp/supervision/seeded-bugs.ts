@@ -99,7 +99,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     checker: "one_holder",
     scenario: "learning-cluster",
     // The agents of a node contend for the turn to experiment, which is a name.
-    parameters: { nodes: 1, agentsPerNode: 4, taskEveryMs: 250, trialEveryTasks: 1, examplesPerTask: 16 },
+    parameters: { nodes: 3, agentsPerNode: 4, taskEveryMs: 250, trialEveryTasks: 1, examplesPerTask: 16 },
   },
   {
     id: "supervisor_never_retries",
