@@ -40,7 +40,8 @@ test("on a phone the lists fit, and a follower can be made the leader", async ({
     .first();
   const name = await follower.getByRole("rowheader").textContent();
   await pressToPlay(follower.getByRole("button", { name: "Make leader" }));
-  expect((await advance(page, 0.5)).leader).toBe(name);
+  await advance(page, 0.5);
+  await waitForRun(page, (run) => run.leader === name);
   expect(await region(page, "Consensus").evaluate((all) => all.scrollWidth - all.clientWidth)).toBe(0);
 });
 

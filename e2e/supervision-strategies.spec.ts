@@ -68,7 +68,8 @@ test("a transient child exits with another reason, and the run still replays exa
   await expect(part(page, "If transient exits now")).toContainText("not restarted after exit reason normal");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
-  const run = await advance(page, 0.1);
+  await advance(page, 0.1);
+  const run = await waitForRun(page, (now) => now.nowUs >= 600_000 && !now.playing);
   await expect(part(page, "If transient exits now")).toContainText("It is not running.");
   await expect.poll(() => page.url()).toMatch(/t=0\.6.*exit:n1\.23=normal/);
   const journal = await page.evaluate(() => location.hash);

@@ -136,6 +136,8 @@ test("a crash with many failed restarts keeps its first holder, and counts the a
   expect([label, periods[0].pids]).toEqual(["placement_sup", [old]]);
   const counts = periods.flatMap(({ failedRestarts }) => failedRestarts ?? []);
   expect(counts).toHaveLength(1);
+  const { chosen } = read(run, { name: "local names on n1/placement_sup" });
+  expect(cardsOf(chosen)[0].title).toBe("You killed placement_sup.");
   expect(counts[0]).toBeGreaterThan(8);
 });
 

@@ -114,7 +114,7 @@ function storyOf(name: RecordedName, run: Run): NameStory | null {
       : (period.state === "lost" && !failed.includes(period.left?.pid ?? "")) ||
         (period.state !== "regained" && killOf(period) !== undefined);
   const trouble = periods.findLastIndex(beginsTrouble);
-  const isFree = periods.at(-1)?.state === "free";
+  const isFree = periods.at(-1)?.state === "free" && !failed.includes(periods.at(-1)?.left?.pid ?? "");
   const index = trouble > 0 && !isFree ? trouble : periods.findLastIndex(({ state }) => state === "free");
   const [before, during] = [periods[index - 1], periods[index]];
   if (before === undefined || during === undefined) return null;

@@ -58,6 +58,9 @@ export function ProcessDetails(props: DetailsProps): ReactNode {
           <IncarnationsCard {...{ row, select }} lives={focus?.incarnations ?? []} />
         </>
       )}
+      {row === undefined && (
+        <Card title="No details">The process is no longer in the tree. Last restart has its exit.</Card>
+      )}
       <OrphansCard {...props} />
     </Grid>
   );
