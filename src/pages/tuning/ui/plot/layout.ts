@@ -2,13 +2,9 @@
 
 import type { Band } from "../../../../analysis/variants/band.ts";
 import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
+import { decadeTicks, listMultiples, listTicks } from "../../../../web/charts/ticks.ts";
 import type { Canvas } from "../../../../web/picture/picture.tsx";
-import {
-  figureAxis,
-  placeText,
-  textWidth,
-  type VariableAxis,
-} from "../../../../web/picture/search/scales.ts";
+import { placeText, textWidth, type VariableAxis } from "../../../../web/picture/search/scales.ts";
 import type { TuningData } from "../../view/assigns.ts";
 import type { Standings } from "../standings.ts";
 import type { Rectangle } from "./place-labels.ts";
@@ -72,25 +68,23 @@ export function layOut(
   };
 }
 
+/** The round numbers of a logarithmic axis, the roundest first. A whole number whose limit is a power of two gets those. */
+function listPowers(min: number, max: number, isWhole: boolean): readonly number[] {
+  if (isWhole && Number.isInteger(Math.log2(max)))
+    return listMultiples(0, Math.log2(max), 1).map((power) => 2 ** power);
+  const decades = decadeTicks(min, max);
+  return [...decades, ...decades.map((decade) => Number((3 * decade).toPrecision(1)))];
+}
+
 /** Round values along the axis, as many as have room. */
-export function listTicks({ axis, data }: Scene, { values, yOf }: Layout): readonly VariableValue[] {
+export function listValueTicks({ axis, data }: Scene, { yOf }: Layout): readonly VariableValue[] {
   const { stops, shareOf, isNumeric } = axis;
-  const [min, max] = [Number(stops[0]), Number(stops.at(-1))];
-  const isLogarithmic = min > 0 && shareOf((min + max) / 2) > 0.51;
-  const base = data.variable.spec.type === "integer" && Number.isInteger(Math.log2(max)) ? 2 : 10;
-  const powers = (): readonly number[] =>
-    Array.from({ length: 61 }, (_, at) => (base === 2 ? [2 ** (at - 30)] : [Number(`1e${at - 30}`)])).flat();
-  const between = (factor: number): readonly number[] =>
-    base === 2 ? [] : powers().map((power) => Number((factor * power).toPrecision(1)));
+  const [min, max, isWhole] = [Number(stops[0]), Number(stops.at(-1)), data.variable.spec.type === "integer"];
+  const isLogarithmic = isNumeric && min > 0 && shareOf((min + max) / 2) > 0.51;
+  const round = (): readonly number[] =>
+    isLogarithmic ? listPowers(min, max, isWhole) : listTicks(min, max, 6, isWhole);
   // Earlier candidates win where two would be too close.
-  const candidates = !isNumeric
-    ? stops
-    : (isLogarithmic
-        ? [...powers(), ...between(3), min, max]
-        : [...figureAxis([min, max], values).ticks, min, max]
-      ).filter(
-        (one) => one >= min && one <= max && (Number.isInteger(one) || !stops.every(Number.isInteger)),
-      );
+  const candidates = isNumeric ? [...round(), min, max].filter((one) => one >= min && one <= max) : stops;
   const ticks: VariableValue[] = [];
   for (const one of candidates)
     if (ticks.every((tick) => Math.abs(yOf(tick) - yOf(one)) >= (isNumeric ? TICK_GAP : 14))) ticks.push(one);

@@ -16,7 +16,7 @@ import { describeStep, nameValue } from "../words.ts";
 import { type Cell, labelBand, listCells } from "./band-cells.ts";
 import { Conditions, findPlateaus } from "./conditions.tsx";
 import { Labels } from "./labels.tsx";
-import { type Layout, layOut, listTicks, type Scene } from "./layout.ts";
+import { type Layout, layOut, listValueTicks, type Scene } from "./layout.ts";
 import { LossStrips, listStrips } from "./loss-strips.tsx";
 import { labelPath, listObstacles, markRadius, TRIAL_RADIUS } from "./path-labels.ts";
 import { placeLabels } from "./place-labels.ts";
@@ -123,7 +123,7 @@ function Plot({
       />
       <path className="tuning-fails" d={outline(cells.filter(({ works }) => !works))} />
       <path className="tuning-works" d={outline(cells.filter(({ works }) => works))} />
-      {listTicks(scene, layout)
+      {listValueTicks(scene, layout)
         .filter((tick) => Math.abs(yOf(tick) - yOf(fixed)) > PILL_HEIGHT / 2 + 7)
         .map((tick) => (
           <Label key={String(tick)} at={{ x: left - 10, y: yOf(tick) }} anchor="end" tone="quiet">
