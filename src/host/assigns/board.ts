@@ -18,8 +18,6 @@ export interface Row extends RowHeading {
   /** Of a heat map. */
   readonly fullness?: readonly Line[];
   readonly variable?: VariableDetails;
-  /** Single measurements of trials, beside the lines. */
-  readonly dots?: readonly TimedValue[];
 }
 
 export interface TimedValue {

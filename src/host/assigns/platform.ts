@@ -1,7 +1,7 @@
 /** Assigns of the variables and telemetry pages. Conventions: host/assigns/views.ts. */
 
 import type { AlertsAssigns } from "./alerts.ts";
-import type { Board, Happening, Row, Span } from "./board.ts";
+import type { Board } from "./board.ts";
 
 /** Variables: universal variables, their proposals, and how well the agents do. */
 export interface VariablesAssigns {
@@ -23,39 +23,6 @@ export interface VariablesAssigns {
   readonly endUs: number;
   /** Versions of all variables, each variable's oldest first. */
   readonly history: readonly VersionRow[];
-  /** By variable. Only the platform has it. */
-  readonly tuning?: Readonly<Record<string, VariableTuning>>;
-  /** The variables that the page leaves out, because the run is about a user's service. */
-  readonly background?: readonly string[];
-  /** The live and measured objectives, with the value in force as the line and trials as dots. `judged` names their variables. */
-  readonly metrics?: readonly (MetricCurve & { readonly judged: readonly string[] })[];
-  readonly actions?: readonly Happening[];
-}
-
-/** A row with its own times, one for each value of its lines. */
-export interface MetricCurve extends Row {
-  readonly timeS: readonly number[];
-}
-
-export interface VariableTuning {
-  /** The team's trials. One that an agent has run alone has no length. */
-  readonly trials: readonly { readonly span: Span; readonly value: VariableRow["value"] }[];
-  /** What a change is judged by: the variable's objective, or each interest's metric. Empty if nothing measures it. */
-  readonly objectives: readonly {
-    readonly name: string;
-    readonly isMaximized: boolean;
-    readonly description: string;
-  }[];
-  readonly trial: {
-    readonly from: VariableRow["value"] | null;
-    readonly to: VariableRow["value"];
-    /** The other variables that the trial changed. */
-    readonly together: readonly string[];
-    /** Its end, or its start while it runs. */
-    readonly atUs: number;
-    readonly status: string;
-    readonly effects: readonly string[];
-  } | null;
 }
 
 export interface VersionRow {

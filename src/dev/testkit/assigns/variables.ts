@@ -3,7 +3,7 @@
  */
 
 import type { ProposalRow, VariablesAssigns } from "../../../host/assigns/views.ts";
-import type { TrialRow } from "../../../scenarios/ml/studies/view/study-assigns.ts";
+import type { StudyRow, TrialRow } from "../../../scenarios/ml/studies/view/study-assigns.ts";
 import { FIXTURE_NOW_US } from "./facts.ts";
 
 export function variablesFixture(): VariablesAssigns {
@@ -159,7 +159,7 @@ export function variablesFixture(): VariablesAssigns {
 }
 
 /** A study of five trials: two complete, one stopped early, one failed, one running. */
-export function studyFixture(): VariablesAssigns {
+export function studyFixture(): StudyRow {
   const trial = (number: number, over: Partial<TrialRow>): TrialRow => ({
     number,
     state: "complete",
@@ -180,21 +180,16 @@ export function studyFixture(): VariablesAssigns {
     trial(5, { state: "running", error: null, curve: [0.4], retryOf: 4 }),
   ];
   return {
-    ...variablesFixture(),
-    order: [],
-    variables: {},
-    study: {
-      pid: "<n1.3>",
-      sampler: "tpe",
-      pruner: "median",
-      trialsMax: 50,
-      measurementsMax: 3,
-      order: ["learning_rate", "momentum"],
-      parameters: {
-        learning_rate: { low: 0.001, high: 1, importance: 0.75 },
-        momentum: { low: 0, high: 0.99, importance: 0.25 },
-      },
-      trials: Object.fromEntries(trials.map((one) => [one.number, one])),
+    pid: "<n1.3>",
+    sampler: "tpe",
+    pruner: "median",
+    trialsMax: 50,
+    measurementsMax: 3,
+    order: ["learning_rate", "momentum"],
+    parameters: {
+      learning_rate: { low: 0.001, high: 1, importance: 0.75 },
+      momentum: { low: 0, high: 0.99, importance: 0.25 },
     },
+    trials: Object.fromEntries(trials.map((one) => [one.number, one])),
   };
 }

@@ -1,6 +1,7 @@
 /** What one decision rests on: the figure that each tried value gave, beside the objective. */
 
 import type { CSSProperties, ReactNode } from "react";
+import { NBSP } from "../../../analysis/figures/numbers.ts";
 import type { SearchData } from "../../../analysis/tuning/search-data.ts";
 import { listTriedRows } from "../../../analysis/tuning/tried-rows.ts";
 import { figureText } from "../../../analysis/tuning/wording.ts";
@@ -30,9 +31,11 @@ function describeEvidence(
 ): string {
   const { quantity, target } = search;
   if (!hasBars) return `${status.text} Below: the ${quantityText(search)}.`;
-  if (step?.cause !== "agents" && step?.cause !== "return") return status.text;
-  const objective = target === null ? "" : ` The line: ${figureText(target, quantity.unit)}, its objective.`;
-  return `${capitalisedName(quantity.name)}.${objective}`;
+  const objective =
+    target === null ? "" : ` (objective: ${figureText(target, quantity.unit).replace(" ", NBSP)})`;
+  const figures = `${capitalisedName(quantity.name)}${objective}:`;
+  if (step?.cause === "agents" || step?.cause === "return") return figures;
+  return listTriedRows(search, ROWS_MAX).length > 0 ? `${status.text} ${figures}` : status.text;
 }
 
 export function EvidenceCard({ data: { path, variable }, evidence, note }: EvidenceCardProps): ReactNode {

@@ -24,11 +24,13 @@ export function findSuggestion(
   return suggestion !== null && suggestion.request === params["suggest"] ? suggestion.forecast : undefined;
 }
 
-/** A whole number is rounded to a power of two, which is among the fixed values that are run anyway. */
+/** On a logarithmic scale, a whole number is rounded to a power of two, which is among the fixed values that are run anyway. */
 function findMiddle(spec: Variable["spec"]): VariableValue {
   const middle = nearestStop(variableAxis(spec, [spec.initial], []), 0.5);
   const power = 2 ** Math.round(Math.log2(Number(middle)));
-  return spec.type === "integer" && power >= spec.min && power <= spec.max ? power : middle;
+  return spec.type === "integer" && spec.scale === "log" && power >= spec.min && power <= spec.max
+    ? power
+    : middle;
 }
 
 /** Until it is moved, the line races from the middle of a live variable's range, and rests on the value of any other. */

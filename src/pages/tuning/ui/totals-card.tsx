@@ -22,7 +22,10 @@ interface Row {
   readonly hint?: string;
 }
 
-const TITLES = { requests: "Late or failed requests", events: "Misses of the objectives" } as const;
+function nameTotals({ standings, data: { objectives } }: TotalsCardProps): string {
+  if (standings.unit === "requests") return "Late or failed requests";
+  return objectives.length === 1 ? `Misses of “${objectives[0]}”` : "Misses of the objectives";
+}
 
 function listRows({ data: { variable, tuner }, standings, band }: TotalsCardProps): readonly Row[] {
   const { agents, best, chosen, untuned, builtIn } = standings;
@@ -36,7 +39,7 @@ function listRows({ data: { variable, tuner }, standings, band }: TotalsCardProp
       id: "best",
       title: `Best fixed ${noun}`,
       run: best,
-      note: band.isComplete ? formatFixed(best) : `${band.progress.done} of ${band.progress.total} runs`,
+      note: band.isComplete ? formatFixed(best) : `${band.progress.done} of ${band.progress.total} runs done`,
       hint: `Chosen in hindsight, among the ${noun}s that were run. The other variables keep their initial values.`,
     },
     {
@@ -56,7 +59,7 @@ function listRows({ data: { variable, tuner }, standings, band }: TotalsCardProp
 
 export function TotalsCard(props: TotalsCardProps): ReactNode {
   const { standings, band } = props;
-  const { unit, sent, rule } = standings;
+  const { sent, rule } = standings;
   const rows = listRows(props);
   const most = Math.max(1, ...rows.map(({ run }) => run?.lost ?? 0));
   return (
@@ -66,7 +69,7 @@ export function TotalsCard(props: TotalsCardProps): ReactNode {
       aria-busy={!band.isComplete && band.problem === null}
     >
       <header>
-        <h3>{TITLES[unit]}</h3>
+        <h3>{nameTotals(props)}</h3>
         <span className="hint">{`of ${formatCount(sent)}`}</span>
       </header>
       <dl>

@@ -150,7 +150,7 @@ export function describeVerdict(
     "fixed is ahead": [
       "warning",
       `${fixed} is ahead so far.`,
-      `It ${fewer(ofBest, own)} than ${who.toLowerCase()}.`,
+      ofBest === 0 ? both : `It ${fewer(ofBest, own)} than ${who.toLowerCase()}.`,
     ],
     tie: ["neutral", `${fixed} does about as well.`, both],
     "agents are ahead": [

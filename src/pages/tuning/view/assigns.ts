@@ -26,7 +26,8 @@ export interface Step {
 export interface TrialMark {
   readonly atS: number;
   readonly value: VariableValue;
-  readonly isRunning: boolean;
+  /** Its end; null while it runs. */
+  readonly toS: number | null;
 }
 
 /** A fault, or several that began together. `toS` is null while it lasts. */
@@ -79,6 +80,9 @@ export interface TuningData {
   /** Whether it has had an input beside those of its scenario's script. */
   readonly hasOwnInputs: boolean;
   readonly isOwnService: boolean;
+  /** The titles of the service's objectives. */
+  readonly objectives: readonly string[];
+  /** Whether it offers "Tune it yourself". */
   readonly offersRound: boolean;
 }
 

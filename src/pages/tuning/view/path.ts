@@ -16,10 +16,19 @@ interface TimedTrial extends TrialMark, Pick<Trial, "epoch" | "proposal"> {}
 function readTeamTrials(run: Run, name: string): readonly TimedTrial[] {
   const timesOf = trialTimesIn(run);
   return readTuning(run.world.nodes).trials.flatMap((trial) => {
-    const { changes, epoch, proposal, verdict } = trial;
-    const [change, { startedUs }] = [changes.find(({ variable }) => variable === name), timesOf(trial)];
+    const { changes, epoch, proposal } = trial;
+    const [change, { startedUs, endedUs }] = [
+      changes.find(({ variable }) => variable === name),
+      timesOf(trial),
+    ];
     if (change === undefined || startedUs === null || isProbation(trial)) return [];
-    return { atS: startedUs / SECOND_US, value: change.value, isRunning: verdict === null, epoch, proposal };
+    return {
+      atS: startedUs / SECOND_US,
+      value: change.value,
+      toS: endedUs && endedUs / SECOND_US,
+      epoch,
+      proposal,
+    };
   });
 }
 
@@ -62,10 +71,10 @@ export function readPath(
   const solos = readSoloTrials(run, variable).map(({ atUs, value }) => ({
     atS: atUs / SECOND_US,
     value,
-    isRunning: false,
+    toS: atUs / SECOND_US,
   }));
   return {
     path,
-    trials: [...solos, ...trials.map(({ atS, value, isRunning }) => ({ atS, value, isRunning }))],
+    trials: [...solos, ...trials.map(({ atS, value, toS }) => ({ atS, value, toS }))],
   };
 }

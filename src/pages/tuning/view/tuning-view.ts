@@ -12,12 +12,12 @@ import { variableWords } from "../../../analysis/tuning/variable-wording.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
+  listServiceObjectives,
   ownTeamOf,
   type PlatformParameters,
   readClientFigures,
   readFeatureVariable,
   readGoalLevels,
-  readOwnService,
   readTeam,
   readTrialsOf,
   readVariableValues,
@@ -94,6 +94,7 @@ function readTuningData(
   // The traffic has no bearing on a variable that is judged on copies or by a function.
   const seconds = hasTraffic && variable.isLive ? readLossSeconds(run) : [];
   const { traffic, handwriting, slow } = readOffers(run);
+  const clients = readClientFigures(nodes);
   const team = ownTeamOf(nodes[0]) ? "own team" : "built-in";
   return {
     ...{ variables, variable, path, trials, seconds },
@@ -110,8 +111,10 @@ function readTuningData(
     suggestion: reading?.suggestion ?? null,
     offers: (variable.isLive ? [traffic, slow] : [handwriting ?? traffic]).filter((offer) => offer !== null),
     hasOwnInputs: run.notes.some((note) => !isScripted(run.world, note)),
-    isOwnService: readOwnService(nodes) !== undefined || team === "own team",
-    offersRound: readClientFigures(nodes)?.tradeOff !== undefined && readSurge(nodes) !== undefined,
+    // A service that has named no requests shows only in its live variables.
+    isOwnService: team === "own team" || (clients ? clients.service !== undefined : leading?.isLive === true),
+    objectives: listServiceObjectives(nodes).map(({ title }) => title),
+    offersRound: clients?.tradeOff !== undefined && readSurge(nodes) !== undefined,
   };
 }
 

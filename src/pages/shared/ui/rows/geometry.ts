@@ -25,13 +25,8 @@ const roundedUp = (value: number): number => (value <= 0 ? 0 : (roundTicks([0, v
 export const fitsMargin = (label: string): boolean => label.length <= 7;
 
 /** A figure's axis includes zero and its limit. A variable's spans its values, with room above for the labels of trials. */
-export function scaleOf(
-  { lines, limit, unit, variable, dots = [] }: Row,
-  others: readonly (number | null)[],
-) {
-  const marked = [...(variable?.trials ?? []), ...(variable?.changes ?? []), ...dots].map(
-    ({ value }) => value,
-  );
+export function scaleOf({ lines, limit, unit, variable }: Row, others: readonly (number | null)[]) {
+  const marked = [...(variable?.trials ?? []), ...(variable?.changes ?? [])].map(({ value }) => value);
   const values = [...lines.flatMap((line) => line.values), ...marked, ...others].filter(
     (one) => one !== null,
   );

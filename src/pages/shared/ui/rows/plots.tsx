@@ -110,7 +110,6 @@ export const LinePlot = memo(function LinePlot({
       )}
       {row.limit?.label && <div className="board-limit" style={at(row.limit.value)} />}
       {ghost && <span className="board-note">dashed: run B</span>}
-      {size && <Dots {...{ row, span, heightOf }} {...size} />}
       {size && <Trials {...{ row, span, heightOf, labelsEachTrial, textScale }} {...size} />}
     </div>
   );
@@ -143,20 +142,6 @@ interface TrialsProps {
   readonly heightOf: (value: number) => number;
   readonly width: number;
   readonly height: number;
-}
-
-function Dots({ row: { dots = [] }, span, heightOf, width, height }: TrialsProps): ReactNode {
-  const marks = dots
-    .filter(({ atS }) => covers(span, atS))
-    .map(
-      ({ atS, value }) =>
-        `M${(width * shareOf(span, atS)).toFixed(1)} ${(height * (1 - heightOf(value))).toFixed(1)}h0`,
-    );
-  return marks.length === 0 ? null : (
-    <svg className="board-dots" {...{ width, height }} aria-hidden="true">
-      <path d={marks.join("")} />
-    </svg>
-  );
 }
 
 const LABEL_HEIGHT_PX = 15;

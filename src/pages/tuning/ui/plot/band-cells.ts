@@ -31,7 +31,8 @@ function measureRow(
         : axis.isNumeric
           ? value
           : axis.stops[axis.stops.indexOf(value) + side];
-    const own = next === undefined ? Infinity : Math.abs(yOf(next) - y) / 2;
+    const isOutermost = value === axis.stops.at(side === 1 ? -1 : 0);
+    const own = next === undefined || isOutermost ? Infinity : Math.abs(yOf(next) - y) / 2;
     const neighbour = rows[at + side];
     return Math.min(
       Math.max(HALF_ROW_MIN, own),

@@ -17,7 +17,7 @@ interface Plateau {
 
 const PLATEAU = { tolerance: 0.2, secondsMin: 4 } as const;
 /** Traffic is a peak if it is at least this multiple of the lowest steady traffic. */
-const PEAK_FACTOR = 2;
+const PEAK_FACTOR = 1.6;
 
 /** The periods of steady traffic. The tolerance grows by the noise of a count, which matters at a low rate. */
 export function findPlateaus(seconds: readonly RunSecond[]): readonly Plateau[] {

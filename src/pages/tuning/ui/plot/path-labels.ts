@@ -40,6 +40,7 @@ export function listObstacles(scene: Scene, layout: Layout): readonly Rectangle[
   return [
     ...steps,
     ...data.trials.map(({ atS, value }) => surround({ x: xOf(atS), y: yOf(value) }, TRIAL_RADIUS + 1)),
+    ...data.trials.map(({ atS, toS, value }) => level(yOf(value), xOf(atS), xOf(toS ?? data.spanS[1]))),
     level(yOf(fixed)),
     ...(best == null ? [] : [level(yOf(best))]),
   ];

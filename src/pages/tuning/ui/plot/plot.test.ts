@@ -61,7 +61,7 @@ test("however many decisions there are, no label covers another, a mark or a lin
     const [scene, layout] = sceneWith(
       [],
       path,
-      path.map(({ atS, value }) => ({ atS, value: 33 - value })),
+      path.map(({ atS, value }) => ({ atS, toS: atS + 0.5, value: 33 - value })),
     );
     const obstacles = listObstacles(scene, layout);
     const boxes = placeLabels(labelPath(scene, layout), layout.values, obstacles).map(({ box }) => box);

@@ -49,7 +49,7 @@ function describeScene({ data, standings }: Scene): string {
   ].join(" ");
 }
 
-function listLegend({ data, standings }: Scene): readonly LegendEntry[] {
+function listLegend({ data, standings, band, axis }: Scene, hasTotals: boolean): readonly LegendEntry[] {
   const swatch = (className: string): ReactNode => (
     <rect className={className} x={-10} y={-7} width={20} height={14} rx={3} />
   );
@@ -59,12 +59,22 @@ function listLegend({ data, standings }: Scene): readonly LegendEntry[] {
     ? [{ mark: <path className="tuning-range" d="M-10 0h20" />, text: describeRange(data.range) }]
     : [];
   if (standings === null) return [...trials, ...range];
-  return [
-    { mark: swatch("tuning-works"), text: `${nameValue(data.variable)}s that work, unknown to the agents` },
-    ...trials,
-    { mark: swatch("tuning-loss"), text: standings.unit === "requests" ? "losing requests" : "misses" },
-    ...range,
-  ];
+  const ofBand =
+    (band?.rows.length ?? 0) < axis.stops.length
+      ? [
+          { mark: swatch("tuning-works"), text: "works if fixed" },
+          { mark: swatch("tuning-fails"), text: "does not" },
+          { mark: swatch("tuning-frame"), text: "not run" },
+        ]
+      : [
+          {
+            mark: swatch("tuning-works"),
+            text: `${nameValue(data.variable)}s that work, unknown to the agents`,
+          },
+        ];
+  const losses =
+    standings.unit === "events" ? "misses" : hasTotals ? "late or failed requests" : "losing requests";
+  return [...ofBand, ...trials, { mark: swatch("tuning-loss"), text: losses }, ...range];
 }
 
 export function TuningPicture(props: TuningPictureProps): ReactNode {
@@ -73,7 +83,7 @@ export function TuningPicture(props: TuningPictureProps): ReactNode {
     <Picture
       label="Value against time"
       description={describeScene(scene)}
-      legend={listLegend(scene)}
+      legend={listLegend(scene, props.hasTotals)}
       isFluid
       {...SIZES}
       {...NO_MOTION}
@@ -172,12 +182,16 @@ function AgentsPath({
   return (
     <>
       <path className="tuning-path" d={`${line.join("")}H${xOf(spanS[1])}`} />
-      {trials.map(({ atS, value, isRunning }, at) => (
+      <path
+        className="tuning-trial-time"
+        d={trials.map(({ atS, toS, value }) => `M${xOf(atS)} ${yOf(value)}H${xOf(toS ?? spanS[1])}`).join("")}
+      />
+      {trials.map(({ atS, value, toS }, at) => (
         <circle
           // biome-ignore lint/suspicious/noArrayIndexKey: two agents can try one value at the same moment.
           key={at}
           className="tuning-trial"
-          data-running={isRunning}
+          data-running={toS === null}
           cx={xOf(atS)}
           cy={yOf(value)}
           r={TRIAL_RADIUS}

@@ -6,7 +6,6 @@ import { afterEach, expect, test, vi } from "vitest";
 import { studyFixture } from "../../../../dev/testkit/assigns/variables.ts";
 import { openFigure } from "../../../../dev/testkit/figure-run.ts";
 import { Panels } from "../../../../web/parts/panels.tsx";
-import type { StudyRow } from "../view/study-assigns.ts";
 import { declareDetails } from "./details.ts";
 import { stepCounts } from "./study-outcome.ts";
 
@@ -17,7 +16,7 @@ afterEach(() => {
 
 function renderStudy(picked: number | null = null) {
   const calls = { select: vi.fn(), setParams: vi.fn(), params: {} };
-  const [list] = Object.values(declareDetails(studyFixture().study as StudyRow, picked, calls));
+  const [list] = Object.values(declareDetails(studyFixture(), picked, calls));
   render(<Panels of={list()} />);
   return calls;
 }
