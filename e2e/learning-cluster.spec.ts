@@ -63,7 +63,7 @@ test("keys alone: select a node on the stage, crash it, restart it", async ({ pa
 });
 
 test("a person's proposal is measured, voted on and decided", async ({ page }) => {
-  await openPaused(page, "#/run/learning-cluster?lens=variables&t=1");
+  await openPaused(page, "#/run/learning-cluster?lens=tuning&t=1");
   await inPage(page, 'session.act({ kind: "propose", target: "learning_rate", value: 0.03 })');
   const { outcome } = await seek(page, 3);
   expect(outcome?.text).toMatch(/You proposed .* accepted it\. The vote was [1-9]\d* for, \d+ against/);

@@ -15,6 +15,7 @@ import { type BandSubject, readBandSubject } from "../analysis/variants/band-sub
 import type { VariantRecord } from "../analysis/variants/recorder.ts";
 import { describeError, labelNode } from "../engine/base/index.ts";
 import { sumBy } from "../engine/numeric/index.ts";
+import { readVariables, variablesOf } from "../platform/mabeam/variables/index.ts";
 import type { MetricSeries } from "./assigns/views.ts";
 import { withMeasurementSeries } from "./board/measurement-board.ts";
 import { changeFeatures } from "./change-features.ts";
@@ -39,7 +40,6 @@ import { bugProblem, variationsOf } from "./variations.ts";
 import { eventRow } from "./views/event-rows.ts";
 import { loadView } from "./views/index.ts";
 import { createTelemetryView } from "./views/telemetry-view.ts";
-import { createVariablesView } from "./views/variables-view.ts";
 
 export interface CompareHostOptions {
   /** The wall clock in milliseconds. It is read only to limit a time slice. */
@@ -206,9 +206,17 @@ function readClientSeries(run: Run, timeS: readonly number[]): Readonly<Record<s
 
 function curvesOf(run: Run): RunCurves {
   const { timeS, series } = createTelemetryView().render(run, AT_REST, {});
-  const { accuracy, history, endUs } = createVariablesView().render(run, AT_REST, {});
+  const history = variablesOf(readVariables(run.world.nodes)).flatMap(
+    ({ spec: { name }, history: versions }) =>
+      versions.map(({ version, value }) => {
+        const activation = run.scoreboard.activations.find(
+          (one) => one.variable === name && one.version === version,
+        );
+        return { atUs: activation?.atUs ?? 0, variable: name, value };
+      }),
+  );
   return {
     telemetry: { timeS, series: { ...readClientSeries(run, timeS), ...withMeasurementSeries(run, series) } },
-    variables: { accuracy, history, endUs },
+    variables: { history },
   };
 }

@@ -11,13 +11,7 @@ import type { BandSubject } from "../analysis/variants/band-subject.ts";
 import type { VariantRecord } from "../analysis/variants/recorder.ts";
 import type { RunSpec, Variant } from "../analysis/variants/variation.ts";
 import type { ParameterSpec } from "../engine/world/scenario.ts";
-import type {
-  AssignsByView,
-  EventRow,
-  TelemetryAssigns,
-  VariablesAssigns,
-  ViewName,
-} from "./assigns/views.ts";
+import type { AssignsByView, EventRow, TelemetryAssigns, ViewName } from "./assigns/views.ts";
 import type { CarriedParameters, FeatureChange, Parameters, Reply } from "./protocol.ts";
 
 export type { DifferenceRow, RunSpec };
@@ -53,7 +47,14 @@ export interface CompareProgress {
 /** The curves of one run, in the form that the pages receive. */
 export interface RunCurves {
   readonly telemetry: Pick<TelemetryAssigns, "timeS" | "series">;
-  readonly variables: Pick<VariablesAssigns, "accuracy" | "history" | "endUs">;
+  readonly variables: {
+    /** The versions of all variables, each variable's oldest first. */
+    readonly history: readonly {
+      readonly atUs: number;
+      readonly variable: string;
+      readonly value: number | string | boolean;
+    }[];
+  };
 }
 
 export interface CompareFacts extends CompareProgress {

@@ -29,28 +29,19 @@ export interface Activation {
   readonly number: number;
 }
 
-/** When the first and the last agent so far have switched to a version. */
-export interface Switches {
-  readonly firstUs: number;
-  readonly lastUs: number;
-  readonly agents: readonly string[];
-}
-
 export interface ScoreboardCapture {
   readonly accuracy: ReadonlyMap<string, number>;
   readonly proposals: ReadonlyMap<string, ProposalTimes>;
   readonly activations: readonly Activation[];
-  readonly switches: ReadonlyMap<string, Switches>;
 }
 
-/** Limit for each of proposals, rollouts and activations. It exceeds what the replicated state keeps, so all shown have times. */
+/** Limit for each of proposals and activations. It exceeds what the replicated state keeps, so all shown have times. */
 const KEPT_MAX = 256;
 
 export class Scoreboard {
   #accuracy: ReadonlyMap<string, number> = new Map();
   #proposals: ReadonlyMap<string, ProposalTimes> = new Map();
   #activations: readonly Activation[] = [];
-  #switches: ReadonlyMap<string, Switches> = new Map();
 
   get proposals(): ReadonlyMap<string, ProposalTimes> {
     return this.#proposals;
@@ -65,15 +56,13 @@ export class Scoreboard {
       accuracy: this.#accuracy,
       proposals: this.#proposals,
       activations: this.#activations,
-      switches: this.#switches,
     };
   }
 
-  restore({ accuracy, proposals, activations, switches }: ScoreboardCapture): void {
+  restore({ accuracy, proposals, activations }: ScoreboardCapture): void {
     this.#accuracy = accuracy;
     this.#proposals = proposals;
     this.#activations = activations;
-    this.#switches = switches;
   }
 
   add(event: DomainEvent): void {
@@ -95,16 +84,6 @@ export class Scoreboard {
           this.#setProposal(id, { ...times, decidedAtUs: event.atUs });
         return;
       }
-      case "agent.applied": {
-        const key = `${textOf(event, "variable")}:${numberOf(event, "version")}`;
-        const { firstUs = event.atUs, agents = [] } = this.#switches.get(key) ?? {};
-        const agent = textOf(event, "agent");
-        // A restarted agent applies the version again, which is not part of the rollout.
-        if (agents.includes(agent)) return;
-        const switches = { firstUs, lastUs: event.atUs, agents: [...agents, agent] };
-        this.#switches = withEntry(this.#switches, key, switches);
-        return;
-      }
       case "variables.activated":
       case "variables.rolled_back": {
         const { atUs } = event;
@@ -120,10 +99,6 @@ export class Scoreboard {
 
   #setProposal(id: string, times: ProposalTimes): void {
     this.#proposals = withEntry(this.#proposals, id, times);
-  }
-
-  switchesTo(variable: string, version: number): Switches | undefined {
-    return this.#switches.get(`${variable}:${version}`);
   }
 
   accuracyOf(agent: string): number | undefined {

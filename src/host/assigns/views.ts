@@ -28,7 +28,7 @@ import type { EventsAssigns } from "./events.ts";
 import type { ClusterFacts, RequestFacts } from "./incident.ts";
 import type { InspectorAssigns } from "./inspector.ts";
 import type { LabAssigns } from "./lab.ts";
-import type { TelemetryAssigns, VariablesAssigns } from "./platform.ts";
+import type { TelemetryAssigns } from "./platform.ts";
 import type { OwnershipAssigns } from "./registry.ts";
 import type { ExchangesAssigns, SequenceAssigns } from "./sequence.ts";
 import type { SupervisionAssigns } from "./supervision.ts";
@@ -37,15 +37,10 @@ import type { TimelineAssigns } from "./timeline.ts";
 export type { EventRow, EventsAssigns, Level, WhyAssigns, WhyFold, WhyStep } from "./events.ts";
 export type { InspectorAction, InspectorAssigns, InspectorSection } from "./inspector.ts";
 export type {
-  AgentStage,
   MetricCard,
   MetricSeries,
-  ProposalRow,
   Subsystem,
   TelemetryAssigns,
-  VariableRow,
-  VariablesAssigns,
-  WatchRow,
 } from "./platform.ts";
 export type {
   ExitPreview,
@@ -330,7 +325,6 @@ export interface AssignsByView {
   readonly stage: StageAssigns;
   readonly supervision: SupervisionAssigns;
   readonly processes: ProcessesAssigns;
-  readonly variables: VariablesAssigns;
   readonly telemetry: TelemetryAssigns;
   readonly output: {
     readonly text: string;

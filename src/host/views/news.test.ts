@@ -3,10 +3,9 @@ import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { MOMENTS } from "../../catalog/moments.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { readVariableValues } from "../../platform/cluster/index.ts";
 import { createNews } from "./news.ts";
-import { createVariablesView } from "./variables-view.ts";
 
-const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 const ALL = Number.POSITIVE_INFINITY;
 
 test("the first election outlives any amount of routine events, played, sought or restored", () => {
@@ -25,14 +24,11 @@ test("the first election outlives any amount of routine events, played, sought o
   expect(createNews()(other, "operator")).toEqual(lines);
 });
 
-test("ten agents change their mind: some use the value, and nobody is absent", () => {
+test("ten agents change their mind: some use the value already", () => {
   const moment = MOMENTS.find(({ id }) => id === "nobody-moves-alone");
   if (moment === undefined) throw new Error("the moment is gone");
   const run = new Run(optionsFor(moment.scenario, moment.seed, {}));
   run.advance(moment.atUs, ALL);
-  const { variables, proposals } = createVariablesView().render(run, DRIVING, {});
-  expect(variables["learning_rate"]).toMatchObject({ applied: 4, agents: 10 });
-  const stages = Object.values(proposals[0]?.stages ?? {}).map(({ stage }) => stage);
-  expect(stages.filter((stage) => stage === "applied")).toHaveLength(4);
-  expect(stages).not.toContain("absent");
+  const rate = readVariableValues(run.world.nodes).find(({ name }) => name === "learning_rate");
+  expect(rate).toMatchObject({ appliedBy: 4, agents: 10 });
 });

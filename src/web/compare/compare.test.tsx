@@ -4,7 +4,6 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { telemetryFixture } from "../../dev/testkit/assigns/telemetry.ts";
 import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
-import { variablesFixture } from "../../dev/testkit/assigns/variables.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import type { CompareFacts, DivergenceFacts } from "../../host/compare-protocol.ts";
 import { type ChartData, LINEAR_FROM_ZERO } from "../charts/chart-types.ts";
@@ -182,7 +181,7 @@ describe("ghost lines", () => {
 
   test("are in the charts of telemetry while they are switched on", () => {
     const telemetry = telemetryFixture();
-    const curves = { telemetry, variables: variablesFixture() };
+    const curves = { telemetry, variables: { history: [] } };
     const facts: CompareFacts = { atUs: 8e6, content: null, course: null, rows: [], a: curves, b: curves };
     compareStore.setState({ facts });
     const [series] = Object.values(telemetry.series);

@@ -46,8 +46,8 @@ export async function loadTopic(
 ): Promise<TopicOf<PageId> | undefined> {
   const modules = await fetchModules(id, extendersOf(id, run));
   const [page] = modules;
-  if (page?.loadTopicOf) return (await page.loadTopicOf(run)) as TopicOf<PageId>;
-  return modules.findLast((module) => module?.topicOf)?.topicOf as TopicOf<PageId> | undefined;
+  const topicOf = modules.findLast((module) => module?.topicOf)?.topicOf ?? (await page?.loadTopicOf?.(run));
+  return topicOf as TopicOf<PageId> | undefined;
 }
 
 async function fetchPage(id: PageId, extenders: string): Promise<AnyPage> {

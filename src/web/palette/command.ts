@@ -242,8 +242,9 @@ function openCommands(): readonly Command[] {
 
 /** Nodes and variables, where their page is open. */
 function thingCommands({ runStore }: CommandContext): readonly Command[] {
-  const { stage, variables } = runStore.getState().assigns;
-  return [...(stage?.order ?? []), ...(variables?.order ?? [])].map((target) => ({
+  const { stage, tuning } = runStore.getState().assigns;
+  const variables = tuning?.data?.variables.map(({ name }) => name) ?? [];
+  return [...(stage?.order ?? []), ...variables].map((target) => ({
     id: `select ${target}`,
     group: "Select",
     text: target,

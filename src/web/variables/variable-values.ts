@@ -4,7 +4,6 @@
  */
 
 import { variableTitle } from "../../analysis/tuning/variable-wording.ts";
-import type { VariableRow } from "../../host/assigns/views.ts";
 import type { VariableSpec } from "../../platform/mabeam/variables/index.ts";
 
 export type VariableValue = number | string | boolean;
@@ -12,10 +11,21 @@ export type VariableValue = number | string | boolean;
 export type ParsedValue =
   { readonly ok: true; readonly value: VariableValue } | { readonly ok: false; readonly message: string };
 
-type ValueType = Pick<VariableRow, "type" | "min" | "max" | "choices">;
+interface ValueType {
+  readonly type: VariableSpec["type"];
+  readonly min: number | null;
+  readonly max: number | null;
+  readonly choices: readonly string[] | null;
+}
 
 /** What the form that proposes a value needs to know of a variable. */
-export type ProposedVariable = ValueType & Pick<VariableRow, "name" | "title" | "value" | "bounds">;
+export interface ProposedVariable extends ValueType {
+  readonly name: string;
+  readonly title?: string | undefined;
+  readonly value: VariableValue;
+  /** The allowed values in words. */
+  readonly bounds: string;
+}
 
 const SIGNIFICANT_DIGITS = 4;
 
@@ -91,7 +101,7 @@ function parseJson(text: string): ParsedValue {
 }
 
 /** The values of such a variable are edited, not typed anew. */
-export function isText({ type }: Pick<VariableRow, "type">): boolean {
+export function isText({ type }: Pick<ValueType, "type">): boolean {
   return type === "string" || type === "structured";
 }
 

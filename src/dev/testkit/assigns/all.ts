@@ -13,7 +13,6 @@ import { stageFixture } from "./stage.ts";
 import { supervisionFixture } from "./supervision.ts";
 import { telemetryFixture } from "./telemetry.ts";
 import { timelineFixture } from "./timeline.ts";
-import { variablesFixture } from "./variables.ts";
 
 /** All views at one moment. */
 export function assignsFixture(nowUs: number = FIXTURE_NOW_US): AssignsByView {
@@ -22,7 +21,6 @@ export function assignsFixture(nowUs: number = FIXTURE_NOW_US): AssignsByView {
     stage: stageFixture(nowUs),
     supervision: supervisionFixture(),
     processes: processesFixture(),
-    variables: variablesFixture(),
     telemetry: telemetryFixture(nowUs),
     queues: { order: [], lanes: {}, timeS: [], series: {} },
     market: {

@@ -7,7 +7,7 @@ import { createProposalsView } from "./proposals-view.ts";
 
 const render = (run, params = {}) => createProposalsView().render(run, { playing: false }, params).data;
 
-test("a constraint that decides has its name and its figures, in the picture, the table and the event", async () => {
+test("a constraint that decides has its name and its figures, in the picture and the event", async () => {
   const constraints = [{ metric: "work.ms", statistic: "p95", atMost: 30 }] as const;
   const faults = "at 3 s: propose size = 40";
   const { run, until } = await openTuned([workFeature({ constraints })], {
@@ -15,7 +15,7 @@ test("a constraint that decides has its name and its figures, in the picture, th
     parameters: { nodes: 3 },
   });
   until(10, ({ states }) => states[0] === "rejected");
-  const { shown, trials } = render(run);
+  const { shown } = render(run);
   const [{ quantity, limit, pooled }] = shown.search.evidence;
   // A job takes 20 ms with the initial size, and 100 ms with 40.
   expect([quantity.name, limit, Math.round(pooled.before / 10), Math.round(pooled.after / 50)]).toEqual([
@@ -25,7 +25,6 @@ test("a constraint that decides has its name and its figures, in the picture, th
     2,
   ]);
   expect(shown.search.points.map(({ breaksConstraint }) => breaksConstraint)).toEqual([false, true]);
-  expect(trials[0].result).toMatch(/^p95 time of a job 2[\d.]+ → 1\d\d \(limit 30\)$/);
   const ended = run.domain.withArchive().find(({ name }) => name === "tuning.trial_ended");
   expect(ended.data.result).toMatch(/: the p95 time of a job is 1\d\d, against 2[\d.]+ with the old value$/);
 });

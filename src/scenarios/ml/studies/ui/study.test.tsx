@@ -3,7 +3,7 @@
 
 import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { studyFixture } from "../../../../dev/testkit/assigns/variables.ts";
+import { studyFixture } from "../../../../dev/testkit/assigns/study.ts";
 import { openFigure } from "../../../../dev/testkit/figure-run.ts";
 import { Panels } from "../../../../web/parts/panels.tsx";
 import { declareDetails } from "./details.ts";
