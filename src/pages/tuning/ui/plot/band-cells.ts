@@ -76,7 +76,7 @@ function listStretches({
 /** Names the area above the working values, that below them, and the narrowest band, each where it is largest. */
 export function labelBand(scene: Scene, layout: Layout): readonly WantedLabel[] {
   const { band, axis, data } = scene;
-  if (!band?.isComplete || !axis.isNumeric) return [];
+  if (!band?.isComplete || band.rows.length === 0 || !axis.isNumeric) return [];
   const { rows } = band;
   const stretches = listStretches(band).map(({ fromS, toS, working }) => {
     const [lowest = 0, highest = 0] = [working[0], working.at(-1)];
