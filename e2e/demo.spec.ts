@@ -97,12 +97,23 @@ test("doing what each caption asks advances the demo, with one large subject in 
   await expectSubject(page, "past", ".cluster-card");
   expect((await readRun(page))?.nowUs).toBeLessThan(latestUs);
   await pass(page, "past");
-  await expect(page.locator('.tuning-totals[aria-busy="false"]')).toContainText(/Best fixed .*No tuning/, {
-    timeout: 180_000,
-  });
-  await expect(page.locator(".demo-ways .button")).toHaveText(["Try it yourself", "Explore this run"]);
-  expect((await readRun(page))?.nowUs).toBe(latestUs);
+  await expect(scene(page, "day")).toContainText("a whole day");
+  await pass(page, "day");
+  await expect
+    .poll(() => readRun(page), { timeout: 180_000 })
+    .toMatchObject({ nowUs: 80_000_000, playing: false });
+  await expect(page.locator(".tuning-intro > p")).toHaveText(
+    /^No fixed batch size suits this day. The agents lost \d+% fewer requests/,
+  );
+  await expect(page.locator(".demo-ways .button")).toHaveText(["Try it yourself", "Explore this day"]);
   expect(await axeFindings(page)).toEqual([]);
+  // The visitor's line keeps the arrows, and a remote's page key still goes back.
+  const ownTotal = page.locator('[data-run="chosen"] dd');
+  const lost = await ownTotal.innerText();
+  await page.locator(".tuning-plot").getByRole("slider").press("ArrowUp");
+  await expect(ownTotal).not.toHaveText(lost);
+  await page.keyboard.press("PageUp");
+  await pass(page, "day");
   await button(page, "Try it yourself").click();
   await expect(page.locator(".cluster-card")).toBeVisible();
   await expect(page).not.toHaveURL(/:kill:n\d/);
@@ -232,13 +243,14 @@ test.describe("on a phone", () => {
     expect((await note.boundingBox())?.height).toBeLessThan(24);
     expect(await overflowing(page, ".transport, .transport .past-note > p")).toEqual([]);
     await pass(page, "past");
+    await expect(scene(page, "day")).toContainText("a whole day");
+    await pass(page, "day");
     await expect(page.locator(".tuning-intro")).toBeInViewport();
     await expect(button(page, "Try it yourself")).toBeVisible();
     expect(await overflowing(page, ".demo-ways .button")).toEqual([]);
 
-    await button(page, "Explore this run").tap();
-    await button(page, "Why?").first().tap();
-    await expect(page.locator(".inspector-body > header + [aria-label='Why']")).toBeVisible();
+    await button(page, "Explore this day").tap();
+    await expect(page.locator(".tuning-evidence")).toBeVisible();
   });
 });
 

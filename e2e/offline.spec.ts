@@ -57,7 +57,7 @@ test("works from a sub-folder without special headers, and on the second visit w
     contest: ".decisions-frame",
     log: ".decision-log",
     rewind: ".board-rows",
-    end: ".baselines",
+    end: '.tuning-totals [data-run="best"]',
   };
   const demo = page.locator(".demo");
   for (const [id, subject] of Object.entries(subjects)) {

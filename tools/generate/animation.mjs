@@ -35,7 +35,8 @@ const SCENES = [
   { id: "reason", frames: 0 },
   { id: "rewind", frames: 1, until: /Requests/ },
   { id: "past", frames: 1, until: /Clients/ },
-  { id: "end", frames: 1, until: /Best fixed [a-z ]+\d+(?!\d| of)/ },
+  { id: "day", frames: 4, until: /^t.80\.0/ },
+  { id: "end", frames: 1, until: /fewer requests than the best/ },
 ];
 const SHOT_EVERY_MS = 700;
 const SHOTS_MAX = 200;

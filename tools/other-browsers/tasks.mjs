@@ -99,7 +99,9 @@ export const TASKS = {
     await passScenes(tab, "election");
     await tab.waitForText(".story-cards", /The vote survived/);
     await passScenes(tab, "log", "recovery", "reason", "rewind", "past");
-    await tab.waitForText(".tuning-totals", /Best fixed/);
+    await waitForScene(tab, "day", /a whole day/);
+    await passScenes(tab, "day");
+    await tab.waitForText(".tuning-intro > p", /No fixed batch size suits this day/);
   },
 
   async course(tab) {

@@ -56,6 +56,8 @@ export const CAPTIONS = {
       : "Each agent judges the same measurements by its own interest.",
   rewind: () => "Telemetry has recorded everything. Rewind to the worst second.",
   past: () => "Every process, queue and model is exactly as it was.",
+  day: () =>
+    "Would one fixed size do? Here is a whole day. The agents must find the green sizes, which work.",
   end: () =>
-    "The same run is repeated with fixed sizes. The machines were simulated; the learning and the votes were real.",
+    "Drag the blue line to race them. The machines were simulated; the learning and the votes were real.",
 } as const satisfies Readonly<Record<string, (facts: Facts) => string>>;

@@ -2,16 +2,21 @@
 // @vitest-environment happy-dom
 
 import { expect, test } from "vitest";
+import { readLosses } from "../../../analysis/cluster/losses.ts";
 import { incidentText } from "../../../analysis/incident/cards.ts";
+import { readBand } from "../../../analysis/variants/band.ts";
+import { DAY } from "../../../analysis/variants/day.ts";
 import { scriptedDigits } from "../../../dev/testkit/scripted-digits.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { createPrng } from "../../../engine/base/index.ts";
 import { readTeam } from "../../../platform/cluster/index.ts";
 import { pixelsOf } from "../../../platform/drawing.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
+import { specOfHash } from "../../../web/state/run-spec.ts";
+import { loadRecording } from "../../../web/variants/recording.ts";
 import { CAPTIONS } from "./captions.ts";
 import { newestInput } from "./facts.ts";
-import { SCENES, SUBJECT_PAGES } from "./scenes.ts";
+import { DAY_END_US, SCENES, SUBJECT_PAGES } from "./scenes.ts";
 import { openDemo, TICK_MS } from "./testkit/open-demo.ts";
 
 const LEFT_ALONE = 0;
@@ -31,7 +36,7 @@ async function watchDemo({ session, director, tick }, seed) {
   let ms = 0;
   for (; seen.end === undefined && ms < 400_000; ms += TICK_MS) {
     const [scene, facts] = await tick();
-    if (facts === undefined) continue;
+    if (facts === undefined || director.progress.getState().isOpening) continue;
     seen[scene.id] ??= { scene, captions: [], all: [], obeysMs: ms + TICK_MS * (2 + prng.nextBelow(13)) };
     const own = seen[scene.id];
     own.captions.push(CAPTIONS[scene.id](facts));
@@ -43,6 +48,8 @@ async function watchDemo({ session, director, tick }, seed) {
       own.all.slice(-5).every((one) => scene.isOver(one) && readingIn(one) !== String(digit));
     if (seed !== LEFT_ALONE && staysWrong)
       own.hasTaught ??= await session.act({ ...drawing, kind: "label_example", label: digit });
+    // The day is the same for every visitor, so only the demo that is left alone plays all of it.
+    if (seed !== LEFT_ALONE && scene.id === "day" && own.all.length === 1) director.turn(1);
     if (seed === LEFT_ALONE || ms !== own.obeysMs || !scene.ask) continue;
     if (scene.id === "draw") await session.act(drawing);
     else director.turn(1);
@@ -108,12 +115,12 @@ function expectQuietSteps(
   expect.soft([supervisor, weigh, contest, surge].flatMap(({ all }) => all).some(isDigitLost)).toBe(false);
 }
 
-function expectIncidentSteps({ overload, trial, vote, election, log, recovery, reason, past, end }) {
+function expectIncidentSteps({ overload, trial, vote, election, log, recovery, reason, rewind, past }) {
   expect.soft(overload.facts.clients.queues.some((queue) => queue?.failedShare > 0)).toBe(true);
   expect.soft(Math.max(...trial.all.map((facts) => sizesIn(facts).length))).toBeGreaterThan(2);
 
   const { leader, decision } = vote.all[0];
-  const crash = newestInput(end.facts.inputs, "crash_node");
+  const crash = newestInput(past.facts.inputs, "crash_node");
   expect.soft([decision.outcome, crash.action.target]).toEqual(["open", leader]);
   expect.soft(vote.captions[0]).toContain("Time is stopped");
   expect.soft(election.all.some((facts) => facts.leader === undefined)).toBe(true);
@@ -137,8 +144,7 @@ function expectIncidentSteps({ overload, trial, vote, election, log, recovery, r
   expect.soft(findings.pooled.after).toBeLessThan(findings.pooled.before);
   expect.soft(past.all[0].nowUs).toBe(incident.impact.worstUs);
   expect.soft(past.all[0].clients.failed).toBeGreaterThan(0);
-  expect.soft(end.facts.nowUs).toBe(nowUs);
-  expect(uiStore.getState()).toMatchObject({ lens: "tuning" });
+  expect.soft(rewind.all[0].nowUs).toBe(nowUs);
 
   // A caption claims nothing that did not happen.
   expect(CAPTIONS.contest(log.facts)).not.toContain("disagree");
@@ -146,6 +152,32 @@ function expectIncidentSteps({ overload, trial, vote, election, log, recovery, r
   expect(
     CAPTIONS.recovery({ ...log.facts, lastSecond: { sent: 1_000, capacity: 385, failed: 0 } }),
   ).not.toContain("above");
+}
+
+/** The last screen rests on the end of the recorded day, on which the agents have lost less than any fixed size. */
+async function expectAgentsToWin({ session, director, tick, run }) {
+  // Space pauses the demo and lets it go on, which must not play beyond the end.
+  for (let presses = 0; presses < 3; presses++) {
+    director.togglePause();
+    await tick();
+    expect([run().world.nowUs, uiStore.getState().lens]).toEqual([DAY_END_US, "tuning"]);
+  }
+  const spec = specOfHash(session.linkHash(), runStore);
+  expect(spec.inputs).toEqual([]);
+  const recording = await loadRecording(spec);
+  const { variable, path } = runStore.getState().assigns.tuning.data;
+  const question = { ...recording, variable: variable.name, chosen: null, untilS: DAY.seconds };
+  const { best, isComplete } = readBand(question, recording.records);
+  expect([isComplete, path.length > 3]).toEqual([true, true]);
+  expect(readLosses(run().world).lost).toBeLessThan(0.6 * best.lost);
+}
+
+/** Presses Back, and resolves to the scene and the facts once the demo has arrived. */
+async function goBack({ director, tick }) {
+  const { waits } = director.progress.getState();
+  director.turn(-1);
+  while (director.progress.getState().waits === waits) await tick();
+  return tick();
 }
 
 /** From the scene "vote" to "rewind". A visitor who presses Next at once still has time to read the result. */
@@ -183,12 +215,21 @@ test.each(testSeeds([LEFT_ALONE, 23_009, 910_007, 920_006, 980_008], 10))(
     expect(demo.run().checks.firstViolation).toBeUndefined();
     expectQuietSteps(seen, digit);
     expectIncidentSteps(seen);
+    if (seed === LEFT_ALONE) await expectAgentsToWin(demo);
+
+    // Back plays the day again, and then opens the landing run as the visitor left it.
+    const [replayed, { nowUs }] = await goBack(demo);
+    expect([replayed.id, nowUs < DAY_END_US / 4]).toEqual(["day", true]);
+    const [earlier, restored] = await goBack(demo);
+    const { inputs, nowUs: leftUs, lastSecond } = seen.rewind.all[0];
+    expect([earlier.id, restored]).toMatchObject(["rewind", { inputs, nowUs: leftUs, lastSecond }]);
+    expect(demo.run().checks.firstViolation).toBeUndefined();
 
     // A visitor who stays in this run goes on getting answers.
     demo.director.resumeRun();
     for (
       let [, facts] = await demo.tick();
-      facts.nowUs < seen.end.facts.nowUs + AFTERWARDS_US;
+      facts.nowUs < leftUs + AFTERWARDS_US;
       [, facts] = await demo.tick()
     )
       expect(isDigitLost(facts), JSON.stringify(facts.inputs.slice(1))).toBe(false);
@@ -196,11 +237,9 @@ test.each(testSeeds([LEFT_ALONE, 23_009, 910_007, 920_006, 980_008], 10))(
 
     // Going back takes back the later actions, and stops the captions from moving on.
     const kinds = ["watch_prediction", "kill_process", "propose", "set_inference_load", "crash_node"];
-    for (const [id, count] of Object.entries({ rewind: 5, recovery: 5, vote: 4 })) {
-      demo.director.turn(-1);
-      for (let i = 0; i < 6; i++) await demo.tick();
-      const [scene, { inputs }] = await demo.tick();
-      expect([scene.id, inputs.map(({ action }) => action.kind)]).toEqual([id, kinds.slice(0, count)]);
+    for (const [id, count] of Object.entries({ recovery: 5, vote: 4 })) {
+      const [scene, facts] = await goBack(demo);
+      expect([scene.id, facts.inputs.map(({ action }) => action.kind)]).toEqual([id, kinds.slice(0, count)]);
     }
     expect((await demo.tick())[1].decision.outcome).toBe("open");
     expect(demo.director.progress.getState().isAutomatic).toBe(false);

@@ -58,7 +58,7 @@ test("closed while its run is still opening, the run plays at normal speed", asy
   );
 });
 
-test("left after the rewind, the rewound run plays on from its latest moment", () => {
+test("left after the rewind, the rewound run plays on from its latest moment, and the day stays as it is", () => {
   const { subject, calls } = recordingSession();
   const director = createDirector(subject);
   runStore.setState({ assigns: { timeline: { frontierUs: 48_000_000 } } });
@@ -66,7 +66,7 @@ test("left after the rewind, the rewound run plays on from its latest moment", (
     director.close();
     runStore.setState(EMPTY_RUN, true);
   });
-  for (const id of ["recovery", "past"]) {
+  for (const id of ["recovery", "past", "day", "end"]) {
     director.progress.setState({ index: SCENES.findIndex((scene) => scene.id === id) });
     director.resumeRun();
   }

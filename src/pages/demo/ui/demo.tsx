@@ -211,7 +211,7 @@ function Announcement({ scene, isRewound }: CaptionProps): ReactNode {
 
 function WaysOn({ director }: { readonly director: Director }): ReactNode {
   const session = useSession();
-  /** On a new landing run, since the demo's has a surge and has lost a node. */
+  /** On a new landing run, since the day is over. */
   const startAfresh = (): void => {
     uiStore.setState({ lens: "overview" });
     offerResume(undefined);
@@ -223,7 +223,7 @@ function WaysOn({ director }: { readonly director: Director }): ReactNode {
       <Button variant="primary" onPress={startAfresh}>
         Try it yourself
       </Button>
-      <Button onPress={() => endOnThisRun(director)}>Explore this run</Button>
+      <Button onPress={() => endOnThisRun(director)}>Explore this day</Button>
     </div>
   );
 }

@@ -8,13 +8,14 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
+import { DAY } from "../../../analysis/variants/day.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import { addressOfHash } from "../../../web/state/run-spec.ts";
 import type { Session } from "../../../web/state/session.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
 import { setParams } from "../../../web/state/ui-store.ts";
 import { type Facts, factsOf, TOGETHER } from "./facts.ts";
-import { SCENES, type Scene, SUBJECT_PAGES } from "./scenes.ts";
+import { DAY_END_US, SCENES, type Scene, SUBJECT_PAGES } from "./scenes.ts";
 
 /** The landing run, but only the demo changes the traffic. At its start the cluster has a leader, and has hardly trained. */
 const MAIN_RUN = {
@@ -29,6 +30,9 @@ const TOGETHER_RUN = {
   parameters: {},
   atUs: 3_000_000,
 };
+/** With this seed and no inputs, the runs with fixed sizes are recorded, so only the agents' run has to be computed. */
+const DAY_RUN = { ...MAIN_RUN, scenario: DAY.scenario, seed: DAY.seed, parameters: {} };
+const RUNS = { main: MAIN_RUN, together: TOGETHER_RUN, day: DAY_RUN } as const;
 
 const POLL_MS = 100;
 /** How long a scene waits for its event: in the run, and on the clock if the scene has paused the run. */
@@ -68,9 +72,9 @@ export interface Director {
   togglePause(): void;
   /** The visitor is busy, so the scene's wait begins again. */
   postpone(): void;
-  /** In the last steps, which have paused or rewound the run, plays on from the latest moment. */
+  /** In the step that rewinds the run, plays on from the latest moment. */
   resumeRun(): void;
-  /** Undefined in the first two steps and at the end, where there is nothing to resume. */
+  /** Undefined in the first two steps and in the last, where there is nothing to resume. */
   bookmark(): Bookmark | undefined;
   close(): void;
 }
@@ -94,7 +98,9 @@ interface Stage {
 
 const facts = (): Facts | undefined => factsOf(runStore.getState());
 const run = () => runStore.getState().assigns.run;
-const runOf = ({ isTogether }: Scene) => (isTogether ? TOGETHER_RUN : MAIN_RUN);
+const runOf = (scene: Scene) => RUNS[scene.run ?? "main"];
+const isOnDay = (scene: Scene): boolean => scene.run === "day";
+const currentScene = ({ progress }: Stage): Scene => SCENES[progress.getState().index] ?? SCENES[0];
 const nowUs = (): number => run()?.nowUs ?? 0;
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -131,16 +137,17 @@ export function createDirector(session: Session, from?: Bookmark): Director {
     postpone: () => restartWait(stage),
     resumeRun() {
       const { timeline } = runStore.getState().assigns;
-      if (!SCENES[progress.getState().index]?.looksBack || timeline === undefined) return;
+      const scene = currentScene(stage);
+      if (!scene.looksBack || isOnDay(scene) || timeline === undefined) return;
       void session.transport({ kind: "seek", us: timeline.frontierUs });
       void session.transport({ kind: "play" });
     },
     bookmark() {
-      const { id, step } = SCENES[progress.getState().index] ?? SCENES[0];
-      return step < 2 || id === "end"
+      const scene = currentScene(stage);
+      return scene.step < 2 || isOnDay(scene)
         ? undefined
         : {
-            step,
+            step: scene.step,
             hash: stage.sceneHash ?? from?.hash ?? session.linkHash(),
             runId: runStore.getState().opened?.id,
             startsUs: stage.startsUs,
@@ -164,12 +171,21 @@ function togglePause(stage: Stage): void {
   const now = { isAutomatic: stage.progress.getState().isAutomatic, isPlaying: run()?.playing === true };
   const isMoving = now.isAutomatic || now.isPlaying;
   // A scene that stops time shows one moment, and its caption would be wrong at any other.
-  const { speed, looksBack } = SCENES[stage.progress.getState().index] ?? SCENES[0];
+  const { speed, looksBack } = currentScene(stage);
   const isPlaying = !isMoving && (speed > 0 || looksBack === true);
   const next = (isMoving ? undefined : stage.beforePause) ?? { isAutomatic: false, isPlaying };
   stage.beforePause = isMoving ? now : undefined;
   stage.progress.setState({ isAutomatic: next.isAutomatic });
-  void stage.session.transport({ kind: next.isPlaying ? "play" : "pause" });
+  void setPlaying(stage, next.isPlaying);
+}
+
+/** The day stops at its end, because its recorded runs end there. */
+async function setPlaying(stage: Stage, isPlaying: boolean): Promise<void> {
+  const { session } = stage;
+  if (!isPlaying) await session.transport({ kind: "pause" });
+  else if (!isOnDay(currentScene(stage))) await session.transport({ kind: "play" });
+  else if (!run()?.playing && nowUs() < DAY_END_US)
+    await session.transport({ kind: "run_until", us: DAY_END_US });
 }
 
 /** The last frame of the run before may show the same moment as the one that is awaited. */
@@ -206,18 +222,21 @@ async function play(stage: Stage, from: Bookmark | undefined): Promise<void> {
     firstUs,
     earlier.filter(({ atUs }) => atUs < firstUs),
   );
+  /** By scene, the inputs that it began with, with which Back opens an earlier run again. */
+  const startInputs: Facts["inputs"][] = [];
   for (let index = first; !stage.isClosed;) {
     const scene = SCENES[index] ?? SCENES[0];
     if (runOf(scene) !== runOf(opened)) {
       opened = scene;
       stage.progress.setState({ index });
-      await openAt(stage, scene, runOf(scene).atUs, []);
+      await openAt(stage, scene, startsUs[index] ?? runOf(scene).atUs, startInputs[index] ?? []);
     }
     const sinceUs = await begin(stage, scene, index);
     startsUs[index] = sinceUs;
     stage.sceneHash = stage.session.linkHash();
     stage.hasRetried = false;
     const inputs = facts()?.inputs ?? [];
+    startInputs[index] = inputs;
     const isRewound = (): boolean => !scene.looksBack && (nowUs() < sinceUs || !hasInputs(inputs, sinceUs));
     const by = await watch(stage, scene, sinceUs, isRewound);
     if (by !== 0 && isRewound()) {
@@ -240,11 +259,8 @@ async function play(stage: Stage, from: Bookmark | undefined): Promise<void> {
 }
 
 /** Resolves to the time at which the scene starts. */
-async function begin(
-  stage: Stage,
-  { startUs, params, speed, subject }: Scene,
-  index: number,
-): Promise<number> {
+async function begin(stage: Stage, scene: Scene, index: number): Promise<number> {
+  const { startUs, params, speed, subject } = scene;
   const { session } = stage;
   if (stage.isClosed) return nowUs();
   // After a click on Telemetry, the screen shows a recorded frame until the run has arrived.
@@ -261,12 +277,16 @@ async function begin(
   stage.isMovingOn = false;
   stage.beforePause = undefined;
   // A change of speed ends slow motion, so a paused scene sets the speed of the one that its action begins.
-  const coming = SCENES.slice(index).find((one) => one.speed > 0)?.speed;
-  if (coming !== undefined && coming !== run()?.speed)
-    await session.transport({ kind: "speed", speed: coming });
-  await session.transport({ kind: speed > 0 ? "play" : "pause" });
+  const coming = SCENES.slice(index).find((one) => one.speed > 0 && one.run === scene.run)?.speed ?? 1;
+  if (coming !== run()?.speed) await session.transport({ kind: "speed", speed: coming });
+  await setPlaying(stage, speed > 0);
   restartWait(stage);
   return sinceUs;
+}
+
+/** The day is never late, because no action can keep it from its end. */
+function isLate(scene: Scene, sinceUs: number): boolean {
+  return !isOnDay(scene) && nowUs() - sinceUs > PATIENCE.us;
 }
 
 function isOver(scene: Scene, sinceUs: number): boolean {
@@ -307,7 +327,7 @@ async function watch(stage: Stage, scene: Scene, sinceUs: number, isRewound: () 
     if (progress.waits !== waits || !progress.isAutomatic || (isNews && scene.speed === 0)) waitedMs = 0;
     else if (isNews && scene.endsOnResult) waitedMs = Math.min(waitedMs, 1_000 * scene.seconds - RESULT_MS);
     [waits, wasOver] = [progress.waits, wasOver || over];
-    const isOverdue = nowUs() - sinceUs > PATIENCE.us || (scene.speed === 0 && waitedMs > PATIENCE.ms);
+    const isOverdue = isLate(scene, sinceUs) || (scene.speed === 0 && waitedMs > PATIENCE.ms);
     const isDue = rewound
       ? waitedMs >= REWOUND_MS
       : waitedMs >= 1_000 * scene.seconds && (wasOver || isOverdue || scene.ask);
@@ -330,7 +350,7 @@ async function complete(stage: Stage, scene: Scene, sinceUs: number): Promise<vo
   if (action !== undefined && "seekUs" in action) await seek(stage, action.seekUs);
   else if (action !== undefined && (await stage.session.act(action)))
     await until(stage, () => isOver(scene, sinceUs));
-  if (scene.ask || scene.speed === 0) return;
+  if (scene.ask || scene.speed === 0 || isOnDay(scene)) return;
   for (let us = nowUs() + SKIP_US; us - sinceUs <= PATIENCE.us && !isOver(scene, sinceUs); us += SKIP_US) {
     await retryRefusal(stage, scene);
     if (!(await seek(stage, us))) return;

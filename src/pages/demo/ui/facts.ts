@@ -11,8 +11,6 @@ type OverviewData = NonNullable<AssignsByView["overview"]["data"]>;
 
 export interface Facts extends Pick<OverviewData, "figures" | "offers"> {
   readonly nowUs: number;
-  /** The latest moment of the open branch. */
-  readonly frontierUs: number;
   /** Those of the open branch, also if they lie ahead. */
   readonly inputs: readonly InputRecord[];
   readonly leader: string | undefined;
@@ -39,7 +37,6 @@ export function factsOf({ assigns: { run, timeline, overview } }: RunState): Fac
   const incident = run.incident?.previous ?? run.incident ?? undefined;
   return {
     nowUs: run.nowUs,
-    frontierUs: timeline?.frontierUs ?? run.nowUs,
     inputs: timeline?.inputs ?? [],
     figures,
     offers,

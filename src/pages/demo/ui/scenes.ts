@@ -1,6 +1,8 @@
 /** The demo's script. Each step has a few scenes: one asks the visitor for an action, and the others show what it causes. */
 
 import { findResponse } from "../../../analysis/incident/incident.ts";
+import { DAY } from "../../../analysis/variants/day.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { PageId } from "../../../web/navigation/index.ts";
 import type { Params } from "../../../web/state/ui-store.ts";
@@ -12,7 +14,7 @@ export const SUBJECT_PAGES = {
   digit: "overview",
   cluster: "overview",
   chart: "overview",
-  comparison: "tuning",
+  tuning: "tuning",
   team: "agents",
   tree: "supervision",
   names: "ownership",
@@ -33,8 +35,8 @@ export interface Scene {
   readonly id: keyof typeof CAPTIONS;
   /** The index in `STEPS`. */
   readonly step: number;
-  /** It plays on a run of Learning together, and not on the landing run. */
-  readonly isTogether?: true;
+  /** The run that it plays on, if that is not the landing run. */
+  readonly run?: "together" | "day";
   readonly subject: keyof typeof SUBJECT_PAGES;
   /** Whether the page's three cards are shown above the subject. */
   readonly hasCards?: true;
@@ -66,12 +68,16 @@ const TRAINED_SCORE = 0.92;
 const RESCUE_SPEED = 0.2;
 /** By then the first ballots are on their way, and too few have arrived to decide the vote. */
 const INTO_VOTE_US = 15_000;
-/** The surge goes on for this long after the cure, so that the comparison has something to compare. */
+/** The surge goes on for this long after the cure, so that the chart shows the cure beside the overload. */
 const SETTLED_US = 5_000_000;
 /** A proposal is refused while another on its variable is open, which lasts no longer than this. */
 const VOTE_US = 300_000;
 /** By then the cluster's capacity has been measured without the rejected value. */
 const AFTER_TRIAL_US = 1_500_000;
+
+/** The day then takes eight seconds, which is about as fast as a desktop can compute it. */
+const DAY_SPEED = 10;
+export const DAY_END_US = DAY.seconds * SECOND_US;
 
 const isGiven =
   (kind: string) =>
@@ -103,11 +109,11 @@ const hasVoteOnCure = ({ decision, incident }: Facts): boolean =>
 
 export const SCENES: readonly [Scene, ...Scene[]] = [
   {
-    ...{ id: "alone", step: 0, isTogether: true, subject: "team", hasCards: true, seconds: 7, speed: 0 },
+    ...{ id: "alone", step: 0, run: "together", subject: "team", hasCards: true, seconds: 7, speed: 0 },
     ask: { label: "Start sharing", action: () => ({ kind: "start_sharing", target: "network" }) },
     isOver: isGiven("start_sharing"),
   },
-  { id: "team", step: 0, isTogether: true, subject: "team", hasCards: true, seconds: 8, speed: 1.5 },
+  { id: "team", step: 0, run: "together", subject: "team", hasCards: true, seconds: 8, speed: 1.5 },
   {
     ...{ id: "draw", step: 1, subject: "digit", seconds: 10, speed: 0.75 },
     ask: { label: "Draw for me", action: sendSample },
@@ -131,7 +137,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     params: ({ restart }) => ({ name: restart?.process }),
   },
   // Like those around it, it is paused, because a proposal that comes a few seconds later can be vetoed instead of contested.
-  { id: "roadmap", step: 2, subject: "flaw", seconds: 11, speed: 0, params: () => ({ step: "supervision" }) },
+  { id: "roadmap", step: 2, subject: "flaw", seconds: 10, speed: 0, params: () => ({ step: "supervision" }) },
   {
     ...{ id: "propose", step: 3, subject: "cluster", seconds: 7, speed: 0 },
     startUs: ({ isVoteOpen, nowUs }) => (isVoteOpen ? nowUs + VOTE_US : undefined),
@@ -146,7 +152,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     isOver: ({ decision }) => decision?.atUs != null,
   },
   {
-    ...{ id: "contest", step: 3, subject: "ballots", seconds: 11, speed: 0 },
+    ...{ id: "contest", step: 3, subject: "ballots", seconds: 10, speed: 0 },
     params: ({ decision }) => ({ proposal: decision?.proposal }),
   },
   {
@@ -192,7 +198,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     ...{ id: "election", step: 5, subject: "cluster", seconds: 6, speed: RESCUE_SPEED, holds: true },
     isOver: ({ decision, leader }) => leader !== undefined && decision?.outcome !== "open",
   },
-  { id: "log", step: 5, subject: "log", hasCards: true, seconds: 9, speed: 0 },
+  { id: "log", step: 5, subject: "log", hasCards: true, seconds: 8, speed: 0 },
   {
     ...{ id: "recovery", step: 6, subject: "chart", seconds: 9, speed: 1, holds: true, endsOnResult: true },
     isOver: (facts, sinceUs) =>
@@ -202,7 +208,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
       facts.nowUs - sinceUs >= SETTLED_US,
   },
   {
-    ...{ id: "reason", step: 6, subject: "ballots", seconds: 9, speed: 0 },
+    ...{ id: "reason", step: 6, subject: "ballots", seconds: 8, speed: 0 },
     params: ({ decision }) => ({ proposal: decision?.proposal }),
   },
   {
@@ -216,8 +222,10 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
   },
   { id: "past", step: 7, subject: "cluster", seconds: 5, speed: 0, looksBack: true },
   {
-    ...{ id: "end", step: 8, subject: "comparison", seconds: 0, speed: 0, looksBack: true },
-    startUs: ({ frontierUs }) => frontierUs,
-    params: () => ({ variable: PROPOSAL.target }),
+    ...{ id: "day", step: 8, run: "day", subject: "tuning", seconds: 8, speed: DAY_SPEED },
+    ...{ holds: true, looksBack: true },
+    isOver: ({ nowUs }) => nowUs >= DAY_END_US,
   },
+  // A visitor who skips ahead gets this scene at once, and the day goes on to its end in it.
+  { id: "end", step: 8, run: "day", subject: "tuning", seconds: 0, speed: DAY_SPEED, looksBack: true },
 ];

@@ -42,8 +42,8 @@ export const STEPS = [
       "Point at the rows to read a moment. A click restores every process, queue and model as it was then, and not only the charts.",
   },
   {
-    title: "The agents against fixed settings",
+    title: "The agents against a fixed size",
     notes:
-      "A run depends only on its seed and its inputs, so it can be repeated with other settings. The best fixed batch size is the one with the fewest failed or late requests, and choosing it takes knowledge of the surge. The agents react only once requests fail, so one surge alone favours it. Play a day, on the Tuning page, shows conditions that no fixed size suits. Choose “Try it yourself”, and let the audience break something.",
+      "One surge could be survived with a large fixed size. This is a new run of 80 seconds, played fast: a peak, slow machines, and another peak. Green marks the sizes that work. It was measured beforehand, by repeating this run with every fixed size, and the agents cannot see it. Peaks need large batches and slow machines need small ones, so no level line stays in the green. The purple line is the agents' choice; they lose requests each time until they have followed. Ask the audience for a size, and drag the blue line there. Then choose “Try it yourself”, and let them break something.",
   },
 ] as const;
