@@ -16,6 +16,7 @@ import { voteSteps } from "../host/views/why-vote.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
 import { describeIncident } from "../pages/overview/ui/overview-topic.tsx";
 import { createOverviewView } from "../pages/overview/view/overview-view.ts";
+import { createTuningView } from "../pages/tuning/view/tuning-view.ts";
 import { loadCode } from "../user-code/load.ts";
 import { playModel } from "../user-code/testkit/play-model.ts";
 import { settingsOf } from "./options.ts";
@@ -208,6 +209,11 @@ test("the Overview has the team's variable, and the traffic or else the counters
     subject: { kind: "traffic" },
   });
   expect(counted.chart.subject.counters[0].points.at(-1)).toEqual([4, 30]);
+});
+
+test("the Tuning page treats the team's variable as live, so that it gets a band and totals", () => {
+  const { data } = createTuningView().render(play({ steps: workers([2, 5]) }, 4), { playing: false }, {});
+  expect(data).toMatchObject({ variable: { name: "workers", isLive: true }, seconds: { length: 4 } });
 });
 
 test("a team without a service or objectives still votes when tuning is off", async () => {

@@ -13,6 +13,7 @@ import { SECOND_US } from "../../../engine/base/index.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
   listServiceObjectives,
+  listTeamVariables,
   ownTeamOf,
   type PlatformParameters,
   readClientFigures,
@@ -83,10 +84,15 @@ function readTuningData(
   const wanted = textParam(params, "variable");
   const reading = readSearchOf(run, { ...params, variable: wanted || leading?.name });
   // The search also offers the settings that have no variable yet, but not the variables that nothing measures.
-  const variables = [
+  const offered = [
     ...new Map([...agreed, ...(reading?.variables ?? [])].map((one) => [one.name, one])).values(),
   ];
-  const variable = variables.find(({ name }) => name === wanted) ?? leading;
+  // Nothing measures the variable of a user's own team, but it acts on the running service.
+  const ofTeam = listTeamVariables(scenario);
+  const variables = offered.map((one) =>
+    ofTeam.includes(one.name) ? { ...one, isLive: true as const } : one,
+  );
+  const variable = [wanted, leading?.name].flatMap((name) => variables.filter((one) => one.name === name))[0];
   if (variable === undefined) return null;
   const { name } = variable;
   const { path, trials } = readPath(run, variable);
