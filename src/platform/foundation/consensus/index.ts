@@ -58,7 +58,6 @@ export {
   isServerHung,
   type QuorumStatus,
   type Reach,
-  reachedFrom,
   readQuorum,
   readQuorumStatus,
 } from "./readings/quorum.ts";

@@ -8,7 +8,6 @@ import {
   type LabHistory,
   type Term,
 } from "mabeam-live";
-import { pluralize } from "../../../../engine/base/index.ts";
 
 const SERVER = "n1";
 const FAULTS_END_MS = 3000;
@@ -101,7 +100,7 @@ function bookedTwice(history: LabHistory): string | undefined {
     const booked = bookings.filter((other) => other.data.amount === data.amount && other.atMs <= atMs);
     if (booked.length <= asked) continue;
     const times = booked.map((booking) => Math.round(booking.atMs)).join(", ");
-    return `The ledger made ${booked.length} bookings of ${data.amount} (at ${times} ms), but shops had made only ${pluralize(asked, "call")} for that amount.`;
+    return `The ledger made ${booked.length} bookings of ${data.amount} (at ${times} ms), but shops had made only ${asked} ${asked === 1 ? "call" : "calls"} for that amount.`;
   }
   return undefined;
 }

@@ -21,7 +21,7 @@ export function isServerHung(node: Node): boolean {
 }
 
 /** Voters that `centre` reaches and that can answer, itself included. */
-export function reachedFrom({ nodes, network }: Reach, centre: number): readonly number[] {
+function reachedFrom({ nodes, network }: Reach, centre: number): readonly number[] {
   const configuration = readConfiguration(nodes);
   const isVoter = (id: number): boolean =>
     configuration === undefined || [...configuration.voters, ...configuration.outgoing].includes(id);

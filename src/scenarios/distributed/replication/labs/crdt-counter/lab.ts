@@ -1,7 +1,6 @@
 /** Lab: a replicated counter that stays available in a partition and converges afterwards. */
 
 import { defineLab, type LabClient, type LabEpisode, type LabHistory } from "mabeam-live";
-import { sum } from "../../../../../engine/numeric/index.ts";
 
 const NODES = ["n1", "n2", "n3"];
 const FAULTS_END_MS = 3000;
@@ -71,6 +70,7 @@ function* client(lab: LabClient) {
 }
 
 const amountOf = (addition: Operation) => addition.value as number;
+const sum = (amounts: readonly number[]) => amounts.reduce((total, amount) => total + amount, 0);
 const only = (history: LabHistory, op: string) => history.operations.filter((other) => other.op === op);
 
 function implausibleRead(history: LabHistory): string | undefined {
