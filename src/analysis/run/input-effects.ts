@@ -19,6 +19,8 @@ const KEPT: Readonly<Record<string, number>> = {
   "variables.proposal_refused": 500,
   raft: 200,
   "raft.committed": 500,
+  "sync.write_refused": 1,
+  "sync.model_overwritten": 1,
 } satisfies Partial<Record<EventName | NamespaceOf<EventName>, number>>;
 
 type NamespaceOf<Name> = Name extends `${infer Namespace}.${string}` ? Namespace : never;

@@ -40,10 +40,12 @@ import { PARTY_ROLE } from "./model/role.ts";
 import { ROUNDS_MACHINE } from "./model/rounds-machine.ts";
 import { roundsModule } from "./model/rounds-server.ts";
 import { syncTasksModule } from "./model/tasks.ts";
+import { listOffers } from "./offers.ts";
 import { ARRIVALS, arrivalsUsOf, type PrimitivesParameters, TASKS_PER_MINUTE } from "./parameters.ts";
 import { readBudget, readMachines } from "./readings.ts";
 import { safeguardsIn, summarizePrimitives } from "./summary.ts";
 import { en } from "./text/en.ts";
+import { outcome } from "./text/outcome.ts";
 
 const GOSSIP_US = 500_000;
 /** The first averages are close to the random initial model, and a server would take seconds to replace them. */
@@ -113,7 +115,9 @@ export const FEATURE: PlatformFeature<PrimitivesParameters> = {
     return cause && `the safeguard "${cause}" was switched off`;
   },
   actions: ACTIONS,
+  offers: listOffers,
   messages: en,
+  outcome,
   sample(nodes) {
     const { limit, spent } = readBudget(nodes);
     return { limit, spent };

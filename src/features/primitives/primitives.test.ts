@@ -1,7 +1,12 @@
 import { describe, expect, test } from "vitest";
+import { describeOutcome } from "../../analysis/faults/outcome.ts";
+import { incidentText } from "../../analysis/incident/cards.ts";
+import { readIncident } from "../../analysis/incident/read-incident.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
+import { giveInput } from "../../engine/world/give-input.ts";
+import { readOffers } from "../../pages/shared/view/offers.ts";
 import { readAgentStates, readStoredEvents } from "../../platform/cluster/index.ts";
 import { compareClocks } from "../../platform/foundation/shared-data/index.ts";
 import { CHECKER_OF } from "./checkers.ts";
@@ -42,6 +47,32 @@ describe("the lock", () => {
     const run = open(plan, SMALL);
     expect(at(run, 10).lock).toMatchObject({ refused: 0, overwrote: 1 });
     expect(expectedFailures(run)).toEqual([CHECKER_OF.fencing]);
+  });
+
+  test("the fault buttons pause the holder and switch fencing, and the cards tell what became of the write", () => {
+    const run = new Run(optionsFor("primitives", 1, {}));
+    const press = (title: string, untilS: number): string => {
+      const { lead, faults, cures } = readOffers(run);
+      giveInput(run.world, [lead, ...faults, ...cures].find((one) => one.title === title).action);
+      at(run, untilS);
+      return incidentText(readIncident(run));
+    };
+    at(run, 2);
+    expect(readOffers(run).lead.title).toBe("Pause the lock holder");
+    expect.soft(press("Pause the lock holder", 12)).toMatch(/late write of agent_\d+ was refused/);
+    press("Switch fencing off", 14);
+    expect.soft(press("Pause the lock holder", 24)).toMatch(/late write of agent_\d+ overwrote the model/);
+    press("Switch fencing on", 25);
+    expect(at(run, 25).switchedOff).toEqual([]);
+  });
+
+  test("a pause that is too short for another holder says that no write came late", () => {
+    const run = open("at 2 s: stall the lock holder by 1 ms", SMALL);
+    at(run, 6);
+    expect(describeOutcome(run, run.notes[0])).toMatchObject({
+      text: expect.stringMatching(/^No write came late/),
+      pending: false,
+    });
   });
 
   test("an earlier holder cannot write between a later holder's read and its write", () => {

@@ -1,4 +1,4 @@
-/** The four primitives as the page, the samples and `--summary` show them. Reading never changes a run. */
+/** The four primitives as the Event store, the samples and `--summary` show them. Reading never changes a run. */
 
 import { type Node, readObservations } from "../../engine/kernel/index.ts";
 import { processAt } from "../../engine/world/process-at.ts";

@@ -8,7 +8,6 @@ import type { Run } from "../../analysis/run/run.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openLivePage } from "../../dev/testkit/live-page.tsx";
 import { readClients } from "../../features/serving/read-clients.ts";
-import { readDriftedDigits } from "../../platform/cluster/index.ts";
 import { uiStore } from "../state/hooks.ts";
 
 /** What the world must show afterwards. `events` are those since the press, as name and data in one line. */
@@ -147,10 +146,10 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
     takesS: 1,
   },
   primitives: {
-    label: /^Change the handwriting$/,
-    effect: ({ run: { world } }) =>
-      expect(readDriftedDigits(world.nodes, world.parameters)).not.toHaveLength(0),
+    label: /^Pause the lock holder$/,
+    effect: logs(/^sync.write_refused/),
     atS: 2,
+    takesS: 9,
   },
   federated: {
     label: /^Poison 2 clients$/,

@@ -70,9 +70,9 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
   const hasMarks =
     showsTuning ||
     incident?.responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind));
-  const { crash, traffic, handwriting } = data.offers;
+  const { lead, crash, traffic, handwriting } = data.offers;
   const chosen = new Map(Object.entries({ crash, traffic, handwriting })).get(String(params["action"]));
-  const offer = chosen ?? (showsTuning ? (traffic ?? handwriting) : undefined) ?? crash;
+  const offer = chosen ?? (showsTuning ? (traffic ?? handwriting) : lead) ?? crash;
   const { title: label, action } = offer;
   const marks = hasMarks ? marksOf(data.picture, data.loop) : undefined;
   const speed = run.slowMotion ?? run.speed;

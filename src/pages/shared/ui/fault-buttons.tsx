@@ -29,7 +29,7 @@ interface FaultButtonsProps {
 export const FaultButtons = memo(function FaultButtons({
   offers,
   act,
-  lead,
+  lead = offers.lead,
   slowMotion,
 }: FaultButtonsProps): ReactNode {
   const { traffic, handwriting, kill, crash, isStarting } = offers;

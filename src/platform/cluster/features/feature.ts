@@ -8,6 +8,7 @@
 import type { Mfa, Module, Node, Term } from "../../../engine/kernel/index.ts";
 import type { ChildSpec } from "../../../engine/otp/index.ts";
 import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import type { Action } from "../../../engine/world/faults/action.ts";
 import type { ActionSpec } from "../../../engine/world/faults/action-spec.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
 import type { EventMessages, Messages } from "../../../engine/world/messages.ts";
@@ -35,6 +36,15 @@ import type { OwnTeamIn } from "../own-agents/team.ts";
 import type { OwnService } from "../readings/client-figures.ts";
 import type { LearningTask } from "../setup/task.ts";
 import type { FeatureSummary } from "./summary.ts";
+
+interface FeatureOffer {
+  readonly title: string;
+  readonly description: string;
+  /** Null while it has no target. */
+  readonly action: Action | null;
+  /** Whether it undoes an earlier action. */
+  readonly isCure?: boolean;
+}
 
 /** What is known of a run before its files are read. */
 export interface FeatureLayout<P = Parameters> {
@@ -160,6 +170,8 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   /** What Measure offers of it besides its charts, with ids that begin with its own. `given.measured` is its own measurement. */
   readonly results?: (nodes: readonly Node[], given: SummaryInput) => readonly RunResult[];
   readonly outcome?: Messages["outcome"];
+  /** Its entries among the fault buttons. The first is the primary button of the feature's own preset. */
+  readonly offers?: (nodes: readonly Node[]) => readonly FeatureOffer[];
   /** Kept for every second; `featureSample` reads it. */
   readonly sample?: (nodes: readonly Node[]) => unknown;
   /** What its rows on the Telemetry page need besides `sample`. It is also read between whole seconds, and is not exported. */
