@@ -28,11 +28,20 @@ test("the story: all well, then a cut that makes two opinions and moves the jobs
   await expect.poll(() => page.url()).toMatch(/sel=n4/);
 });
 
-test("axe finds nothing, and on a phone all nodes are listed, in both themes", async ({ page }) => {
+test("axe finds nothing, and on a phone all nodes fit, in both themes", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, 12, "&lens=cluster");
   await expect(standing(page)).toBeVisible();
   await expect(standing(page).getByRole("row", { name: /^n\d/ })).toHaveCount(5);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  const tooWide = await page
+    .locator(".topic-details table")
+    .evaluateAll((tables) =>
+      tables
+        .filter(
+          ({ offsetWidth, parentElement }: HTMLElement) => offsetWidth > (parentElement?.clientWidth ?? 0),
+        )
+        .map(({ textContent }) => textContent),
+    );
+  expect(tooWide).toEqual([]);
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
 });

@@ -28,7 +28,7 @@ function renderPage(over: Partial<PageProps<"cluster">> = {}) {
 }
 
 function cellsOf(table: string): readonly (readonly string[])[] {
-  const rows = screen.getByRole("grid", { name: table }).querySelectorAll("tbody tr");
+  const rows = screen.getByRole("region", { name: table }).querySelectorAll("tbody tr");
   return [...rows].map((row) => [...row.children].map((cell) => cell.textContent ?? ""));
 }
 
@@ -36,9 +36,15 @@ describe("the cluster page", () => {
   test("says who thinks what of whom, whom each follows, and who has which name", () => {
     renderPage();
     const beliefs = cellsOf("Leader and membership");
-    expect(beliefs[0].slice(2)).toEqual(["self", expect.stringMatching(/^alive/), "suspect (100%)"]);
+    expect(beliefs[0][2]).toBe("n3");
+    expect(cellsOf("Failure detectors")[0]).toEqual([
+      "n1",
+      "self",
+      expect.stringMatching(/^(alive|\d0%)$/),
+      "100%",
+    ]);
     expect(beliefs.map((row) => row[1])).toEqual(["self, term 4", "n1, term 4", "none, polling"]);
-    expect(cellsOf(clusterFixture().sections[0].title).map((row) => row[1])).toEqual(["n1", "–", "n3"]);
+    expect(cellsOf(clusterFixture().sections[0].title)[0].slice(1)).toEqual(["n1", "–", "n3"]);
     expect(screen.getByText("n1 and n2 doubt that n3 lives.")).toBeDefined();
   });
 
