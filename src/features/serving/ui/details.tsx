@@ -8,6 +8,7 @@ import {
   flagCell,
   formatCell,
   listActionForms,
+  type Panel,
   type PanelList,
   type Sections,
 } from "../../../web/parts/panel-types.ts";
@@ -37,7 +38,11 @@ export function declareDetails(props: ServingProps, baselines: TableBaselines | 
       ],
       declareBodies(props),
     ],
-    "Canary analysis and versions": () => [declareCanary(props), ...declareRegistry(assigns, baselines)],
+    "Canary analysis and versions": () => [
+      declareCanary(props),
+      declareTracks(assigns),
+      ...declareRegistry(assigns, baselines),
+    ],
     "Traffic and replicas": () => [declareReplicas(props)],
   };
 }
@@ -149,6 +154,17 @@ function declareCanary({ assigns, act }: ServingProps): CardPanel {
       empty: "No canary yet. An agent starts one when its model beats the stable version.",
     }),
   };
+}
+
+function declareTracks({ history: { timeS, errorPercent, p95Ms }, prediction }: ServingAssigns): Panel[] {
+  const hint =
+    prediction.inputs.classes.length === 0
+      ? "Absolute error, in % of the target's standard deviation"
+      : "Share of wrong predictions";
+  return [
+    { title: "Prediction error by track", hint, unit: "%", timeS, lines: errorPercent },
+    { title: "p95 response time by track", hint: "At the gateways", unit: "ms", timeS, lines: p95Ms },
+  ];
 }
 
 function declareRegistry(

@@ -14,7 +14,7 @@ function open(seed: number) {
   const after = (seconds: number, ...actions) => {
     for (const action of actions) giveInput(run.world, { target: "network", ...action });
     run.advance(run.world.nowUs + seconds * 1_000_000, Number.POSITIVE_INFINITY);
-    const { release, settings } = view.render(run, {}, {}).data;
+    const { release, settings, history } = view.render(run, {}, {}).data;
     const scene = createElement(ReleaseScene, {
       ...settings,
       release,
@@ -22,7 +22,7 @@ function open(seed: number) {
       failedPerSecond: 0,
     });
     const drawn = renderToStaticMarkup(scene).replace(/(<[^>]*>)+/g, "|");
-    return { release, drawn, step: nextStep(release), ...releaseOutcome(release, 60) };
+    return { release, history, drawn, step: nextStep(release), ...releaseOutcome(release, 60) };
   };
   return { run, after };
 }
@@ -76,6 +76,14 @@ test.each([1, 42])(
     expect(after(6).release.subject).toMatchObject({ status: "archived", percents: [100, 75] });
   },
 );
+
+test("the charts by track show that a slow canary is slow, and the stable version is not", () => {
+  const { after } = open(4);
+  after(5);
+  const { p95Ms } = after(4, { kind: "deploy_model", flaw: "slow" }).history;
+  expect(Math.max(...p95Ms.Canary)).toBeGreaterThan(200);
+  expect(Math.max(...p95Ms.Stable.slice(0, 5))).toBeLessThan(200);
+});
 
 test("a change of the split during a canary shows in the sentence, the picture and the chart", () => {
   const { after } = open(4);

@@ -1,8 +1,15 @@
 /** Reads the registry, the traffic, the replicas and the user's last request into what the page shows. */
 
+import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { memberNodes, type RequestFigures, readServerState } from "../../../platform/cluster/index.ts";
+import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
+import {
+  featureSample,
+  memberNodes,
+  type RequestFigures,
+  readServerState,
+} from "../../../platform/cluster/index.ts";
 import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
 import type { ServingParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
@@ -15,11 +22,21 @@ import type { RegistryServer } from "../model/registry-server.ts";
 import type { Replica } from "../model/replica.ts";
 import { SCORED_MAX } from "../model/sequential-test.ts";
 import { readClient } from "../read-clients.ts";
-import { readAll, readExchanges, readRegistry, readSources, type SourceReading } from "../readings.ts";
+import {
+  readAll,
+  readExchanges,
+  readRegistry,
+  readSources,
+  type ServingSample,
+  type SourceReading,
+  type TrackSample,
+} from "../readings.ts";
 import { readRequestFigures } from "../request-figures.ts";
 import { type ExchangeAssigns, showExchange } from "./exchange.ts";
 import { createPredictionReading, type PredictionAssigns } from "./prediction.ts";
 import { createReleaseReading, type Release } from "./release.ts";
+
+type Lines = Readonly<Record<"Stable" | "Canary", readonly (number | null)[]>>;
 
 export type VersionRow = Omit<VersionRecord, "measured">;
 
@@ -66,6 +83,12 @@ export interface ServingAssigns {
   readonly refusal: string | null;
   readonly replicas: readonly ReplicaRow[];
   readonly lastSecond: RequestFigures;
+  /** What the gateways measured of each track, second by second. */
+  readonly history: {
+    readonly timeS: readonly number[];
+    readonly errorPercent: Lines;
+    readonly p95Ms: Lines;
+  };
 }
 
 declare module "../../../host/assigns/views.ts" {
@@ -113,9 +136,24 @@ export function createServingView(): LiveView<"serving"> {
           memberNodes(nodes).map((node) => replicaRow(nodes, node, track, registry)),
         ),
         lastSecond: readRequestFigures(run.world),
+        history: readHistory(run),
       };
       return { data };
     },
+  };
+}
+
+function readHistory(run: Run): ServingAssigns["history"] {
+  const shown = shownSamples(run.samples);
+  const samples = shown.map(({ custom }) => featureSample<ServingSample>(custom, manifest.id));
+  const byTrack = (pick: (sample: TrackSample) => number | null): Lines => ({
+    Stable: samples.map(({ stable }) => pick(stable)),
+    Canary: samples.map(({ canary }) => pick(canary)),
+  });
+  return {
+    timeS: timeOf(shown),
+    errorPercent: byTrack(({ error }) => error && Math.round(100 * error)),
+    p95Ms: byTrack(({ p95Ms }) => p95Ms),
   };
 }
 
