@@ -23,7 +23,7 @@ export function declareDetails(
           selected: devices.find(({ node }) => node === selection)?.agent,
           onSelect: (row) => select(row.node),
           columns: {
-            Device: (row) => row.agent,
+            Agent: (row) => `${row.agent} on ${row.node}`,
             "Can train": (row) => describeLack(row.trainingLacks),
             "Can vote": (row) =>
               row.link === "offline" || row.link === "reconnecting"

@@ -10,7 +10,8 @@ import {
   type Sections,
 } from "../../../web/parts/panel-types.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
-import { formatDuration, formatTime } from "../../../web/widgets/format.ts";
+import { formatDuration } from "../../../web/widgets/format.ts";
+import { secondsText } from "../../../web/widgets/words.ts";
 import { manifestsOf } from "../manifests.ts";
 import type { OperationRow, PodsData } from "../view/pods-view.ts";
 
@@ -50,7 +51,7 @@ function declareOperations({ operations }: PodsData): CardPanel {
       columns: {
         Operation: (row) => `${row.kind} with ${row.safeguard}`,
         "Raft quorum": (row) => flagCell(describeQuorum(row), row.quorumLostUs > 0),
-        Started: (row) => formatCell(row.startedUs, formatTime),
+        Started: (row) => formatCell(row.startedUs, secondsText),
         ...(operations[0]?.failedRequests !== undefined && {
           "Requests lost": (row: OperationRow) => row.failedRequests ?? null,
         }),
