@@ -56,8 +56,7 @@ export const CAPTIONS = {
       : "Each agent judges the same measurements by its own interest.",
   rewind: () => "Telemetry has recorded everything. Rewind to the worst second.",
   past: () => "Every process, queue and model is exactly as it was.",
-  day: () =>
-    "Would one fixed size do? Here is a whole day. The agents must find the green sizes, which work.",
+  day: () => "Would one fixed size do? Here is a whole day. Green marks the sizes that work.",
   end: () =>
-    "Drag the blue line to race them. The machines were simulated; the learning and the votes were real.",
+    "Drag the blue line to race the agents. The machines were simulated; the learning and the votes were real.",
 } as const satisfies Readonly<Record<string, (facts: Facts) => string>>;
