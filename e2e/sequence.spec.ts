@@ -24,7 +24,7 @@ test("a link to Space-time opens it, rows are ordered against the selected one, 
   await expect.poll(() => page.url()).toMatch(/sel=n\d(%23|#)\d+/);
   await expect(rows(page).filter({ hasText: ", concurrent" }).first()).toBeAttached();
   await rows(page).filter({ hasText: ", before" }).last().press("Shift+Enter");
-  await expect(panel).toContainText(/happened after n\d#\d+, (via|on the same)/);
+  await expect(panel).toContainText(/happened after the second, (via|on the same)/);
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
   const run = await waitForRun(page, (now) => now.hashAtUs === 3_000_000);
   expect(run.hash).toBe(headless("run", "raft-basics", "--seed", "42", "--until", "3s")["hash"]);

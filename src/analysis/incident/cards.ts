@@ -120,9 +120,9 @@ function responseCard(incident: Incident): IncidentCard {
   return card("response", [...training, ...told.map(([first]) => first)]);
 }
 
-function idleSentence({ cause, status, impact }: Incident): string {
+function idleSentence({ cause, cure, status, impact }: Incident): string {
   if (cause.kind === "trial") return "The agents stopped that trial.";
-  if ((status === "ongoing" && !impact?.later) || status === "pending")
+  if (!cure && ((status === "ongoing" && !impact?.later) || status === "pending"))
     return "The cluster has not responded yet.";
   return cause.kind !== "action" ||
     cause.retunes !== null ||

@@ -36,6 +36,9 @@ export function sliderProps(
 ): HTMLAttributes<Element> & { readonly onKeyDown: (event: KeyboardEvent) => void } {
   const { stops, shareOf, shareUnder = shareAlongTrack } = axis;
   const index = stops.indexOf(nearestStop(axis, shareOf(value)));
+  // A choice is counted by its place.
+  const toNumber = (at: number): number =>
+    stops.every((one) => typeof one === "number") ? Number(stops[at]) : at;
   const drag = (event: PointerEvent): void => {
     const { currentTarget, pointerId, type, button } = event;
     if (type === "pointerdown" && button === 0) currentTarget.setPointerCapture(pointerId);
@@ -45,9 +48,9 @@ export function sliderProps(
     role: "slider",
     tabIndex: 0,
     "aria-label": label,
-    "aria-valuemin": 0,
-    "aria-valuemax": stops.length - 1,
-    "aria-valuenow": index,
+    "aria-valuemin": toNumber(0),
+    "aria-valuemax": toNumber(stops.length - 1),
+    "aria-valuenow": toNumber(index),
     "aria-valuetext": placeText([value]),
     onPointerDown: drag,
     onPointerMove: drag,

@@ -115,22 +115,21 @@ function Toolbar({ assigns: { mode, page, pages }, hasLocal, push }: ToolbarProp
 }
 
 function Selected(selected: SelectedEvent): ReactNode {
-  const { id, atUs, before, after, concurrent, clock, other } = selected;
+  const { atUs, before, after, concurrent, clock, other } = selected;
   return (
     <>
       <p>
-        <b>{id}</b>
-        {` at ${formatTime(atUs)}: ${counted(before, "event")} before, ${formatCount(after)} after, ${formatCount(concurrent)} concurrent. `}
-        {other === null ? "Shift-click a second row." : <b>{describePair(id, other)}</b>}
+        {`The event at ${formatTime(atUs)}: ${counted(before, "event")} before, ${formatCount(after)} after, ${formatCount(concurrent)} concurrent. `}
+        {other === null ? "Shift-click a second row." : <b>{describePair(other)}</b>}
       </p>
       <p className="hint">{`Vector clock: ${clock.map((entry) => entry.join("\u00a0")).join(", ")}`}</p>
     </>
   );
 }
 
-function describePair(id: string, other: NonNullable<SelectedEvent["other"]>): string {
+function describePair(other: NonNullable<SelectedEvent["other"]>): string {
   if (other.relation === "concurrent")
-    return `${id} and ${other.id} are concurrent: neither could have influenced the other.`;
+    return "The two are concurrent: neither could have influenced the other.";
   const path = other.messages === 0 ? "on the same lifeline" : `via ${counted(other.messages, "message")}`;
-  return `${id} happened ${other.relation} ${other.id}, ${path}.`;
+  return `It happened ${other.relation} the second, ${path}.`;
 }

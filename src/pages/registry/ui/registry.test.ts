@@ -114,6 +114,17 @@ test("a name is on its holder's node, and a restart's gap reads differently from
   expect(nodes.reduce((sum, { names, moreCount }) => sum + names.length + moreCount, 0)).toBe(matchCount);
 });
 
+test("an agent that has moved is never shown by its local name, which has other gaps", SLOW, () => {
+  const run = platform({ agentsPerNode: 2 });
+  give(run, { kind: "crash_node", target: "n2" }, 5);
+  give(run, { kind: "restart_node", target: "n2" }, 3);
+  const { neighbours } = read(run).chosen;
+  expect(neighbours.length).toBeGreaterThan(1);
+  expect(neighbours.filter(({ id, label }) => /^agent_\d/.test(label) && id !== `agents/${label}`)).toEqual(
+    [],
+  );
+});
+
 test("beside the chosen name stand others of its node, and first those with the longest gap", SLOW, () => {
   const run = platform();
   const { chosen } = read(run);

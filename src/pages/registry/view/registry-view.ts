@@ -256,7 +256,10 @@ function listNeighbours(
     return end === undefined ? -1 : (holdings[place + 1]?.start.atUs ?? run.world.nowUs) - end.atUs;
   };
   const labels = new Set([chosen.label]);
+  // An agent also has a local name on each node that has run it, whose gaps differ from those on its tile.
+  const clusterWide = new Set(all.flatMap(({ isClusterWide, label }) => (isClusterWide ? label : [])));
   return all
+    .filter((name) => name.isClusterWide || !clusterWide.has(name.label))
     .filter((name) => !isTakenInTurn(name) && !isOfRuntime(name))
     .filter(({ holdings }) => holdings.some(({ pid }) => nodeName(pid.node) === node))
     .map((name) => ({ name, gapUs: measureGapUs(name) }))

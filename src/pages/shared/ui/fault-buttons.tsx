@@ -39,7 +39,11 @@ export const FaultButtons = memo(function FaultButtons({
   const cures = [...offers.cures, ...second.filter(({ isReverse }) => isReverse)];
   // One button restarts nodes already, so the restarts of further nodes stay in the menu.
   const cure = cures.find((one) => one === crash || one.action?.kind !== crash.action?.kind);
-  const repairs = cures.filter((one) => one !== cure);
+  // Users look for a cure where they began the fault, so the menu has them all.
+  const repairs = [
+    ...offers.cures,
+    ...[traffic, handwriting, crash].flatMap((one) => (one?.isReverse ? one : [])),
+  ];
   const faults = [...second.filter(({ isReverse }) => !isReverse), ...offers.faults];
   const primary = lead ?? cure ?? (crash.isReverse ? crash : (change ?? crash));
   return (
