@@ -15,8 +15,6 @@ import { type LiveView, numberParam, textParam, type ViewParams } from "../../..
 import { chooseLifelines, type Lifelines, readNewestEvents } from "./newest-events.ts";
 
 const EVENTS_MAX = 10_000;
-/** A playing run is read again several times a second, and nobody compares its events. */
-const EVENTS_MAX_PLAYING = 2_000;
 const PAGE_ROWS = 100;
 const TEXT_LENGTH_MAX = 72;
 const [ROOM_USUAL, PROCESSES_MIN, PROCESSES_MAX] = [10, 4, 24];
@@ -38,16 +36,16 @@ interface History extends Lifelines {
 }
 
 export function createSequenceView(): LiveView<"sequence"> {
-  return { name: "sequence", render: (run, { playing }, params) => readSequence(run, playing, params) };
+  return { name: "sequence", render: (run, _driving, params) => readSequence(run, params) };
 }
 
-function readSequence(run: Run, isPlaying: boolean, params: ViewParams): SequenceAssigns {
+function readSequence(run: Run, params: ViewParams): SequenceAssigns {
   const { nodes, nowUs } = run.world;
   const mode =
     (params["mode"] ?? (nodes.length > 1 ? "nodes" : "processes")) === "nodes" ? "nodes" : "processes";
   const room = Math.floor(numberParam(params, "room", ROOM_USUAL)) - nodes.length;
   const processes = mode === "nodes" ? 0 : Math.min(PROCESSES_MAX, Math.max(PROCESSES_MIN, room));
-  const events = readNewestEvents(nodes, isPlaying ? EVENTS_MAX_PLAYING : EVENTS_MAX);
+  const events = readNewestEvents(nodes, EVENTS_MAX);
   const history = readHistory(
     run,
     events,
