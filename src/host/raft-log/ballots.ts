@@ -216,10 +216,13 @@ function silence(run: Run, asked: Asked, later: readonly Said[], voter: number):
 
 /** A voter's present state says nothing about an earlier election, so this reads only what was recorded then. */
 function explainMissedRequest({ faults }: Run, { atUs, candidate }: Asked, voter: number): string {
-  for (const { effect, nodes, fromUs, toUs } of faults) {
+  for (const { effect, nodes, links, fromUs, toUs } of faults) {
     if (fromUs > atUs || (toUs ?? atUs) < atUs) continue;
     const [hasVoter, hasCandidate] = [voter, candidate].map((node) => nodes.includes(nodeName(node)));
     if (effect === "partition" && hasVoter !== hasCandidate) return "the link was cut";
+    const isTheirLink = (ends: readonly string[]): boolean =>
+      ends.includes(nodeName(voter)) && ends.includes(nodeName(candidate));
+    if (effect === "cut" && links.some(isTheirLink)) return "the link was cut";
     if (effect === "crash" && hasVoter) return "it was down";
     if (effect === "pause" && hasVoter) return "it was paused";
   }

@@ -39,9 +39,6 @@ export interface ProgressReading {
   readonly mode?: "probe" | "replicate" | "snapshot";
   readonly isPaused?: boolean;
   readonly inFlight?: readonly number[];
-  /** On the leader's clock: when the follower last replied, and when the request for that reply was sent. −1 if never. */
-  readonly heardUs?: number;
-  readonly followedUs?: number;
 }
 
 interface LogReading {
@@ -55,8 +52,6 @@ export interface RaftReading {
     readonly members: readonly number[];
     readonly heartbeatUs: number;
     readonly electionTimeoutMinUs: number;
-    /** Whether a leader that hears no quorum steps down by itself. */
-    readonly checkQuorum?: boolean;
   };
   readonly durable: {
     readonly term: number;

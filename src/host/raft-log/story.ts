@@ -32,23 +32,23 @@ export function termsOf(context: Context): ConsensusTerm[] {
   });
 }
 
-/** A leadership ends at the earliest of: stepping down, an input that stops the node, and the start of the next leaderless gap. */
+/** A leadership ends at the earliest of: stepping down, a fault that stops the node, and the start of the next leaderless gap. */
 function endOf({ run, lanes }: Context, attempt: Attempt, next: Attempt | undefined): number | null {
   const { leader, term, electedUs, untilUs } = attempt;
   const lane = leader === null ? undefined : lanes[leader];
   if (lane?.raft?.role.kind === "leader" && lane.term === term && !lane.node.paused) return null;
-  const stopped = run.notes.find(
-    ({ record }) =>
-      record.atUs > (electedUs ?? 0) &&
-      STOPS.includes(record.action.kind) &&
-      record.action.target === lane?.node.name,
+  // A leader outlasts a pause that ends before its successor's election.
+  const stopped = run.faults.find(
+    ({ effect, nodes, fromUs, toUs }) =>
+      fromUs > (electedUs ?? 0) &&
+      nodes.includes(lane?.node.name ?? "") &&
+      (effect === "crash" ||
+        (effect === "pause" && (toUs === null || toUs >= (next?.startedUs ?? Infinity)))),
   );
-  const ends = [untilUs, stopped?.record.atUs, next?.electedUs && next.electedUs - (next.waitedUs ?? 0)];
+  const ends = [untilUs, stopped?.fromUs, next?.electedUs && next.electedUs - (next.waitedUs ?? 0)];
   const known = ends.filter((us) => typeof us === "number");
   return known.length === 0 ? null : Math.max(electedUs ?? 0, Math.min(...known));
 }
-
-const STOPS: readonly string[] = ["crash_node", "pause_node"];
 
 /** The election of `term`, or the newest if there was none in that term. */
 export function readElection(

@@ -92,3 +92,47 @@ test("a crashed server is listed as its disk has it", () => {
   expect(read(run).servers[0]).toMatchObject({ role: "unknown", term: 1 });
   expect(read(run, { to: 1 }).entries[0]?.holders).toContain("n1");
 });
+
+test("a voter behind a single cut link is said to be so", () => {
+  const run = cluster(1);
+  const [{ leader }] = read(run).terms;
+  const [candidate, voter] = read(run).servers.flatMap(({ name }) => (name === leader ? [] : name));
+  giveInput(run.world, { kind: "cut_link", target: `${candidate}-${voter}` });
+  pass(run, 0.01);
+  giveInput(run.world, { kind: "transfer_leadership", target: candidate });
+  pass(run, 0.5);
+  const { winner, rounds } = read(run).election;
+  expect(winner).toBe(candidate);
+  expect(rounds.at(-1)?.ballots.find(({ from }) => from === voter)?.why).toBe("the link was cut");
+});
+
+test("the entries of a server that was left behind are judged also after the others have compacted theirs", () => {
+  const run = openRun("registers", 3, { checks: false });
+  pass(run, 2);
+  const old = read(run).servers.find(({ role }) => role === "leader")?.name;
+  const serverOf = () => read(run).servers.find(({ name }) => name === old) ?? expect.unreachable();
+  giveInput(run.world, { kind: "partition", target: "network", group: [old] });
+  pass(run, 10);
+  const { commitIndex, lastIndex } = serverOf();
+  expect(lastIndex).toBeGreaterThan(commitIndex);
+  const { entries } = read(run, { to: lastIndex });
+  const open = entries.filter(({ index }) => index > commitIndex);
+  expect(
+    open.filter(({ index }) => index === lastIndex),
+    "the others have compacted it",
+  ).toHaveLength(1);
+  expect(open.filter(({ isCommitted, isConflicting }) => isCommitted === isConflicting)).toEqual([]);
+});
+
+test("a term ends with its leader's crash, and not with a short pause before it", () => {
+  const run = cluster(1);
+  const [{ leader }] = read(run).terms;
+  for (const kind of ["pause_node", "resume_node"]) {
+    giveInput(run.world, { kind, target: leader });
+    pass(run, 0.01);
+  }
+  pass(run, 0.5);
+  giveInput(run.world, { kind: "crash_node", target: leader });
+  pass(run, 0.01);
+  expect(read(run).terms).toMatchObject([{ leader, untilUs: run.notes.at(-1)?.record.atUs }]);
+});

@@ -8,19 +8,23 @@ import { configurationText } from "../../../host/raft-log/messages.ts";
 import { type EntryReading, type Lane, membershipOf } from "../../../host/raft-log/reading.ts";
 import { readElection, type SettledElection, termsOf } from "../../../host/raft-log/story.ts";
 import { LISTED_ENTRIES, type ListedEntry, type ListedServer, type LogLists } from "./consensus-assigns.ts";
+import { termAt } from "./consensus-columns.ts";
 import { entryText } from "./entry-text.ts";
 
 /** Servers can have different entries at one index. That of the highest term comes first. */
-function listEntriesAt({ lanes, reference, history }: Context, index: number): readonly ListedEntry[] {
+function listEntriesAt(context: Context, index: number): readonly ListedEntry[] {
+  const { lanes, history, committed } = context;
+  // A server that is down or cut off does not learn what became of its entries, and the others may have compacted theirs.
+  const leadersTerm = termAt(context, index);
   const byTerm = new Map<number, EntryReading>();
   for (const entry of lanes.map((lane) => lane.entryAt(index))) if (entry) byTerm.set(entry.term, entry);
   return [...byTerm.values()]
     .sort((a, b) => b.term - a.term)
     .map((entry) => {
       const { term } = entry;
-      const leaders = reference?.entryAt(index)?.term ?? term;
       const holders = lanes.filter((lane) => lane.entryAt(index)?.term === term);
-      const isCommitted = holders.some((lane) => lane.commitIndex >= index);
+      const isCommitted =
+        (index <= committed && term === leadersTerm) || holders.some((lane) => lane.commitIndex >= index);
       return {
         ...{ index, term, isCommitted },
         text: entryText(entry),
@@ -28,7 +32,7 @@ function listEntriesAt({ lanes, reference, history }: Context, index: number): r
           holders.includes(lane) || (isCommitted && lane.baseIndex >= index) ? lane.node.name : [],
         ),
         committedUs: isCommitted ? committedUsOf(history, index) : null,
-        isConflicting: !isCommitted && leaders !== term,
+        isConflicting: !isCommitted && (leadersTerm ?? term) !== term,
       };
     });
 }
