@@ -4,6 +4,7 @@ import { field } from "../narration/facts.ts";
 import { type Answer, answersTo } from "../narration/request-tracking.ts";
 import type { InputNote } from "./input-note.ts";
 import { isScripted } from "./input-note.ts";
+import { type InputOutcome, outcomesOf } from "./input-outcomes.ts";
 import type { Run } from "./run.ts";
 
 /** The input that asked for the proposal which this event opens or refuses; undefined for an agent's own. */
@@ -26,6 +27,28 @@ export function isYourProposal(run: Run, id: string): boolean {
   const isOutside = opened === undefined || field(opened, "proposer") === "person";
   const untilUs = opened?.atUs ?? run.world.nowUs;
   return isOutside && run.notes.some((note) => note.record.atUs <= untilUs && !isScripted(run.world, note));
+}
+
+interface OpenedProposal {
+  readonly by: string;
+  readonly changes: readonly { readonly variable: string }[];
+  readonly openedUs: number | null;
+}
+
+/** The user's newest request for a proposal, with the proposal that it has opened, if any. */
+export function findYourRequest<P extends OpenedProposal>(
+  run: Run,
+  proposals: readonly P[],
+): { readonly input: InputOutcome; readonly opened: P | undefined } | undefined {
+  const input = outcomesOf(run).findLast(
+    (one) => one.action.kind === "propose" && !isScripted(run.world, one),
+  );
+  if (input === undefined) return undefined;
+  const opened = proposals.findLast(
+    ({ by, changes, openedUs }) =>
+      by === "user" && changes[0]?.variable === input.action.target && (openedUs ?? 0) >= input.atUs,
+  );
+  return { input, opened };
 }
 
 /** The proposal with "the script" as its author, where it came from outside the cluster but not from the user. */

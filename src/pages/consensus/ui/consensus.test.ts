@@ -106,6 +106,15 @@ test.each([1, 42])("the cards follow the visitor's proposal through a cut-off le
   expect(told(run)).toMatch(new RegExp(`overwritten. ${sentence}$`));
 });
 
+test("a proposal that the app has planned is not told as the visitor's", SLOW, () => {
+  const run = platform(42);
+  for (const { atUs, action } of cutAction(read(run)).inputs)
+    run.world.schedule({ atUs: run.world.nowUs + 1 + atUs, action: { ...action, scripted: true } });
+  pass(run, 0.05);
+  expect(run.notes.map(({ record }) => record.action.kind)).toContain("propose");
+  expect(read(run).own).toBeNull();
+});
+
 test("the story outlasts compaction, and tells a follower's crash from a lost majority", SLOW, () => {
   const run = openRun("registers", 3, { checks: false });
   pass(run, 2);

@@ -1,6 +1,6 @@
 /** What has become of the visitor's newest proposal, which the buttons of the Consensus page make too. */
 
-import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
+import { findYourRequest } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { readProposals } from "../../../platform/cluster/index.ts";
 import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
@@ -16,17 +16,10 @@ export function readOwnProposal(
   proposals: readonly Proposal[],
   story: LogStory | null,
 ): OwnProposal | null {
-  const scripted = run.world.scenario.script?.length ?? 0;
-  const input = outcomesOf(run).findLast(
-    ({ number, action }) => number > scripted && action.kind === "propose",
-  );
+  const { input, opened } = findYourRequest(run, readProposals(run.world.nodes)) ?? {};
   if (input === undefined) return null;
   const isOfStory = story !== null && input.atUs >= story.atUs - BEFORE_FAULT_US;
   if ("reason" in input) return isOfStory ? { state: "refused", reason: input.reason } : null;
-  const opened = readProposals(run.world.nodes).findLast(
-    ({ by, changes, openedUs }) =>
-      by === "user" && changes[0]?.variable === input.action.target && (openedUs ?? 0) >= input.atUs,
-  );
   const proposal = proposals.find(({ id }) => id === opened?.id);
   if (proposal === undefined) return input.status === "pending" ? { state: "waiting" } : null;
   if (!isOfStory) return null;
