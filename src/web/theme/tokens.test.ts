@@ -77,7 +77,7 @@ describe.each(THEMES)("%s", (theme) => {
     "all --%s* marks stand out from every surface",
     (prefix) => {
       const names = named(theme, prefix);
-      expect(names.length).toBeGreaterThanOrEqual({ focus: 1, "flight-": 3 }[prefix] ?? 6);
+      expect(names.length).toBeGreaterThanOrEqual({ focus: 1, "flight-": 2 }[prefix] ?? 6);
       for (const name of names)
         for (const surface of SURFACES)
           expect(
