@@ -9,9 +9,9 @@ export const TABS: readonly PageEntry[] = [
     needs: ["variables"],
     hint: "A variable over time: what the agents tried and chose, and whether a fixed value does as well",
     keywords: [
+      "trials",
       "variables",
       "optimisation",
-      "trials",
       "propose",
       "force",
       "freeze",
