@@ -4,6 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, type Page } from "playwright/test";
+import { migratePageId } from "../src/analysis/retired-pages.ts";
 import { FORMER_LESSONS } from "../src/teaching/course/model/former-lessons.ts";
 import { type Item, itemOf } from "../src/web/saved/items.ts";
 import { chooseFromMenu, openCodeEditor, openQuiz, openTool } from "./frame.ts";
@@ -18,6 +19,7 @@ interface ReleasedLink {
     readonly scenario: string;
     readonly seed: number;
     readonly nowUs: number;
+    readonly lens: string;
     readonly lesson: { readonly id: string; readonly guesses: object } | null;
     readonly lensRailVisible: boolean;
     readonly texts: readonly string[];
@@ -162,13 +164,18 @@ async function expectView(page: Page, { view, search, roadmapStep }: ReleasedLin
 
 /** The first slide is open already. Only the last one carries code of the user's. */
 async function expectSlides(page: Page, { slides = [] }: ReleasedLink): Promise<void> {
-  for (const [index, { caption, code, ...run }] of slides.entries()) {
+  for (const [index, { caption, code, lens, ...run }] of slides.entries()) {
     if (index > 0) await page.keyboard.press("PageDown");
     if (index === slides.length - 1)
       await page.getByRole("button", { name: worded("Run this code") }).click();
     await expect
       .poll(() => readShown(page))
-      .toMatchObject({ ...run, parameters: code === undefined ? {} : { code }, problems: [] });
+      .toMatchObject({
+        ...run,
+        lens: migratePageId(lens),
+        parameters: code === undefined ? {} : { code },
+        problems: [],
+      });
     await expect(page.getByText(caption).first()).toBeVisible();
   }
 }
@@ -220,7 +227,10 @@ for (const release of RELEASES)
     test(`a link of ${release} opens: ${name}`, { tag: index === 0 ? "@gate" : [] }, async ({ page }) => {
       test.slow(released.scores !== undefined);
       const { leader: _leader, term: _term, outcome: _outcome, notices: _notices, ...promised } = mustShow;
-      const { lensRailVisible, texts, lesson, ...state } = promised;
+      const { lensRailVisible, texts, lesson, ...state } = {
+        ...promised,
+        lens: migratePageId(promised.lens),
+      };
       if (lesson) {
         await page.goto(`./${link}`);
         await expectSectionOf(page, lesson.id);

@@ -86,20 +86,23 @@ test("supervision, processes and events are lists already: arrows move, Enter op
   await press(page, "ArrowDown", "ArrowDown", "Enter");
   await opened(page, /<n\d\.\d+>/);
   await enter(page, "6");
+  await tabTo(page, page.getByRole("combobox", { name: "Source of events" }));
+  await press(page, "ArrowDown");
   await tabTo(page, page.getByRole("grid", { name: "Events, newest first" }));
   await press(page, "ArrowDown", "Enter");
   await expect(page.getByRole("complementary", { name: "Why it happened" })).toBeVisible();
 });
 
-test("variables are read at a moment, and telemetry's charts by samples and as a table", async ({ page }) => {
+test("telemetry's rows are read at a moment, and its charts by samples and as a table", async ({ page }) => {
   await openAtRest(page, "learning-cluster", 6);
-  await enter(page, "4");
+  await enter(page, "5");
   const moment = page.getByRole("slider", { name: "Moment to read" });
   await tabTo(page, moment);
   await press(page, "ArrowLeft");
-  await expect(moment).toHaveAttribute("aria-valuetext", /^At 5\.0\ss: .*learning_rate \d/);
+  await expect(moment).toHaveAttribute("aria-valuetext", /^At 5\.0\ss, all nodes were up/);
   await press(page, "ArrowRight");
-  await expect(moment).toHaveAttribute("aria-valuetext", /^At 6\.0\ss: validation accuracy \d/);
+  await expect(moment).toHaveAttribute("aria-valuetext", /^At 6\.0\ss, all nodes were up/);
+  await openAtRest(page, "consensus-five", 6);
   await enter(page, "5");
   await readChart(page);
 });

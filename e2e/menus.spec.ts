@@ -54,7 +54,7 @@ test("released links to a list of Events, its key, and links without navigation 
   await expect(page.getByRole("main").getByRole("list", { name: /^Narration so far/ })).toContainText(
     "leader",
   );
-  await goTo(page, "Cluster");
+  await goTo(page, "Telemetry");
   await page.keyboard.press("6");
   await expect(page.getByRole("region", { name: "Key events over time" })).toBeVisible();
 

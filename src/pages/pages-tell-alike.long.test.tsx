@@ -53,7 +53,8 @@ test("pages without cards state the present harm and lost nodes, each once", asy
   expect(textOf(".incident-line")).toBe("");
   await session.act({ kind: "force", target: "inference_batch_size", value: 32 });
   await seek(10_000_000);
-  expect(textOf("main")).not.toContain("You forced");
+  // The introduction hides the shell's headline, which has the command's outcome.
+  expect(textOf(".agents")).toMatch(/^(?!.*You forced).*agents learn/);
 
   await session.act({ kind: "set_inference_load", target: "network", requests: 1_000 });
   await seek(12_500_000);

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { migratePageId } from "../../analysis/retired-pages.ts";
 import { CHAPTERS } from "../../catalog/chapters.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { RELEASES, readReleased, releasedPath } from "../../dev/testkit/released.ts";
@@ -28,7 +29,8 @@ const parse = (link) =>
 describe.each(RELEASES)("a link of release %s", (release) => {
   it.each(readReleased(release, "links.json"))("$name", ({ link, mustShow }) => {
     const { address, problems } = parse(link);
-    const { scenario, seed, lens, selection, inputs, lesson, parameters: set = {} } = mustShow;
+    const { scenario, seed, selection, inputs, lesson, parameters: set = {} } = mustShow;
+    const lens = migratePageId(mustShow.lens);
     expect(problems).toEqual([]);
     expect(address.course?.lesson?.id).toBe(lesson?.id);
     if (lesson !== null) {

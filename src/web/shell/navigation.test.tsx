@@ -69,5 +69,5 @@ test("a phone shows four pages, among them the open one, and More", () => {
   window.happyDOM.setViewport({ width: 390 });
   uiStore.setState({ lens: "events" });
   show("platform");
-  expect(pages()).toEqual(["Overview", "Telemetry", "Decisions", "Events", "More"]);
+  expect(pages()).toEqual(["Overview", "Tuning", "Telemetry", "Events", "More"]);
 });

@@ -14,7 +14,7 @@ import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import { summarizeServing } from "../readings.ts";
 
 const PAGES =
-  "overview coordination variables agents cluster supervision processes consensus events serving services alerts telemetry".split(
+  "overview coordination tuning agents cluster supervision processes decision-log events serving services alerts telemetry".split(
     " ",
   );
 

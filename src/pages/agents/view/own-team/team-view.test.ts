@@ -70,7 +70,7 @@ describe("traders in a partition", () => {
     expect(before?.arrows[0]?.text).toMatch(/^\{:coins, \d+\}$/);
     expect(during?.messages.lost).toBeGreaterThan(0);
     expect(during?.arrows.some(({ isLost }) => isLost)).toBe(true);
-    expect(after?.faults).toEqual([{ label: "partition", fromUs: 3_500_000, toUs: 8_000_000 }]);
+    expect(after?.faults).toMatchObject([{ label: "n4, n5 cut off", fromUs: 3_500_000, toUs: 8_000_000 }]);
   });
 
   test("the rows, the chart and the export have the same coins", async () => {
@@ -85,7 +85,7 @@ describe("traders in a partition", () => {
 
   test("no view and no export mentions digits, training or accuracy", async () => {
     const views =
-      "run team inspector telemetry services alerts coordination variables cluster stage supervision processes ownership decision-log events".split(
+      "run team inspector telemetry services alerts coordination tuning cluster stage supervision processes ownership decision-log events".split(
         " ",
       ) as ViewName[];
     await loadViewExtensions({ scenario: "platform", features: run.world.scenario.features });
