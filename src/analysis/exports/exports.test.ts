@@ -394,7 +394,7 @@ describe("replay page", () => {
     const places = [`<p class="outcome">${outcome}`, 'id="story"', 'id="slider"', "<details><summary>Seed"];
     const found = [...places, 'class="figures"'].map((part) => text.indexOf(part));
     expect(found).toEqual(found.filter((at) => at >= 0).sort((a, b) => a - b));
-    expect(outcome).toMatch(/^You restarted n3\. All 5 nodes agree again/);
+    expect(outcome).toMatch(new RegExp(`^You restarted ${crashed}\\. All 5 nodes agree again`));
     expect(story.length).toBeLessThanOrEqual(8);
     expect(story.map((moment) => moment.text).join("\n")).toMatch(
       new RegExp(`^Input: crash node ${crashed}.*became the leader.*Input: restart node ${crashed}`, "s"),

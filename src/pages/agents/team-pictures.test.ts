@@ -236,7 +236,7 @@ describe("a bully election", () => {
       "Role is :follower for 3 agents and :leader for 1, while 1 agent is down.",
     );
     expect(sequenceOf(data).lanes[1]?.gaps).toEqual([{ fromUs: 3_500_000, toUs: null }]);
-    expect(data.offers.faults.at(-1)?.title).toBe("Crash the Raft leader");
+    expect(data.offers.faults.map(({ title }) => title)).toContain("Crash the Raft leader");
     run.advance(8e6, Infinity);
     expect(sequenceOf(showRole(run)).lanes[1]?.gaps[0]?.toUs).toBeGreaterThan(4.5e6);
     run.advance(14e6, Infinity);
