@@ -11,7 +11,7 @@ import { advance, openPaused } from "./virtual-time.ts";
 freshTest(
   "recharts is fetched once, after the first live event, and the charts share a cursor",
   async ({ page }) => {
-    await openPaused(page, "#/run/consensus-five?seed=42&lens=telemetry&t=10");
+    await openPaused(page, "#/run/supervision-basics?seed=42&lens=telemetry&t=10");
     await expect(page.locator(".recharts-line-curve").first()).toBeAttached();
     const delaysMs = await page.evaluate(() => {
       const liveMs = performance.getEntriesByName("first-live-event")[0]?.startTime ?? Number.NaN;

@@ -174,7 +174,7 @@ for (const [half, theme] of (["light", "dark"] as const).entries())
   });
 
 test("charts can be saved too, and a page without a figure says so", async ({ page }) => {
-  await openPaused(page, "#/run/consensus-five?lens=telemetry&seed=7&t=3");
+  await openPaused(page, "#/run/supervision-basics?lens=telemetry&seed=7&t=3");
   const chart = page.locator("figure.chart:has(.recharts-wrapper)");
   await expect(chart.nth(1)).toBeVisible();
   const label = (await chart.first().getAttribute("aria-label")) ?? "";

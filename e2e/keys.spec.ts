@@ -81,6 +81,8 @@ test("supervision, processes and events are lists already: arrows move, Enter op
   await tabTo(page, page.getByRole("button", { name: "Details", exact: true }));
   await press(page, "Enter");
   await tabTo(page, page.getByLabel("Exit reason"));
+  // In the field, a digit would be typed.
+  await press(page, "Tab");
   await enter(page, "3");
   await tabTo(page, page.getByRole("grid", { name: "Processes" }));
   await press(page, "ArrowDown", "ArrowDown", "Enter");
@@ -102,7 +104,7 @@ test("telemetry's rows are read at a moment, and its charts by samples and as a 
   await expect(moment).toHaveAttribute("aria-valuetext", /^At 5\.0\ss, all nodes were up/);
   await press(page, "ArrowRight");
   await expect(moment).toHaveAttribute("aria-valuetext", /^At 6\.0\ss, all nodes were up/);
-  await openAtRest(page, "consensus-five", 6);
+  await openAtRest(page, "supervision-basics", 6);
   await enter(page, "5");
   await readChart(page);
 });
