@@ -113,6 +113,13 @@ function BarsAndBallots(props: FindingsProps & { readonly canvas: Canvas }): Rea
   );
 }
 
+/** A narrow picture leaves out where it was measured, before it shortens the name. */
+function describeQuantity({ name, isMaximized }: SearchData["quantity"], width: number): string {
+  const [whole, room] = [`${name}, on the nodes`, width - 125];
+  const text = fitted(whole, room) === whole ? whole : fitted(name, room);
+  return `${text} (${isMaximized ? "higher" : "lower"} is better)`;
+}
+
 function Bars(props: FindingsProps & Pick<Canvas, "width" | "height">): ReactNode {
   const { shown, search, findings, width } = props;
   const { quantity, target } = search;
@@ -136,7 +143,7 @@ function Bars(props: FindingsProps & Pick<Canvas, "width" | "height">): ReactNod
         {fitted(headingOf(props), width, 15)}
       </Label>
       <Label at={{ x: 2, y: 35 }} anchor="start" tone="neutral">
-        {`${fitted(`${quantity.name}, on the nodes`, width - 125)} (${quantity.isMaximized ? "higher" : "lower"} is better)`}
+        {describeQuantity(quantity, width)}
       </Label>
       {rows.map((row, at) => {
         const role = roleText(row, shown);
