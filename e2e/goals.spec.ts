@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
 import { CHAPTERS } from "../src/catalog/chapters.ts";
 import { axeFindings } from "./axe.ts";
+import { listLabelFaults } from "./labels.ts";
 import { test } from "./test.ts";
 
 const GOALS = CHAPTERS.flatMap(({ id: chapter, sections }) =>
@@ -61,17 +62,7 @@ test("on a phone, the mailbox's goal fits the window, and no label covers anothe
     await expect(figure.locator(".picture-container")).toContainText(`of ${limit}`);
     await figure.getByRole("slider", { name: "Time" }).press("End");
     await expect(figure.getByLabel("Virtual time")).toContainText("12.000");
-    const covered = await figure.locator(".picture-container text").evaluateAll((labels) =>
-      labels.flatMap((label, i) => {
-        const a = label.getBoundingClientRect();
-        const isCovered = labels.slice(i + 1).some((other) => {
-          const b = other.getBoundingClientRect();
-          return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-        });
-        return isCovered ? [label.textContent] : [];
-      }),
-    );
-    expect(covered, `limit ${limit}`).toEqual([]);
+    expect(await listLabelFaults(figure.locator(".picture-container")), `limit ${limit}`).toEqual([]);
   }
   expect(await overflowOf(page, "mailbox-limit")).toEqual([0, 0]);
 });

@@ -31,7 +31,9 @@ const NARROW = "width: 60px; white-space: nowrap";
 const FAULTY: Readonly<Record<string, readonly [html: string, fault: RegExp]>> = {
   "an ellipsis": [box(`${NARROW}; overflow: hidden; text-overflow: ellipsis`), /is cut by .*div$/],
   "a line clamp": [
-    box("width: 60px; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 1; overflow: hidden"),
+    box(
+      "width: 60px; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 1; overflow: hidden",
+    ),
     /is cut by .*div$/,
   ],
   "a low ancestor": [box("height: 8px; overflow: hidden", box("")), /is cut by .*body > div$/],
@@ -39,13 +41,19 @@ const FAULTY: Readonly<Record<string, readonly [html: string, fault: RegExp]>> =
   "the window": [box("position: fixed; right: -20px"), /is cut by the window/],
   "the edge of a picture": [svg('<text x="180" y="30">A label</text>'), /is cut by .*svg$/],
   "text on text": [box("") + box("margin-top: -14px", "Another"), /overlaps "Another"/],
-  "text on text, below the fold": [box("margin-top: 2000px") + box("margin-top: -14px", "Another"), /overlaps/],
+  "text on text, below the fold": [
+    box("margin-top: 2000px") + box("margin-top: -14px", "Another"),
+    /overlaps/,
+  ],
   "an upright label on another": [
     svg(`${LABEL}<text transform="translate(30 58) rotate(-90)">Upright</text>`),
     /overlaps "Upright"/,
   ],
   "an opaque box": [box("") + box(`${OVER}; background: red`, ""), /is covered by .*div$/],
   "a disc": [svg(`${LABEL}<circle cx="20" cy="25" r="8"/>`), /is covered by .*circle$/],
+  "an ellipsis in a picture": [svg('<text y="30">600 …</text>'), /is cut by its picture/],
+  "a rule": [box("") + box(`${OVER}; left: 30px; width: 1px; background: red`, ""), /is covered by .*div$/],
+  "a line of another picture": [svg(LABEL) + box(`${OVER}; top: 8px`, svg(LINE)), /is covered by .*path$/],
   "a line": [svg(LABEL + LINE), /is covered by .*path$/],
 };
 
@@ -55,7 +63,15 @@ const SOUND: Readonly<Record<string, string>> = {
   "a scroller": box(`${NARROW}; overflow: auto`),
   "text for screen readers": box("width: 1px; height: 1px; overflow: hidden"),
   "hidden text": box("") + box(`${OVER}; opacity: 0`),
-  "a positioned label that escapes": box(`${NARROW}; height: 9px; overflow: hidden`, box("position: absolute")),
+  "a positioned label that escapes": box(
+    `${NARROW}; height: 9px; overflow: hidden`,
+    box("position: absolute"),
+  ),
+  "a closed section": `<details><summary>More</summary>Inside</details>${box("")}`,
+  "an item that is left out": box(
+    "display: flex; flex-wrap: wrap; height: 20px; overflow: clip",
+    box("width: 100%; height: 20px").repeat(2),
+  ),
   "a tint": box("") + box(`${OVER}; background: rgb(255 0 0 / 20%)`, ""),
   "a box behind": box(`${OVER}; background: red`, "") + box("position: relative"),
   "a line behind": svg(LINE + LABEL),

@@ -3,7 +3,10 @@
 import { expect, type Locator, type Page } from "playwright/test";
 
 /** The texts that may be cut, each with its reason. They must still not be covered. */
-const MAY_BE_CUT: readonly string[] = [];
+const MAY_BE_CUT: readonly string[] = [
+  // A phone shows only the logo, and the whole name is left for screen readers.
+  ".top-bar-brand",
+];
 
 /** Lists the texts within `scope` that are cut or covered, with the cause of each. */
 export function listLabelFaults(scope: Locator): Promise<readonly string[]> {
@@ -13,14 +16,12 @@ export function listLabelFaults(scope: Locator): Promise<readonly string[]> {
 /** A soft assertion, so that a tour of many pages reports them all. */
 export async function expectWholeLabels(page: Page, place: string): Promise<void> {
   const { width, height } = page.viewportSize() ?? {};
-  await page.mouse.move(0, 0);
   let faults = await listLabelFaults(page.locator("body"));
   // Charts follow a change of size on a timer, so only a fault that stays counts.
   for (let retry = 0; retry < 2 && faults.length > 0; retry++) {
     await page.waitForTimeout(300);
     faults = await listLabelFaults(page.locator("body"));
   }
-  if (process.env["SHOTS"]) { const n = `${place}-${width}`.replace(/\W+/g, "-"); (await import("node:fs")).appendFileSync(`${process.env["SHOTS"]}/findings.txt`, `## ${n}\n${faults.map((f) => `${f}\n`).join("")}`); await page.screenshot({ path: `${process.env["SHOTS"]}/${n}.png` }); } // SCRATCH
   expect.soft(faults, `${place} at ${width}×${height}`).toEqual([]);
 }
 
@@ -28,6 +29,7 @@ export async function expectWholeLabels(page: Page, place: string): Promise<void
 async function findFaults(scope: Element, mayBeCut: readonly string[]): Promise<string[]> {
   type Box = Record<"left" | "top" | "right" | "bottom", number>;
   interface Line {
+    readonly node: Text;
     readonly element: Element;
     readonly name: string;
     /** What is left after clipping, wherever it is scrolled to. */
@@ -53,6 +55,12 @@ async function findFaults(scope: Element, mayBeCut: readonly string[]): Promise<
     right: Math.min(a.right, b.right),
     bottom: Math.min(a.bottom, b.bottom),
   });
+  const grow = ({ left, top, right, bottom }: Box, px: number): Box => ({
+    left: left - px,
+    top: top - px,
+    right: right + px,
+    bottom: bottom + px,
+  });
   const hasArea = (box: Box): boolean => Math.min(box.right - box.left, box.bottom - box.top) > TOLERANCE_PX;
   const isVisible = (element: Element): boolean =>
     getComputedStyle(element).display === "contents" && element.parentElement
@@ -73,7 +81,8 @@ async function findFaults(scope: Element, mayBeCut: readonly string[]): Promise<
     const { position, display } = getComputedStyle(element);
     const escapes = element instanceof HTMLElement && /absolute|fixed/.test(position);
     const outer = listContainers(escapes ? element.offsetParent : element.parentElement);
-    const hasBox = element instanceof HTMLElement ? !/^(inline|contents)$/.test(display) : element.matches("svg");
+    const hasBox =
+      element instanceof HTMLElement ? !/^(inline|contents)$/.test(display) : element.matches("svg");
     return hasBox ? [element, ...outer] : outer;
   }
 
@@ -83,7 +92,8 @@ async function findFaults(scope: Element, mayBeCut: readonly string[]): Promise<
     range.setEnd(node, node.data.trimEnd().length);
     const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
     const isUpright =
-      getComputedStyle(element).writingMode !== "horizontal-tb" || Math.abs(matrix?.b ?? 0) > Math.abs(matrix?.a ?? 1);
+      getComputedStyle(element).writingMode !== "horizontal-tb" ||
+      Math.abs(matrix?.b ?? 0) > Math.abs(matrix?.a ?? 1);
     return [...range.getClientRects()].map(({ left, top, right, bottom, width, height }) => {
       const [x, y] = isUpright ? [LEADING * width, 0] : [0, LEADING * height];
       return { left: left + x, top: top + y, right: right - x, bottom: bottom - y };
@@ -91,7 +101,10 @@ async function findFaults(scope: Element, mayBeCut: readonly string[]): Promise<
   }
 
   /** Follows a line of text out through its containers to the window. */
-  function clip(ink: Box, containers: readonly Element[]): Omit<Line, "element" | "name"> & { cutBy?: string } {
+  function clip(
+    ink: Box,
+    containers: readonly Element[],
+  ): Omit<Line, "node" | "element" | "name"> & { cutBy?: string } {
     const [box, shown] = [{ ...ink }, { ...ink }];
     let scroller: Element | null = null;
     let cutBy: string | undefined;
@@ -111,7 +124,9 @@ async function findFaults(scope: Element, mayBeCut: readonly string[]): Promise<
         const hasEllipsis = start === "left" && style.textOverflow === "ellipsis";
         // Nobody can scroll to what lies before the start. An ellipsis replaces letters at the slightest overflow.
         const first = edges[start] - (scrolls ? container[scrolled] : 0);
-        const last = scrolls ? Infinity : edges[end] - (hasEllipsis ? Number.parseFloat(style.paddingRight) : 0);
+        const last = scrolls
+          ? Infinity
+          : edges[end] - (hasEllipsis ? Number.parseFloat(style.paddingRight) : 0);
         if (box[start] < first - TOLERANCE_PX || box[end] > last + (hasEllipsis ? 0.05 : TOLERANCE_PX))
           cutBy ??= isWindow ? "the window" : describe(container);
         box[start] = Math.max(box[start], first);
@@ -123,34 +138,51 @@ async function findFaults(scope: Element, mayBeCut: readonly string[]): Promise<
     return { box, shown, scroller, ...(cutBy === undefined ? {} : { cutBy }) };
   }
 
-  /** Whether a shape of the same picture is painted over the line. In SVG, later elements lie on top. */
-  function isPaintedOver({ element, box }: Line, shape: SVGGeometryElement, bounds: Box): boolean {
-    if (shape.ownerSVGElement !== element.closest("svg")) return false;
-    if (!(element.compareDocumentPosition(shape) & Node.DOCUMENT_POSITION_FOLLOWING)) return false;
-    const style = getComputedStyle(shape);
+  /** Whether `cover` is above the line at a point on screen. */
+  function liesOver({ element }: Line, cover: Element, x: number, y: number): boolean {
+    if (cover.contains(element) || isSticky(cover) !== isSticky(element)) return false;
+    const stack = document.elementsFromPoint(x, y);
+    return stack.includes(cover) && stack.indexOf(cover) < stack.findIndex((one) => one.contains(element));
+  }
+
+  function isCoveredBy(line: Line, cover: Element, bounds: Box): boolean {
+    const isShape = cover instanceof SVGGeometryElement;
+    // Within one picture later elements lie on top, which can also be told off screen.
+    const isSamePicture = isShape && cover.ownerSVGElement === line.element.closest("svg");
+    if (isSamePicture && cover.compareDocumentPosition(line.element) & Node.DOCUMENT_POSITION_FOLLOWING)
+      return false;
+    const ink = isSamePicture ? line.box : line.shown;
+    const { left, top, right, bottom } = intersect(grow(ink, -TOLERANCE_PX), bounds);
+    if (left >= right || top >= bottom) return false;
+    if (!isShape) return liesOver(line, cover, (left + right) / 2, (top + bottom) / 2);
+    const style = getComputedStyle(cover);
     const [fills, strokes] = (["fill", "stroke"] as const).map(
-      (paint) => alphaOf(style[paint]) * Number(style[`${paint}Opacity`]) * opacityOf(shape) >= OPAQUE,
+      (paint) => alphaOf(style[paint]) * Number(style[`${paint}Opacity`]) * opacityOf(cover) >= OPAQUE,
     );
-    const toShape = shape.getScreenCTM()?.inverse();
-    const { left, top, right, bottom } = intersect(box, bounds);
-    for (let x = left + TOLERANCE_PX; (fills || strokes) && x <= right - TOLERANCE_PX; x++)
-      for (let y = top + TOLERANCE_PX; y <= bottom - TOLERANCE_PX; y++) {
+    const toShape = cover.getScreenCTM()?.inverse();
+    for (let x = left; (fills || strokes) && x <= right; x++)
+      for (let y = top; y <= bottom; y++) {
         const point = new DOMPoint(x, y).matrixTransform(toShape);
-        if ((fills && shape.isPointInFill(point)) || (strokes && shape.isPointInStroke(point))) return true;
+        if ((fills && cover.isPointInFill(point)) || (strokes && cover.isPointInStroke(point)))
+          return isSamePicture || liesOver(line, cover, x, y);
       }
     return false;
   }
 
-  function liesOver({ element, shown }: Line, cover: Element, bounds: Box): boolean {
-    const common = intersect(shown, bounds);
-    if (!hasArea(common) || cover.contains(element)) return false;
-    const stack = document.elementsFromPoint((common.left + common.right) / 2, (common.top + common.bottom) / 2);
-    return stack.includes(cover) && stack.indexOf(cover) < stack.findIndex((one) => one.contains(element));
-  }
-
   /** Text that has scrolled under a sticky header comes out again. */
   function isSticky(element: Element | null): boolean {
-    return element !== null && (getComputedStyle(element).position === "sticky" || isSticky(element.parentElement));
+    return (
+      element !== null && (getComputedStyle(element).position === "sticky" || isSticky(element.parentElement))
+    );
+  }
+
+  /** A list that shows as many items as fit wraps the others out of sight, each as a whole. */
+  function isLeftOut(item: Element): boolean {
+    const list = item.parentElement;
+    if (list === null) return false;
+    const { flexWrap, overflow } = getComputedStyle(list);
+    if (flexWrap !== "wrap" || !/^(hidden|clip)$/.test(overflow)) return isLeftOut(list);
+    return !hasArea(intersect(item.getBoundingClientRect(), list.getBoundingClientRect()));
   }
 
   await document.fonts.ready;
@@ -166,17 +198,22 @@ async function findFaults(scope: Element, mayBeCut: readonly string[]): Promise<
     // Text for screen readers is clipped to one pixel.
     const isHidden = (one: Element): boolean =>
       getComputedStyle(one).overflow === "hidden" && Math.max(one.clientWidth, one.clientHeight) <= 1;
-    if (containers.some(isHidden)) continue;
+    if (containers.some(isHidden) || element.matches("details:not([open])") || isLeftOut(element)) continue;
     const name = `"${node.data.trim().slice(0, 60)}" (${describe(element)})`;
+    // CSS cannot shorten text in SVG, so a picture does that itself.
+    const shortenedBy = element instanceof SVGElement && node.data.includes("…") ? "its picture" : undefined;
     for (const ink of measureInk(node, element).filter(hasArea)) {
-      const { cutBy, ...line } = clip(ink, containers);
-      if (cutBy && !mayBeCut.some((selector) => element.closest(selector))) faults.add(`${name} is cut by ${cutBy}`);
-      lines.push({ element, name, ...line });
+      const { cutBy = shortenedBy, ...line } = clip(ink, containers);
+      if (cutBy && !mayBeCut.some((selector) => element.closest(selector)))
+        faults.add(`${name} is cut by ${cutBy}`);
+      lines.push({ node, element, name, ...line });
     }
   }
 
   for (const [index, a] of lines.entries())
     for (const b of lines.slice(index + 1)) {
+      // Text with an ellipsis has two boxes: the whole, and what is left of it.
+      if (a.node === b.node) continue;
       const part = a.scroller === b.scroller ? "box" : "shown";
       if (hasArea(intersect(a[part], b[part])) && isSticky(a.element) === isSticky(b.element))
         faults.add(`${a.name} overlaps ${b.name}`);
@@ -192,16 +229,10 @@ async function findFaults(scope: Element, mayBeCut: readonly string[]): Promise<
     if (!(isShape || (hasBackground && opacityOf(cover) >= OPAQUE)) || !isVisible(cover)) continue;
     if (cover.closest("defs, clipPath, mask")) continue;
     // The box of a shape leaves out its stroke.
-    const { left, top, right, bottom } = cover.getBoundingClientRect();
-    const pad = isShape ? 2 : 0;
-    const bounds = { left: left - pad, top: top - pad, right: right + pad, bottom: bottom + pad };
-    for (const line of lines) {
-      if (!hasArea(intersect(line.box, bounds))) continue;
-      const isCovered = isShape
-        ? isPaintedOver(line, cover, bounds)
-        : liesOver(line, cover, bounds) && isSticky(cover) === isSticky(line.element);
-      if (isCovered) faults.add(`${line.name} is covered by ${describe(cover)}`);
-    }
+    const bounds = grow(cover.getBoundingClientRect(), isShape ? 2 : 0);
+    for (const line of lines)
+      if (hasArea(intersect(line.box, grow(bounds, TOLERANCE_PX))) && isCoveredBy(line, cover, bounds))
+        faults.add(`${line.name} is covered by ${describe(cover)}`);
   }
   document.adoptedStyleSheets.pop();
   return [...faults];

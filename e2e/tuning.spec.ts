@@ -2,6 +2,7 @@
 
 import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
+import { listLabelFaults } from "./labels.ts";
 import { goTo, readRun, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused, pressToPlay, seek } from "./virtual-time.ts";
@@ -23,18 +24,6 @@ async function readTotal(page: Page, run: string): Promise<number> {
 async function choose(page: Page, entry: RegExp): Promise<void> {
   await page.getByRole("button", { name: "Actions" }).press("Enter");
   await page.getByRole("menuitem", { name: entry }).click();
-}
-
-/** The pairs of texts in the plot that cover each other. */
-function listCoveredLabels(page: Page): Promise<readonly string[]> {
-  return page.locator(".tuning-plot .picture-container text").evaluateAll((texts) => {
-    const boxes = texts.map((text) => ({ text: text.textContent, box: text.getBoundingClientRect() }));
-    const overlap = (a: DOMRect, b: DOMRect): boolean =>
-      a.left < b.right && b.left < a.right && a.top + 2 < b.bottom && b.top + 2 < a.bottom;
-    return boxes.flatMap((a, at) =>
-      boxes.slice(at + 1).flatMap((b) => (overlap(a.box, b.box) ? `${a.text} / ${b.text}` : [])),
-    );
-  });
 }
 
 test("on the day the agents beat every fixed size, and the visitor's line races them", async ({ page }) => {
@@ -64,7 +53,7 @@ test("on the day the agents beat every fixed size, and the visitor's line races 
   expect(atFirst).toBeGreaterThan(best);
   for (const key of ["ArrowUp", "PageDown", "End", "Home"]) {
     await line(page).press(key);
-    expect(await listCoveredLabels(page)).toEqual([]);
+    expect(await listLabelFaults(plot)).toEqual([]);
   }
   await expect(page).toHaveURL(/show=fixed:1\b/);
   expect((await readRun(page))?.nowUs).toBe(80_000_000);
@@ -72,7 +61,7 @@ test("on the day the agents beat every fixed size, and the visitor's line races 
   await plot.getByRole("button", { name: /^At \d\.\d s: tried \d sizes/ }).press("Enter");
   await expect(evidence(page)).toContainText(/^Why \d+, at \d\ss\?.*was 2/);
   await page.setViewportSize({ width: 390, height: 844 });
-  await expect.poll(() => listCoveredLabels(page)).toEqual([]);
+  await expect.poll(() => listLabelFaults(plot)).toEqual([]);
 });
 
 test("the visitor's own surge is repeated with fixed values, and one of them is enough", async ({ page }) => {
