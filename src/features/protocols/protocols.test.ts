@@ -30,7 +30,13 @@ function play(parameters, plan, seconds, inFavour?) {
     inFavour === undefined
       ? options.scenario
       : { ...platform, code: (...given) => [...options.scenario.code(...given), policy] };
-  const run = new Run({ ...options, scenario, inputs: scriptOf(plan, platform.actions), isLean: true });
+  const run = new Run({
+    ...options,
+    scenario,
+    inputs: scriptOf(plan, platform.actions),
+    isLean: true,
+    isSampled: true,
+  });
   const events = [];
   run.onDomainEvent = ({ name, data }) => name.startsWith("protocol.") && events.push({ name, ...data });
   run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
