@@ -27,7 +27,6 @@ export interface MarketAssigns {
 
 export interface MarketAgentRow {
   readonly name: string;
-  readonly node: string;
   /** Null while it is down. */
   readonly pid: string | null;
   /** The agent as an action target: `n2:agent_1`. */

@@ -85,7 +85,6 @@ function agentOf({ agents, seats, closed, ledger }: MarketReading, name: string)
   const demand = closed?.demands[at];
   return {
     name,
-    node,
     pid: agent?.pid ?? null,
     target: `${node}:${name}`,
     shadePercent: agent?.shadePercent ?? 0,

@@ -13,7 +13,6 @@ export interface QueuesAssigns {
 
 export interface QueueLane {
   readonly id: string;
-  readonly node: string;
   /** The lane's server; null while it is down. */
   readonly pid: string | null;
   /** Its server is suspended. */

@@ -50,7 +50,6 @@ function laneOf(lane: LaneReading, run: Run): QueueLane {
     last === undefined ? null : pick(last) - (before === undefined ? 0 : pick(before));
   return {
     id: plan.name,
-    node,
     pid: lane.pid ?? null,
     isPaused: (server?.suspensions ?? 0) > 0,
     policy: plan.policy,
