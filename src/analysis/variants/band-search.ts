@@ -60,15 +60,15 @@ function canTrainLittle(question: BandQuestion, factor: Factor, records: BandRec
   });
 }
 
-/** Each value with its most useful record: the exact one, unless that is behind both the question's time and a quick one. */
+/** Each value with its most useful record: the exact one, unless that is still on its way, and behind a quick one. */
 export function listTestedValues(question: BandQuestion, records: BandRecords): readonly TestedValue[] {
   const factor = findFactorOf(question);
   if (factor === undefined) return [];
   const takesQuick = canTrainLittle(question, factor, records);
   return listRecordedValues(factor, records).flatMap((value) => {
-    const exact = records[nameFixedRun(question, factor, value)]?.seconds ?? [];
+    const { seconds: exact = [], problem } = records[nameFixedRun(question, factor, value)] ?? {};
     const quick = (takesQuick && records[nameFixedRun(question, factor, value, true)]?.seconds) || [];
-    const isExact = exact.length >= Math.min(quick.length, question.untilS);
+    const isExact = problem !== undefined || exact.length >= Math.min(quick.length, question.untilS);
     const seconds = isExact ? exact : quick;
     return seconds.length === 0 ? [] : { value, seconds, isExact };
   });
@@ -148,7 +148,8 @@ function bisect(question: BandQuestion, factor: Factor, tested: readonly TestedV
   const { subject, run, untilS } = question;
   if (factor.choices !== undefined || factor.hasInvalidValues || typeof factor.current !== "number")
     return [];
-  const best = tested.findIndex(({ value }) => value === findBestValue(question, tested));
+  const bestValue = findBestValue(question, tested);
+  const best = tested.findIndex(({ value }) => value === bestValue);
   const isBeatable = countLost(tested[best]?.seconds.slice(0, untilS) ?? []) > 0;
   // A gap has the place of the value below it.
   const gaps = isBeatable ? [best - 1, best] : [];

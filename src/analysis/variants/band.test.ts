@@ -43,6 +43,17 @@ test("a run with little training paints the band, but gives no total", () => {
   });
 });
 
+test("a value whose exact run has failed is not the best, whatever its quick twin lost", () => {
+  const quick = { "quick size=2": steadily(2), "quick size=3": steadily(9) };
+  const records = { ...quick, untuned: steadily(50), "size=2": { ...losing(2), problem: "it threw" } };
+  expect(pendingIn(records)).toEqual(["size=3"]);
+  expect(readBand({ ...question, chosen: 2 }, { ...records, "size=3": steadily(9) })).toMatchObject({
+    best: { value: 3, lost: 36 },
+    chosen: { lost: null, problem: "it threw" },
+    isComplete: true,
+  });
+});
+
 test("a service that turns out to depend on the training is run with all of it", () => {
   const quick = { "quick size=2": steadily(2), "quick size=3": steadily(9) };
   const records = { ...quick, untuned: steadily(50), "size=2": steadily(40) };

@@ -180,6 +180,23 @@ test("a training variable gets no rows, a closed page no work, and a playing run
   expect([...seen]).toEqual(["[4,0,true]", "[5,0,true]"]);
 }, 120_000);
 
+test.each([
+  ["the same run", {}, true],
+  ["a run with a later input", { inputs: [configure(3.5, "app.load", 9)] }, true],
+  ["a run with an earlier input", { inputs: [configure(1.5, "app.load", 9)] }, false],
+  ["another seed", { seed: 2 }, false],
+])(
+  "the band stays during a seek only if it is true of the open run: %s",
+  async (_title, change, stays) => {
+    const { runner, settle, ask, specWith } = open();
+    ask(specWith(), 2, { variable: null });
+    await settle();
+    runner.pause({ ...specWith(), ...change });
+    expect(runner.store.getState().question !== null).toBe(stays);
+  },
+  120_000,
+);
+
 const EXAMPLE = readFileSync("examples/request-service.ts", "utf8");
 const withTeam = (variable: string, text = EXAMPLE): string =>
   text.replace(

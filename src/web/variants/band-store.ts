@@ -92,9 +92,12 @@ export class BandRunner {
     this.#work();
   }
 
-  /** The workers rest, and keep their worlds. */
-  pause(): void {
+  /** The workers rest, and keep their worlds. The band is withdrawn unless it is also true of `run`, which is open meanwhile. */
+  pause(run?: RunSpec | null): void {
     this.#isAsked = false;
+    const { question } = this.store.getState();
+    if (run && question && countSharedSeconds(question.run, run) < question.untilS)
+      this.store.setState({ question: null });
   }
 
   /** Ends the workers. The records stay, unless a problem has stopped the work, which the next request then begins again. */

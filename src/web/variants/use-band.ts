@@ -32,13 +32,15 @@ function followOpenRun(session: Session, variable: string | null, chosen: Parame
   let spec: RunSpec | null = null;
   const update = (): void => {
     const { run, timeline } = runStore.getState().assigns;
-    if (run === undefined || run.seekPercent !== null || document.hidden) {
+    if (run === undefined || document.hidden) {
       moment = undefined;
       runner.pause();
       return;
     }
     const { scenario, seed, parameters, defects, inputs } = run;
+    const isSeeking = run.seekPercent !== null;
     const now = [
+      isSeeking,
       scenario,
       seed,
       parameters,
@@ -52,6 +54,11 @@ function followOpenRun(session: Session, variable: string | null, chosen: Parame
       const next = specOfHash(session.linkHash(), runStore);
       if (JSON.stringify(next) !== JSON.stringify(spec)) spec = next;
       identity = now;
+    }
+    if (isSeeking) {
+      moment = undefined;
+      runner.pause(spec);
+      return;
     }
     const nowS = Math.floor(run.nowUs / SECOND_US);
     const asked = [spec, nowS, run.playing];
@@ -78,13 +85,17 @@ const NO_BAND: Band = {
   ...{ progress: { done: 0, total: 0 }, isComplete: false, problem: null },
 };
 
-/** `chosen` is the visitor's own value, which is computed first. The result is null until the run's variables are known. */
-export function useBand(variable: string | null, chosen: ParameterValue | null): Band | null {
+/**
+ * `chosen` is the visitor's own value, which is computed first. No total goes beyond `shownS`, the last whole second that the page
+ * has of the open run, which falls during a rewind. The result is null until the run's variables are known.
+ */
+export function useBand(variable: string | null, chosen: ParameterValue | null, shownS: number): Band | null {
   const session = useSession();
   useEffect(() => followOpenRun(session, variable, chosen), [session, variable, chosen]);
   const { question, records, problem } = useStore(runner.store);
+  const untilS = Math.min(question?.untilS ?? 0, shownS);
   return useMemo(() => {
-    const band = question && readBand({ ...question, variable, chosen }, records);
+    const band = question && readBand({ ...question, variable, chosen, untilS }, records);
     return problem === null ? band : { ...(band ?? NO_BAND), problem };
-  }, [question, records, problem, variable, chosen]);
+  }, [question, records, problem, variable, chosen, untilS]);
 }

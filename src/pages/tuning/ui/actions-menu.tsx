@@ -135,7 +135,12 @@ function listChanges(
   ];
 }
 
-function useToolEntries({ variable: { name }, offersRound, evidence }: TuningData): readonly MenuEntry[] {
+function useToolEntries({
+  variable: { name },
+  offersRound,
+  evidence,
+  tuner,
+}: TuningData): readonly MenuEntry[] {
   const [canSearch, comparison] = [useCanSearch(), useComparison()];
   const compareUntuned = (): void => {
     void comparison.start(UNTUNED);
@@ -167,6 +172,7 @@ function useToolEntries({ variable: { name }, offersRound, evidence }: TuningDat
     {
       title: "Open beside no tuning",
       description: "Both runs in Compare, with all their figures and charts",
+      isDisabled: tuner === "off",
       run: compareUntuned,
     },
     ...(evidence?.proposal ? [events] : []),

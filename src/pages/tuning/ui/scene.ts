@@ -59,11 +59,14 @@ export function buildScene(
     data.trials.map(({ value }) => value),
   );
   const endS = Math.max(data.spanS[1], isDay ? DAY.seconds : SPAN_MIN_S);
+  const scene = { data, band, standings, axis, fixed, endS };
+  if (standings === null || band === null) return { scene, headline: describePath(data) };
+  const verdict = judgeTuning(standings, band);
+  const hasFailed = verdict === "pending" && band.problem !== null;
   return {
-    scene: { data, band, standings, axis, fixed, endS },
-    headline:
-      standings && band
-        ? describeVerdict(judgeTuning(standings, band), standings, data, isDay ? "day" : "run")
-        : describePath(data),
+    scene,
+    headline: hasFailed
+      ? describePath(data)
+      : describeVerdict(verdict, standings, data, isDay ? "day" : "run"),
   };
 }

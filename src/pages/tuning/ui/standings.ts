@@ -1,11 +1,12 @@
 /** Sets the open run beside the other runs, over the seconds that all of them have covered. */
 
 import type { Band, Contender } from "../../../analysis/variants/band.ts";
+import { SECOND_US } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { levelText, limitText } from "../../../platform/cluster/index.ts";
 import type { RunSecond, TuningData } from "../view/assigns.ts";
 
-export interface Standing extends Pick<Contender, "value" | "lost" | "breaksConstraint"> {
+export interface Standing extends Pick<Contender, "value" | "lost" | "breaksConstraint" | "problem"> {
   readonly seconds: readonly RunSecond[];
   readonly goals: readonly Pick<
     Contender["goals"][number],
@@ -38,9 +39,11 @@ export function compareRuns({ seconds, goals, variable }: TuningData, band: Band
     unit,
     sent: untuned?.sent ?? sumBy(own, ({ sent }) => sent),
     agents: {
-      ...{ value: null, seconds, goals },
+      ...{ value: null, seconds, goals, problem: null },
       lost: sumBy(own, ({ lost }) => lost),
-      breaksConstraint: goals.some(({ id, breaches }) => breaches.length > 0 && isJudged(id)),
+      breaksConstraint: goals.some(
+        ({ id, breaches }) => isJudged(id) && breaches.some(({ provedUs }) => provedUs <= untilS * SECOND_US),
+      ),
     },
     best: measure(band.best),
     chosen: measure(band.chosen),

@@ -77,9 +77,14 @@ export function TotalsCard(props: TotalsCardProps): ReactNode {
           <div key={id} data-run={id} title={hint}>
             <dt>
               {title} <small>{note}</small> {run?.breaksConstraint && <em>breaks a constraint</em>}
+              {run?.problem != null && band.problem === null && <em>{`stopped: ${run.problem}`}</em>}
             </dt>
             <dd style={{ "--share": (run?.lost ?? 0) / most } as CSSProperties}>
-              {run?.lost == null ? "…" : formatCount(run.lost)}
+              {run?.lost != null
+                ? formatCount(run.lost)
+                : (run?.problem ?? band.problem) === null
+                  ? "…"
+                  : "–"}
             </dd>
           </div>
         ))}
@@ -89,17 +94,13 @@ export function TotalsCard(props: TotalsCardProps): ReactNode {
           // biome-ignore lint/suspicious/noArrayIndexKey: a run's goals keep their order.
           <p key={at} className="hint">{`${capitalisedName(text)}.`}</p>
         ))}
-      {band.problem !== null ? (
-        <p className="error-text" role="alert">{`The other runs have failed: ${band.problem}`}</p>
-      ) : (
-        rule?.lost != null && (
-          <p
-            className="hint"
-            title="AIMD: it adds one while more than a batch is waiting, and takes off a tenth while batches are under half full. It needs no vote."
-          >
-            {`A hand-written rule loses ${formatCount(rule.lost)}.`}
-          </p>
-        )
+      {rule?.lost != null && (
+        <p
+          className="hint"
+          title="AIMD: it adds one while more than a batch is waiting, and takes off a tenth while batches are under half full. It needs no vote."
+        >
+          {`A hand-written rule loses ${formatCount(rule.lost)}.`}
+        </p>
       )}
     </section>
   );

@@ -60,7 +60,7 @@ function Tuning(props: PageProps<"tuning"> & { readonly data: TuningData }): Rea
   const push = usePush(props);
   const scenario = useRun((run) => run.scenario) ?? "";
   const fixed = findVisitorsValue(data, params);
-  const others = useBand(variable.isLive ? variable.name : null, fixed);
+  const others = useBand(variable.isLive ? variable.name : null, fixed, Math.floor(data.spanS[1]));
   const { scene, headline } = buildScene(data, others, fixed, scenario);
   const { standings, band } = scene;
   return (
@@ -89,6 +89,9 @@ function Tuning(props: PageProps<"tuning"> & { readonly data: TuningData }): Rea
         </section>
         <div className="tuning-side">
           {standings && band && <TotalsCard {...{ data, standings, band }} />}
+          {variable.isLive && others?.problem != null && (
+            <p className="error-text" role="alert">{`The other runs have failed: ${others.problem}`}</p>
+          )}
           {evidence && (
             <EvidenceCard {...{ data, evidence }} note={describeSuggestion(findSuggestion(data, params))} />
           )}

@@ -1,6 +1,7 @@
 // The headline says who is ahead, whoever that is, and claims nothing that the runs have not shown.
 
 import { expect, test } from "vitest";
+import { compareRuns } from "./standings.ts";
 import { describePath, describeVerdict, judgeTuning } from "./verdict.ts";
 
 const run = (lost, more = {}) => ({ lost, value: null, breaksConstraint: false, goals: [], ...more });
@@ -13,10 +14,13 @@ const standingsOf = (agents, best, untuned) => ({
 const MIXED = { rows: [{ value: 12, works: [true, false] }], isComplete: true };
 const SUITED = { rows: [{ value: 12, works: [true, true] }], isComplete: true };
 const RUNNING = { ...MIXED, isComplete: false };
+const UNFINISHED = { value: 5, works: [true, null] };
 const BROKEN = { value: 12, breaksConstraint: true };
 
 test.each([
   ["no fixed value suits", 2_438, 4_659, 45_170, MIXED],
+  ["no fixed value suits", 100, 400, 45_170, { ...MIXED, rows: [...MIXED.rows, UNFINISHED] }],
+  ["agents are ahead", 100, 400, 45_170, { ...MIXED, rows: [UNFINISHED] }],
   ["agents are ahead", 100, 400, 45_170, SUITED],
   ["pending", 2_438, 4_659, 45_170, RUNNING],
   ["pending", 2_438, null, 45_170, RUNNING],
@@ -31,6 +35,7 @@ test.each([
   ["tuning harms", 1_190, null, 36, RUNNING],
   ["agents break a constraint", run(0, BROKEN), 0, 0, SUITED],
   ["agents keep a constraint", 140, run(0, BROKEN), run(0, BROKEN), MIXED],
+  ["pending", 140, run(0, BROKEN), run(0, BROKEN), RUNNING],
   ["fixed is enough", 140, 0, run(0, BROKEN), SUITED],
   ["fixed keeps a constraint", run(0, BROKEN), 900, run(0, BROKEN), MIXED],
 ])("%s: the agents %j, the best fixed value %j, no tuning %j", (verdict, agents, best, untuned, band) => {
@@ -80,5 +85,17 @@ test("a variable without totals is told by its path", () => {
   expect(describePath({ ...DATA, path, trials }).sentences).toEqual([
     "The batch size went from 2 to 16 in 2 changes.",
     "The agents tried 3 values.",
+  ]);
+});
+
+test("the agents are judged only on the seconds that the other runs have covered", () => {
+  const seconds = [1, 2, 3].map((atS) => ({ atS, sent: 100, lost: 10 * atS }));
+  const data = { ...DATA, seconds, goals: [{ id: "cost", breaches: [{ provedUs: 2_500_000 }] }] };
+  const untuned = run(0, { seconds: [], goals: [{ id: "cost", isCounted: false }] });
+  const agentsAt = (untilS) =>
+    compareRuns(data, { unit: "requests", variables: ["size"], untilS, untuned }).agents;
+  expect([agentsAt(2), agentsAt(3)]).toMatchObject([
+    { lost: 30, breaksConstraint: false },
+    { lost: 60, breaksConstraint: true },
   ]);
 });

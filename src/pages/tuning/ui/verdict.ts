@@ -44,7 +44,9 @@ export function judgeTuning(
   if (best.breaksConstraint && !agents.breaksConstraint)
     return band.isComplete ? "agents keep a constraint" : "pending";
   if (agents.breaksConstraint && !best.breaksConstraint) return "fixed keeps a constraint";
-  const suits = ({ works }: Band["rows"][number]): boolean => !works.includes(false);
+  // A period without events has no verdict for any value. Otherwise a blank means that this value's run did not get there.
+  const suits = ({ works }: Band["rows"][number]): boolean =>
+    works.every((one, at) => one ?? band.rows.every((row) => row.works[at] === null));
   if (isClearlyMore(best.lost, agents.lost)) {
     if (!band.isComplete) return "pending";
     return band.rows.some(suits) ? "agents are ahead" : "no fixed value suits";
@@ -155,8 +157,8 @@ export function describeVerdict(
     tie: ["neutral", `${fixed} does about as well.`, both],
     "agents are ahead": [
       "good",
-      `${who} are ahead.`,
-      `They ${fewer(own, ofBest)} than the best fixed ${subject}.`,
+      `${who} ${tuner === "off" ? "is" : "are"} ahead.`,
+      `${tuner === "off" ? "It" : "They"} ${fewer(own, ofBest)} than the best fixed ${subject}.`,
     ],
     "no fixed value suits": [
       "good",

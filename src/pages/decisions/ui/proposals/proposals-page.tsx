@@ -1,4 +1,4 @@
-/** The proposals tab of the Decisions page: the conflict or one proposal's vote as a picture. Its evidence and the protocol open in its place. */
+/** The Decisions page: the conflict or one proposal's vote as a picture. Its evidence and the protocol open in its place. */
 
 import { type CSSProperties, type ReactNode, useMemo } from "react";
 import { withFullTitle } from "../../../../analysis/tuning/variable-wording.ts";

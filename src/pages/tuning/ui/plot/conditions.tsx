@@ -2,7 +2,6 @@
 
 import type { ReactNode } from "react";
 import { formatCount } from "../../../../analysis/figures/numbers.ts";
-import { sumBy } from "../../../../engine/numeric/index.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";
 import type { RunSecond } from "../../view/assigns.ts";
 import { Labels } from "./labels.tsx";
@@ -21,20 +20,20 @@ const PEAK_FACTOR = 1.6;
 
 /** The periods of steady traffic. The tolerance grows by the noise of a count, which matters at a low rate. */
 export function findPlateaus(seconds: readonly RunSecond[]): readonly Plateau[] {
-  const groups: RunSecond[][] = [];
-  const meanOf = (group: readonly RunSecond[]): number => sumBy(group, ({ sent }) => sent) / group.length;
-  for (const second of seconds) {
-    const group = groups.at(-1);
-    const mean = group ? meanOf(group) : 0;
-    if (group && Math.abs(second.sent - mean) <= Math.max(PLATEAU.tolerance * mean, 3 * Math.sqrt(mean)))
-      group.push(second);
-    else groups.push([second]);
+  const groups: { readonly fromS: number; readonly toS: number; readonly total: number }[] = [];
+  const meanOf = ({ fromS, toS, total }: (typeof groups)[number]): number => total / (toS - fromS);
+  for (const { atS, sent } of seconds) {
+    const last = groups.at(-1);
+    const mean = last ? meanOf(last) : 0;
+    const isSteady = Math.abs(sent - mean) <= Math.max(PLATEAU.tolerance * mean, 3 * Math.sqrt(mean));
+    const { fromS = atS - 1, total = 0 } = (isSteady ? groups.pop() : undefined) ?? {};
+    groups.push({ fromS, toS: atS, total: total + sent });
   }
   return groups
-    .filter((group) => group.length >= PLATEAU.secondsMin && meanOf(group) > 0)
+    .filter(({ fromS, toS, total }) => toS - fromS >= PLATEAU.secondsMin && total > 0)
     .map((group) => ({
-      fromS: (group[0]?.atS ?? 0) - 1,
-      toS: group.at(-1)?.atS ?? 0,
+      fromS: group.fromS,
+      toS: group.toS,
       perSecond: Number(meanOf(group).toPrecision(2)),
     }));
 }
