@@ -19,5 +19,5 @@ test("every page can be reached, nodes show processes, tables keep names and but
   });
 
   await page.keyboard.press("4");
-  await expect(page.getByRole("button", { name: "Propose a value" }).first()).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole("button", { name: "Actions" })).toBeInViewport({ ratio: 1 });
 });

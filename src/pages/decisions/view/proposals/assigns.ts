@@ -250,7 +250,6 @@ export interface CoordinationData {
   readonly metric: Metric;
   /** Newest first. */
   readonly proposals: readonly ProposalRow[];
-  /** Newest first. */
   /** The newest vote in which the protocol decided between opposed interests. */
   readonly contested: string | null;
   readonly highlights: readonly Highlight[];
