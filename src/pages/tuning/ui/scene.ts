@@ -9,7 +9,7 @@ import { parseBySpec } from "../../../web/variables/variable-values.ts";
 import type { TuningData, Variable } from "../view/assigns.ts";
 import type { Scene } from "./plot/layout.ts";
 import { compareRuns } from "./standings.ts";
-import { describePath, describeVerdict, type Headline, judgeTuning } from "./verdict.ts";
+import { type Headline, writeHeadline } from "./verdict.ts";
 
 type Params = PageProps<"tuning">["params"];
 
@@ -59,14 +59,8 @@ export function buildScene(
     data.trials.map(({ value }) => value),
   );
   const endS = Math.max(data.spanS[1], isDay ? DAY.seconds : SPAN_MIN_S);
-  const scene = { data, band, standings, axis, fixed, endS };
-  if (standings === null || band === null) return { scene, headline: describePath(data) };
-  const verdict = judgeTuning(standings, band);
-  const hasFailed = verdict === "pending" && band.problem !== null;
   return {
-    scene,
-    headline: hasFailed
-      ? describePath(data)
-      : describeVerdict(verdict, standings, data, isDay ? "day" : "run"),
+    scene: { data, band, standings, axis, fixed, endS },
+    headline: writeHeadline(data, standings, band, isDay ? "day" : "run"),
   };
 }

@@ -11,7 +11,7 @@ import { formatValue, nameValue, TUNER_TITLES } from "./words.ts";
 interface TotalsCardProps {
   readonly data: TuningData;
   readonly standings: Standings;
-  readonly band: Pick<Band, "progress" | "isComplete" | "problem">;
+  readonly band: Pick<Band, "progress" | "isComplete" | "problem" | "untilS">;
 }
 
 interface Row {
@@ -21,6 +21,9 @@ interface Row {
   readonly note?: string;
   readonly hint?: string;
 }
+
+/** On a busy machine the other runs fall behind a playing run. From this lag on, the card says how far its totals reach. */
+const LAG_S = 3;
 
 function nameTotals({ standings, data: { objectives } }: TotalsCardProps): string {
   if (standings.unit === "requests") return "Late or failed requests";
@@ -60,6 +63,7 @@ function listRows({ data: { variable, tuner }, standings, band }: TotalsCardProp
 export function TotalsCard(props: TotalsCardProps): ReactNode {
   const { standings, band } = props;
   const { sent, rule } = standings;
+  const isLagging = props.data.spanS[1] - band.untilS >= LAG_S;
   const rows = listRows(props);
   const most = Math.max(1, ...rows.map(({ run }) => run?.lost ?? 0));
   return (
@@ -70,7 +74,7 @@ export function TotalsCard(props: TotalsCardProps): ReactNode {
     >
       <header>
         <h3>{nameTotals(props)}</h3>
-        <span className="hint">{`of ${formatCount(sent)}`}</span>
+        <span className="hint">{isLagging ? `up to ${band.untilS}\u00a0s` : `of ${formatCount(sent)}`}</span>
       </header>
       <dl>
         {rows.map(({ id, title, run, note, hint }) => (

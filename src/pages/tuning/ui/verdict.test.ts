@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { compareRuns } from "./standings.ts";
-import { describePath, describeVerdict, judgeTuning } from "./verdict.ts";
+import { describePath, describeVerdict, judgeTuning, writeHeadline } from "./verdict.ts";
 
 const run = (lost, more = {}) => ({ lost, value: null, breaksConstraint: false, goals: [], ...more });
 const standingsOf = (agents, best, untuned) => ({
@@ -97,5 +97,16 @@ test("the agents are judged only on the seconds that the other runs have covered
   expect([agentsAt(2), agentsAt(3)]).toMatchObject([
     { lost: 30, breaksConstraint: false },
     { lost: 60, breaksConstraint: true },
+  ]);
+});
+
+test("there is no verdict before the first request, and none is awaited from runs that have failed", () => {
+  const data = { ...DATA, path: [{ value: 16 }], trials: [] };
+  const tellFirst = (sent, best, problem) =>
+    writeHeadline(data, { ...standingsOf(0, best, 0), sent }, { ...SUITED, problem }, "run").sentences[0];
+  expect([tellFirst(90, 0, null), tellFirst(0, 0, null), tellFirst(90, null, "it threw")]).toEqual([
+    "A fixed batch size of 12 is enough here.",
+    "The batch size is still 16.",
+    "The batch size is still 16.",
   ]);
 });

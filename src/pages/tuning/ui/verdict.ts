@@ -169,3 +169,17 @@ export function describeVerdict(
   const [tone, ...sentences] = headlines[verdict];
   return { tone, sentences };
 }
+
+/** The verdict, or else the variable's path: before the first request, and where the other runs are missing or have failed. */
+export function writeHeadline(
+  data: TuningData,
+  standings: Standings | null,
+  band: Band | null,
+  period: "day" | "run",
+): Headline {
+  if (standings === null || band === null || standings.sent + standings.agents.lost === 0)
+    return describePath(data);
+  const verdict = judgeTuning(standings, band);
+  const hasFailed = verdict === "pending" && band.problem !== null;
+  return hasFailed ? describePath(data) : describeVerdict(verdict, standings, data, period);
+}

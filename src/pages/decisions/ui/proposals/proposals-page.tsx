@@ -247,10 +247,15 @@ function Proposals(props: PageProps<"coordination">): ReactNode {
 
 /** What the proposal in view rests on: the measurements, the ballots and the messages. */
 function Evidence({
-  data: { shown },
+  data: { shown, proposals },
   act,
 }: Pick<PageProps<"coordination">, "act"> & { readonly data: CoordinationData }): ReactNode {
-  if (shown === null) return <EmptyState title="No proposal yet" reason="Its evidence will appear here." />;
+  if (shown === null)
+    return proposals.length === 0 ? (
+      <EmptyState title="No proposal yet" reason="Its evidence will appear here." />
+    ) : (
+      <EmptyState title="No proposal is in view" reason="Choose one above to see its evidence." />
+    );
   return (
     <>
       {shown.search && <SearchCard number={shown.number} search={shown.search} />}
