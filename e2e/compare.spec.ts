@@ -43,9 +43,9 @@ test("another learning rate: the table differs, the first difference is jumped t
   await page.keyboard.press("End");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 8_000_000);
   const chart = page.getByRole("figure", { name: "Validation accuracy" });
-  await expect(chart.getByText(/, B$/).first()).toBeVisible();
+  await expect(chart.getByText("dashed: run B")).toBeVisible();
   await page.keyboard.press("g");
-  await expect(chart.getByText(/, B$/)).toHaveCount(0);
+  await expect(chart.getByText("dashed: run B")).toHaveCount(0);
 });
 
 test("on a phone nothing overflows, and swapping opens B as the run, with what was A as the other", async ({
