@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { readBand } from "./band.ts";
-import { countSharedSeconds } from "./band-runs.ts";
+import { carryRecords, countSharedSeconds } from "./band-runs.ts";
 import { planBand } from "./band-search.ts";
 import { listPeriods } from "./periods.ts";
 
@@ -87,4 +87,12 @@ test("two runs share the seconds that end before their inputs differ", () => {
     runWith(2, 9),
   ];
   expect(shared.map((other) => countSharedSeconds(runWith(2, 9), other))).toEqual([6, 7, 8, 0, Infinity]);
+});
+
+test("records are cut where the inputs first differ, and a problem beyond the cut is forgotten", () => {
+  const records = { untuned: { ...losing(1, 2, 3, 4), problem: "it threw" }, "size=2": losing(5) };
+  expect(carryRecords(runWith(2.5), [{ run: runWith(3.5), records }])).toEqual({
+    untuned: losing(1, 2),
+    "size=2": losing(5),
+  });
 });
