@@ -87,7 +87,7 @@ test("agents tune an Elixir GenServer, and the Tuning page has its trials", asyn
   await seek(page, 7);
   await goTo(page, "Tuning");
   await expect(page.locator(".picture-container .tuning-trial").first()).toBeVisible();
-  await expect(page.getByRole("region", { name: "Evidence" })).toContainText(/^Why \d+.*Hit rate.*was \d+/);
+  await advanceUntil(page.getByRole("region", { name: "Evidence" }), { text: /^Why \d+.*Hit rate.*was \d+/ });
   await show(page, "Overview", /Hit rate.*agents [\d.]+/);
 });
 

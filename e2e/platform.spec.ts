@@ -65,10 +65,9 @@ test("a value out of bounds is refused, every agent votes on batch_size = 128, a
   await goTo(page, "Tuning");
   await choose(/^Follow events/);
   await expect(page.getByRole("heading", { name: /^Proposal \d+/ })).toBeVisible();
-  await expect(page.getByRole("main").getByText("You proposed a training batch size of 128")).toBeVisible();
-  await expect(
-    page.getByRole("main").getByText(/votes (for|against) a training batch size of 128/),
-  ).toHaveCount(10);
+  const stored = (name: string | RegExp) => page.getByRole("gridcell", { name });
+  await expect(stored("You proposed a training batch size of 128")).toBeVisible();
+  await expect(stored(/votes (for|against) a training batch size of 128/)).toHaveCount(10);
   await page.getByRole("combobox", { name: "Source of events" }).selectOption("Raw trace");
   await expect(page.getByRole("region", { name: "Events", exact: true })).toBeVisible();
 });
