@@ -7,8 +7,9 @@ import { advance, openPaused } from "./virtual-time.ts";
 async function breakAndUndo(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Kill the leader" }).click();
   await advance(page, 1.5);
-  const outcome = page.getByRole("status").filter({ hasText: /became the leader of term/ });
-  await expect(outcome).toContainText(/[\d.]+\sm?s after the leader process was killed/);
+  await expect(page.locator(".topic-outcome")).toContainText(
+    /Raft process was killed\. n\d became the leader of term \d+ after [\d.]+\sm?s/,
+  );
   await page.getByRole("button", { name: /^Undo: / }).click();
   await expect(page.getByRole("main").getByText(/Kill the leader or partition the network\.$/)).toBeVisible();
 }

@@ -51,15 +51,15 @@ test("a run on one page: what was done, what came of it, and the link", async ({
   await page.addInitScript(() => {
     window.print = () => document.documentElement.setAttribute("data-asked", "yes");
   });
-  await openPage(page, "#/run/learning-cluster?seed=42&t=6&do=4:kill:n5");
+  await openPage(page, "#/run/learning-cluster?seed=42&t=6&do=4:kill:n2");
   await waitForRun(page, (run) => !run.playing && run.nowUs === 6_000_000);
   await chooseFromMenu(page, "Share", /Printable summary/);
   await expect(page.locator("html[data-asked]")).toBeAttached();
   await page.emulateMedia({ media: "print" });
   const sheet = page.getByRole("article");
-  await expect(sheet).toContainText("crash node n5");
+  await expect(sheet).toContainText("crash node n2");
   await expect(sheet).toContainText(/n\d became the leader of term 2/);
-  await expect(sheet).toContainText("do=4:kill:n5");
+  await expect(sheet).toContainText("do=4:kill:n2");
   await expect(sheet.getByRole("img", { name: /QR code/ })).toBeVisible();
   await expect(page.getByRole("main")).toBeHidden();
   expect(await axeFindings(page, "article")).toEqual([]);

@@ -4,11 +4,13 @@ import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { nodeIndexOf } from "../../engine/world/input.ts";
 import { readServices } from "../../platform/cluster/index.ts";
 import { lostDependencyReason } from "../../platform/foundation/health/index.ts";
-import { textOf } from "../narration/facts.ts";
+import { numberOf, textOf } from "../narration/facts.ts";
 import { lastOf, type Past, type Rule, type RuleOn, type Rules } from "./past.ts";
 import { leaderSilence } from "./rules-cluster.ts";
 import { objectiveMissed } from "./rules-tuning.ts";
 import { cureBehind, faultBehind, faultOfProcess } from "./silence.ts";
+
+const EVALUATION_US = 1_000_000;
 
 function stalled<Field extends string>(name: Field): RuleOn<NoInfer<Field>> {
   return (event, past) =>
@@ -60,13 +62,13 @@ const ALERTS: Readonly<Record<string, Rule<"alerts.raised">>> = {
     const { node, service } = subjectOf(event, past);
     if (node === undefined) return undefined;
     if (service !== undefined) return lastOf(past, "health.changed", { node, service, status: "unhealthy" });
+    const silence = { silent: node, observer: event.node, process: "health_monitor" };
+    // An alert follows its condition by one evaluation or more, and the fault may have ended meanwhile.
+    const sinceUs = event.atUs - numberOf(event, "lastedUs") - EVALUATION_US;
     return (
-      faultBehind(past, {
-        silent: node,
-        observer: event.node,
-        atUs: event.atUs,
-        process: "health_monitor",
-      }) ?? "no_fault"
+      faultBehind(past, { ...silence, atUs: event.atUs }) ??
+      faultBehind(past, { ...silence, atUs: sinceUs }) ??
+      "no_fault"
     );
   },
 };

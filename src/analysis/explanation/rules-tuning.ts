@@ -65,8 +65,12 @@ export const objectiveMissed: Rule<"alerts.raised"> = (event, past) => {
   );
   const isForced = newest?.record.action.kind === "force" && activated !== undefined;
   if (isForced && newest.number > (input ?? 0)) return activated;
-  // After a later fault, either may be the cause.
-  return (newest?.number ?? 0) > (input ?? 0) ? undefined : input;
+  // After a later fault, or beside a lasting one such as slow machines, either may be the cause.
+  const isImpaired = past.run.faults.some(
+    ({ effect, fromUs, toUs }) =>
+      effect === "impair" && fromUs <= event.atUs && (toUs ?? Infinity) > event.atUs,
+  );
+  return isImpaired || (newest?.number ?? 0) > (input ?? 0) ? undefined : input;
 };
 
 /** What has made the agents search: a missed objective, or other conditions. */

@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { slowDown } from "../../engine/kernel/index.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { Action } from "../../engine/world/input.ts";
 import { joinFaults, listCures, listMarksOn, listStanding } from "./fault.ts";
@@ -68,6 +69,14 @@ test("a fault also ends with its node, with its last link, or by itself, but a s
   expect(standing()).toEqual([]);
 });
 
+test("a fault that leaves the state without an input ends at the next whole second", () => {
+  run.restore(start);
+  give({ ...node, kind: "slow_node", factor: 3 });
+  slowDown(run.world.nodes[1], 1, 0);
+  run.advance(2_500_000, Infinity);
+  expect(run.faults).toMatchObject([{ toUs: 2_000_000, endedBy: null }]);
+});
+
 test("a rewind forgets the end of a fault", () => {
   run.restore(start);
   give({ ...node, kind: "crash_node" });
@@ -75,6 +84,9 @@ test("a rewind forgets the end of a fault", () => {
   give({ ...node, kind: "restart_node" });
   run.restore(during);
   expect(standing()).toEqual(["n2 down"]);
+  give();
+  give({ ...node, kind: "restart_node" });
+  expect(run.faults).toMatchObject([{ fromUs: 1_000_001, toUs: 1_200_001 }]);
 });
 
 test("faults that hit several nodes alike are joined, and a second one of a kind replaces the first", () => {
@@ -94,5 +106,22 @@ test("a link's fault is marked at both ends, and one of the whole cluster once",
     ["link n2-n3 clogged"],
     ["link n2-n3 clogged"],
     [],
+  ]);
+});
+
+test("a flapping link is steadied from either end", () => {
+  run.restore(start);
+  give({ ...link, kind: "flap_link", periodMs: 1_000, count: 100 });
+  give({ kind: "steady_link", target: "n2-n1" });
+  run.advance(2_200_000, Infinity);
+  expect([standing(), run.world.network.isCut(0, 1)]).toEqual([[], false]);
+});
+
+test("the cures of one process on two nodes have different titles", () => {
+  run.restore(start);
+  give(...["n1", "n2"].map((name): Action => ({ kind: "hang_process", target: `${name}:consensus` })));
+  expect(listCures(run.faults).map(({ title }) => title)).toEqual([
+    expect.stringMatching(/^Kill \w+ on n1$/),
+    expect.stringMatching(/^Kill \w+ on n2$/),
   ]);
 });

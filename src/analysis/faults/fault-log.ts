@@ -125,7 +125,9 @@ function createFault(world: World, note: InputNote, declared: FaultDeclaration):
   const subject = declared.subject ?? (kind === "world" ? nameNodes(nodes) : target);
   const label = `${subject} ${mark}`.trim();
   const hit = nameHit(world, note, subject);
-  const title = declared.cure?.replace("{subject}", () => subject);
+  // Several nodes have a process of the same name.
+  const cured = note.pid === undefined ? subject : nameProcess(note, world.nodes.length);
+  const title = declared.cure?.replace("{subject}", () => cured);
   return {
     ...{ input: note.number, action, effect, subject, mark, label, nodes, pid: pid ?? null },
     links: links.map((link) => link.split(/[->]/)),

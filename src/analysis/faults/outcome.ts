@@ -69,6 +69,7 @@ function describeEffect(run: Run, note: InputNote, events: readonly DomainEvent[
   const { world, faults } = run;
   const { action, atUs } = note.record;
   const [since, deed] = [{ run, note, events }, describeDeed(run, note)];
+  const told = describeOpening(run, note);
   const after = (opening: string, { text, ...rest }: OutcomeText): OutcomeText => ({
     text: `${opening}. ${text}`.trim(),
     ...rest,
@@ -77,7 +78,7 @@ function describeEffect(run: Run, note: InputNote, events: readonly DomainEvent[
   if (fault?.effect === "strain") return { text: `${deed}.`, pending: false, isAcknowledgement: true };
   if (fault?.effect === "kill" && !note.isLeaderProcess) return describeRestart(since);
   if (fault?.pid && !note.isLeaderProcess)
-    return after(fault.began ?? deed, final(world.actions.get(action.kind).what, "warning"));
+    return after(told, final(world.actions.get(action.kind).what, "warning"));
   if (fault !== undefined) {
     // One drag across a picture gives an input for each link.
     const cuts = faults
@@ -89,7 +90,7 @@ function describeEffect(run: Run, note: InputNote, events: readonly DomainEvent[
         4,
         cuts.map((ends) => ends.join("-")),
       )} were cut`;
-    return after(links || (fault.began ?? deed), describeCluster(since, fault));
+    return after(links || told, describeCluster(since, fault));
   }
   const ended = faults.findLast(({ endedBy }) => endedBy === note.number);
   if (ended?.effect === "hang" && note.killed) return describeRestart(since);
@@ -98,9 +99,16 @@ function describeEffect(run: Run, note: InputNote, events: readonly DomainEvent[
     roleOf(world, action) === "cure" &&
     world.actions.get(action.kind).family !== "load"
   )
-    return after(ended?.ended ?? deed, describeRecovery(since, ended));
+    return after(told, describeRecovery(since, ended));
   if (ordersElection(action)) return describeCampaign(since);
   return describeWrite(since) ?? { text: `${deed}.`, pending: false, isAcknowledgement: true };
+}
+
+/** The words of the fault that an input began or ended, without a full stop: "Machine n2 crashed". */
+export function describeOpening(run: Run, note: InputNote): string {
+  const begun = run.faults.findLast(({ input }) => input === note.number);
+  const declared = begun ? begun.began : run.faults.findLast(({ endedBy }) => endedBy === note.number)?.ended;
+  return declared ?? describeDeed(run, note);
 }
 
 /** "You crashed n2", or for an action without a narration "Done: disturb n1-n2". */

@@ -1,5 +1,6 @@
 /** Describes an action in words: the sentence on its incident's first card, its title on a timeline, and that it is still in effect. */
 
+import { nodeName } from "../../engine/base/index.ts";
 import { nameProcess } from "../faults/fault-log.ts";
 import { describeInput } from "../narration/action-descriptions.ts";
 import { observedSpec } from "../run/action-role.ts";
@@ -96,7 +97,12 @@ export function nameRows({ world }: Run, fault: TakenAction): Pick<TimelineBar, 
     };
   if (isCut(record))
     return {
-      title: lostNodes.length > 0 ? `${nodesText(lostNodes)} cut off` : "Links cut",
+      title:
+        lostNodes.length > 0
+          ? `${nodesText(lostNodes)} cut off`
+          : effect === "partition"
+            ? record.label
+            : "Links cut",
       family: "Nodes and links",
     };
   if (effect === "kill" || effect === "hang") {
@@ -117,8 +123,16 @@ export function nameRows({ world }: Run, fault: TakenAction): Pick<TimelineBar, 
 export function describeStanding(fault: TakenAction): string | undefined {
   const { note, record, effect, lostNodes, after, delayedUntilUs, nodes } = fault;
   if (effect === "strain") return delayedUntilUs === Infinity ? "the surge has not begun" : undefined;
-  if (isCut(fault))
-    return lostNodes.some((node) => after.at(-1)?.nodes[node] !== "up") ? undefined : record?.still;
+  if (isCut(fault)) {
+    const isShown = after
+      .at(-1)
+      ?.nodes.some((state, node) =>
+        lostNodes.includes(node)
+          ? state !== "up"
+          : state === "cut_off" && record?.nodes.includes(nodeName(node)),
+      );
+    return isShown ? undefined : record?.still;
+  }
   if (lostNodes.length > 0) return undefined;
   if (effect !== "kill" && effect !== "hang") return record?.still;
   return `${nameProcess(note, nodes.length)} is still ${effect === "kill" ? "down" : "not answering"}`;

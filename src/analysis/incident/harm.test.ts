@@ -146,15 +146,15 @@ test.each([
   },
 );
 
-test("a second that misses the objective by chance is no harm while its period meets it", () => {
-  const withLate = (...counts: readonly number[]) => {
-    const { seconds, objectiveMs } = clientsWith(...counts.map(() => 0));
-    const late = seconds.map((one, at) => ({ ...one, late: counts[at], p95Ms: counts[at] > 50 ? 160 : 140 }));
-    return findPeriods({ seconds: late, objectiveMs }).flatMap((one) => one.seconds.map(({ atS }) => atS));
-  };
-  expect(withLate(20, 30, 70, 20, 10, 90, 30, 60)).toEqual([]);
-  expect(withLate(20, 30, 300, 70, 10)).toEqual([3, 4]);
-  expect(withLate(20, 70, 70, 70)).toEqual([3, 4]);
+test.each([
+  ["slight misses within a met objective are no harm", [20, 30, 70, 20, 10, 90, 30, 60], []],
+  ["a large miss is harm, and so is a slight one just after it", [20, 30, 300, 70, 10], [3, 4]],
+  ["slight misses are harm once their period misses the objective", [20, 70, 70, 70], [3, 4]],
+])("%s", (_name, counts, harmedS) => {
+  const { seconds, objectiveMs } = clientsWith(...counts.map(() => 0));
+  const late = seconds.map((one, at) => ({ ...one, late: counts[at], p95Ms: counts[at] > 50 ? 160 : 140 }));
+  const periods = findPeriods({ seconds: late, objectiveMs });
+  expect(periods.flatMap((one) => one.seconds.map(({ atS }) => atS))).toEqual(harmedS);
 });
 
 test("the change of the load is the newest one, and its rate is one that was sent", () => {
@@ -172,4 +172,15 @@ test("the change of the load is the newest one, and its rate is one that was sen
   expect(changeIn(200, 200, 200, 200, 50, 50, 50)).toMatchObject({ fromPerSecond: 200, toPerSecond: 50 });
   expect(changeIn(1_000, 1_000, 1_000, 200, 200, 90, 200, 200, 200)).toBeUndefined();
   expect(changeIn(100, 110, 95, 105, 90, 100)).toBeUndefined();
+});
+
+test("the cost has the late answers of a second that lies between harmed ones", () => {
+  const { seconds, objectiveMs } = clientsWith(0, "late", 0, "late", 0, "late", 0);
+  const clients = { objectiveMs, seconds: seconds.map((one) => ({ ...one, late: one.late || 4 })) };
+  expect(readImpact({ clients, proposals: [] }, { atUs: 0, settledUs: 5e6, overUs: Infinity })).toMatchObject(
+    {
+      ...{ late: 404, harmedSeconds: 2 },
+      later: { late: 204 },
+    },
+  );
 });

@@ -40,6 +40,11 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
   const [harmed, later] = isBystander ? [[], []] : [harmedIn(during), harmedIn(all.slice(during.length))];
   const [last, lastHarmed, lastLater] = [during, harmed, later].map((some) => some.at(-1));
   const newest = lastLater ?? lastHarmed;
+  // The cost includes the seconds between harmed ones, in which a few answers may be late too.
+  const costed = newest
+    ? all.slice(all.indexOf(harmed[0] ?? later[0] ?? newest), all.indexOf(newest) + 1)
+    : [];
+  const firstCount = lastHarmed ? costed.indexOf(lastHarmed) + 1 : 0;
   // A second's figures outlast a cure that came within it, and a rewind should show this incident uncured.
   const shown =
     [harmed.filter((one) => endUsOf(one) <= changedUs), harmed].find(({ length }) => length > 0) ?? later;
@@ -49,9 +54,9 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
   const isFailing = newest !== undefined && failedShareOf(newest) > errorBudget;
   return {
     isMeasured: last !== undefined,
-    ...countCost(harmed),
+    ...countCost(costed.slice(0, firstCount)),
     harmedSeconds: harmed.length,
-    ...(lastLater && { later: { ...countCost(later), lastUs: endUsOf(lastLater) } }),
+    ...(lastLater && { later: { ...countCost(costed.slice(firstCount)), lastUs: endUsOf(lastLater) } }),
     harmEndUs: lastHarmed && isOver(clients, { toUs: endUsOf(lastHarmed) }) ? endUsOf(lastHarmed) : null,
     harmNow: newest && newest === clients.seconds.at(-1) ? (isFailing ? "failures" : "lateness") : null,
     isOverloaded: !isBystander && settledUs === Infinity && last !== undefined && isOverloaded(last),

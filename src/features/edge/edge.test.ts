@@ -1,10 +1,12 @@
 // Each budget against a run without it, and offline training with the catch-up that follows.
 
 import { expect, test } from "vitest";
+import { listCures } from "../../analysis/faults/fault.ts";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
+import { giveInput } from "../../engine/world/give-input.ts";
 import { readAgents, readProposals, readServerState } from "../../platform/cluster/index.ts";
 import { readConfiguration } from "../../platform/foundation/consensus/index.ts";
 import { readDevices } from "./readings.ts";
@@ -112,4 +114,20 @@ test("every action ends as done or skipped", () => {
     "done",
     "done",
   ]);
+});
+
+test("the cure of an intermittent link ends the present outage and those to come", () => {
+  const options = optionsFor("edge", 1, AMPLE);
+  const inputs = scriptOf("at 1 s: give n4 5 outages of 400 ms, 200 ms apart", options.scenario.actions);
+  const run = new Run({ ...options, checks: false, inputs });
+  const isOfflineAt = (seconds: number): boolean => {
+    run.advance(seconds * 1e6, Number.POSITIVE_INFINITY);
+    return run.world.network.isCut(3, 0);
+  };
+  expect([1.2, 1.5, 1.75].map(isOfflineAt)).toEqual([true, false, true]);
+  const [cure] = listCures(run.faults);
+  expect(cure).toMatchObject({ title: "Keep n4 online", action: { kind: "steady_coverage" } });
+  giveInput(run.world, cure.action);
+  expect([1.875, 2.5, 3].map(isOfflineAt)).toEqual([false, false, false]);
+  expect(run.faults).toMatchObject([{ label: "n4 intermittent", toUs: 1_750_001 }]);
 });

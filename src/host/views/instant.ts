@@ -1,34 +1,15 @@
 /** What a picture that is stepped through needs to know about the instant shown. */
 
+import { describeOpening } from "../../analysis/faults/outcome.ts";
+import { roleOf } from "../../analysis/run/action-role.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { listed } from "../../engine/base/index.ts";
-import type { Action } from "../../engine/world/input.ts";
 
-/** The crashes, pauses, cuts and repairs of this instant, each as a sentence. */
-export function faultsNow({ notes, world }: Run): readonly string[] {
-  return notes.flatMap(({ record }) =>
-    record.atUs === world.nowUs ? (sentenceOf(record.action) ?? []) : [],
-  );
-}
-
-function sentenceOf(action: Action): string | undefined {
-  switch (action.kind) {
-    case "crash_node":
-      return `${action.target} crashes.`;
-    case "restart_node":
-      return `${action.target} restarts.`;
-    case "pause_node":
-      return `${action.target} pauses.`;
-    case "resume_node":
-      return `${action.target} resumes.`;
-    case "partition":
-      return `A partition cuts off ${listed(action.group)}.`;
-    case "heal_all":
-    case "rejoin":
-      return "The network heals.";
-    default:
-      return undefined;
-  }
+/** The faults and cures of this instant, each as a sentence. */
+export function faultsNow(run: Run): readonly string[] {
+  const { notes, world } = run;
+  return notes
+    .filter(({ record }) => record.atUs === world.nowUs && roleOf(world, record.action) !== "order")
+    .map((note) => `${describeOpening(run, note)}.`);
 }
 
 /** The earliest of the run's next event and those of `othersUs` that are still to come; null if there is none. */

@@ -113,7 +113,7 @@ test("the outcome is announced when its kind changes, not with every figure", ()
 
 test.each([
   ["plays a paused run after its action", {}, {}, ["act", "transport"]],
-  ["leaves a playing run alone", { playing: true }, {}, ["act"]],
+  ["does not act before a playing run has stopped", { playing: true }, {}, []],
   ["does not interrupt a seek", { seekPercent: 50 }, {}, ["act"]],
   ["leaves the clock to an action that asks for that", {}, { leavesClock: true }, ["act"]],
   ["does nothing while it is disabled", {}, { onPress: undefined }, []],

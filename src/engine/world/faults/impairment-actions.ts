@@ -115,7 +115,7 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     role: "fault",
     title: "Flapping link",
     what: "The link is repeatedly cut and healed.",
-    fault: ({ target }, { controls }) => ({
+    fault: ({ target }, world) => ({
       mark: "flaps",
       effect: "flap",
       began: () => `The link ${target} began to go down and up`,
@@ -123,7 +123,7 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
       still: `the link ${target} still flaps`,
       cure: `Steady the link ${target}`,
       cureAction: { kind: "steady_link", target },
-      stands: () => controls.snapshot().some(({ control }) => isFlapOf(target, control)),
+      stands: () => world.controls.snapshot().some(({ control }) => isFlapOf(world, target, control)),
     }),
     fields: [
       numberField("periodMs", "Flap period", [1, 400, 60_000], { unit: "ms" }),
@@ -184,7 +184,7 @@ export const IMPAIRMENT_ACTIONS: readonly ActionSpec[] = [
     what: "A flapping link stops going down, and delivers messages again.",
     phrases: [{ words: "steady {target}" }],
     apply(world, { target }, inputSeq) {
-      world.controls.drop((control) => isFlapOf(target, control));
+      world.controls.drop((control) => isFlapOf(world, target, control));
       setCuts(world, waysOf(world, target), false, inputSeq);
     },
   }),
@@ -194,8 +194,11 @@ function hasLink(world: Affected, target: string, isHit: (link: LinkState) => bo
   return waysOf(world, target).some(([from, to]) => isHit(world.network.peek(from, to)));
 }
 
-function isFlapOf(target: string, control: Control): boolean {
-  return control.kind === "effect" && control.action.target === target;
+/** Whether it is a later cut or heal of this link, however its ends were written. */
+function isFlapOf(world: Affected, target: string, control: Control): boolean {
+  if (control.kind !== "effect") return false;
+  const [wanted, ways] = [waysOf(world, target).map(String), waysOf(world, control.action.target)];
+  return ways.length > 0 && ways.every((way) => wanted.includes(String(way)));
 }
 
 function qualityOf(given: Quality): LinkQuality {

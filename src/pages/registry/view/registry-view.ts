@@ -1,6 +1,7 @@
 /** The view of the Registry page: the names that match a search, by node, and the story of one name. */
 
 import { readOutageWindow } from "../../../analysis/faults/fault.ts";
+import { declareFault } from "../../../analysis/run/action-role.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
 import { isScripted } from "../../../analysis/run/input-note.ts";
 import { type Holding, isVoluntary, NAMES_MAX } from "../../../analysis/run/ownership-log.ts";
@@ -136,11 +137,14 @@ function storyOf(name: RecordedName, run: Run): NameStory | null {
   };
 }
 
-function isHitBy({ record: { atUs, action }, killed, pid }: InputNote, holding: Holding): boolean {
+function isHitBy(
+  { record: { atUs, action }, killed, pid }: InputNote,
+  holding: Holding,
+  world: World,
+): boolean {
   if (holding.start.atUs > atUs || (holding.end?.atUs ?? atUs) < atUs) return false;
   if (killed !== undefined) return pid === holding.pid.toString() || pid === holding.tableOwner?.toString();
-  const node = nodeName(holding.pid.node);
-  return action.kind === "partition" ? action.group.includes(node) : action.target === node;
+  return (declareFault(world, action)?.nodes ?? [action.target]).includes(nodeName(holding.pid.node));
 }
 
 /** No holder has ever given it up. */
@@ -155,13 +159,17 @@ function isTakenInTurn(name: RecordedName): boolean {
 
 /** The first name that the latest fault has hit, or else the first of a worker that has never given it up. */
 function defaultName(names: readonly RecordedName[], { notes, world }: Run): RecordedName | undefined {
-  const faults = notes.filter(({ record }) =>
-    /^(kill_process|crash_node|partition)$/.test(record.action.kind),
-  );
-  for (const note of faults.slice(-NOTES_MAX).reverse()) {
-    const hit = names.find(({ holdings }) => holdings.some((holding) => isHitBy(note, holding)));
-    if (hit !== undefined) return hit;
-  }
+  const hits = notes
+    .filter(({ record }) => /^(kill|crash|partition)$/.test(declareFault(world, record.action)?.effect ?? ""))
+    .slice(-NOTES_MAX)
+    .flatMap((note) => {
+      const name = names.find(({ holdings }) => holdings.some((holding) => isHitBy(note, holding, world)));
+      return name ? { name, target: note.record.action.target } : [];
+    });
+  const newest = hits.at(-1);
+  // A node that crashes again before its agents are back loses only names that every node has for itself.
+  const shared = hits.findLast(({ name, target }) => target === newest?.target && name.isClusterWide);
+  if (newest !== undefined) return (shared ?? newest).name;
   const isWorker = (pid: Pid): boolean => {
     const process = world.nodes[pid.node]?.find(pid);
     return process !== undefined && !isSupervisor(process);

@@ -15,9 +15,6 @@ const LABELS: Readonly<Record<string, (target: string) => string>> = {
   move_to_interest: (agent) => `${agent} changed sides`,
   set_limit: () => "new limit",
   remove_limit: () => "limit removed",
-  heal_all: () => "healed",
-  restart_node: (node) => `${node} restarted`,
-  resume_node: (node) => `${node} resumed`,
 };
 
 export function readActionMarks(run: Run, declared: readonly TelemetryDeclaration[]): readonly Happening[] {
@@ -32,6 +29,7 @@ export function readActionMarks(run: Run, declared: readonly TelemetryDeclaratio
         declared.flatMap(({ labelOf }) => labelOf?.(action) ?? [])[0] ??
         (verb && `${verb} ${String(fieldOf(action, "value")).slice(0, 12)}`) ??
         faults.find(({ input }) => input === note.number)?.label ??
+        faults.findLast(({ endedBy }) => endedBy === note.number)?.cure?.title ??
         LABELS[action.kind]?.(action.target) ??
         world.actions.find(action.kind)?.title ??
         action.kind;

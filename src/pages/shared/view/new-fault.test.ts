@@ -11,6 +11,7 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import type { ActionSpec } from "../../../engine/world/faults/action-spec.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import type { Action } from "../../../engine/world/input.ts";
+import { faultsNow } from "../../../host/views/instant.ts";
 import { notesOn } from "../../../web/picture/cluster/wording.ts";
 import { readActionMarks } from "./action-marks.ts";
 import { readOffers } from "./offers.ts";
@@ -68,6 +69,7 @@ test("the picture, the menu, the cards, the charts, Why? and the summary know it
   give(cures[0]?.action);
   expect(run.faults).toMatchObject([{ fromUs: 1_000_001, toUs: 3_000_001, endedBy: 2 }]);
   expect([notesOfN2().includes("overheated"), readOffers(run).cures]).toEqual([false, []]);
+  expect(readActionMarks(run, []).map(({ label }) => label)).toEqual(["n2 overheated", "Cool n2"]);
   expect(incidentLines(run).join()).toMatch(/overheated.*cooled down at 3/);
 });
 
@@ -89,4 +91,15 @@ test("the button that slows the machines turns into its cure", () => {
   give(readOffers(run).slow.action);
   expect(run.world.nodes.map(({ slowness }) => slowness)).toEqual([1, 1, 1]);
   expect(readOffers(run).slow.isReverse).toBe(false);
+  expect(readActionMarks(run, []).at(-1)?.label).toBe("Speed up the machines");
+});
+
+test("a picture that is stepped through tells it and its cure at their instants", () => {
+  run.restore(start);
+  const told = ["overheat", "cool"].map((kind) => {
+    giveInput(run.world, { kind, target: "n1" } as unknown as Action);
+    run.advance(run.world.nowUs + 1, Infinity);
+    return faultsNow(run).join();
+  });
+  expect(told).toEqual([expect.stringMatching(/n1,? overheated\.$/), "Machine n1 cooled down."]);
 });

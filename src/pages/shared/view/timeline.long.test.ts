@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
 import { differenceOf } from "../../../analysis/compare/difference.ts";
+import { explain } from "../../../analysis/explanation/explain.ts";
 import { incidentCards, incidentText } from "../../../analysis/incident/cards.ts";
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { listTimeline } from "../../../analysis/incident/timeline-text.ts";
@@ -18,6 +19,7 @@ import { checkRandomPresses } from "../../../features/dashboard/testkit/second-r
 import { readVariableValues } from "../../../platform/cluster/index.ts";
 import { listDatedCards } from "../../../web/parts/incident-cards.tsx";
 import { arrangeRows } from "../../../web/parts/timeline-layout.ts";
+import { createRegistryView } from "../../registry/view/registry-view.ts";
 import { createAlertsView } from "../../telemetry/view/alerts-view.ts";
 import { nodeLanes } from "../../telemetry/view/lanes.ts";
 
@@ -54,10 +56,15 @@ function play(presses: Readonly<Record<number, string>>) {
 }
 
 test("a restart during a surge keeps the cost of both faults, also in the summary", () => {
-  const { run, text, rows } = play({ 7.7: "crash n2", 12.5: SURGE, 20: "restart n2" })(23);
-  expect(text).toMatch(
-    /^No request has failed since 18 s\. Since 7 s, 3 236 requests failed and .* The surge goes on\.$/,
-  );
+  const { run, text, rows, failed } = play({ 7.7: "crash n2", 12.5: SURGE, 20: "restart n2" })(23);
+  const failing = readTrafficSeconds(run).filter((second) => second.failed > 0);
+  const [, lastS, told] =
+    text.match(
+      /^No request has failed since (\d+) s\. Since 7 s, ([\d ]+) requests failed and .* The surge goes on\.$/,
+    ) ?? [];
+  expect([Number(lastS), Number(told?.replace(" ", ""))], text).toEqual([failing.at(-1).atS, failed]);
+  // The crash and the surge have each failed requests.
+  expect([failing[0].atS, failed]).toEqual([8, 1_592]);
   const startsS = rows.flatMap((row) => row.match(/^\w+ ([\d.]+) (s|to)/)?.[1] ?? []).map(Number);
   expect(startsS).toEqual(startsS.toSorted((a, b) => a - b));
   expect(rows.find((row) => row.includes("crashed"))).toMatch(
@@ -152,6 +159,43 @@ test("a finished surge gives way to the agents' next change, and no card states 
     stories.add(incident.status);
   }
   expect(stories).toContain("routine");
+});
+
+test("a finished timeline stays, although the agents change a value later", () => {
+  const at = play({ 3: "crash n4", 3.5: "pause n5", 4.5: "resume n5", 5: "restart n4" });
+  const { rows, incident } = at(10);
+  expect(incident).toMatchObject({ status: "fixed", timeline: { bars: [{}, {}] } });
+  const later = at(45);
+  const changes = eventsOfNames(later.run.domain, "variables.activated").filter(
+    ({ atUs, data }) => data.variable === "inference_batch_size" && atUs > 10e6 && atUs < 43e6,
+  );
+  expect(changes).not.toEqual([]);
+  expect(later.rows).toEqual(rows);
+});
+
+test("a node that is cut off while it is paused has its name on the bar, and is told once", () => {
+  const { incident, text } = play({ 2.2: "pause n3", 3.1: "cut off n3", 4.5: "resume n3" })(6);
+  expect(incident.timeline.bars.map(({ title }) => title)).toEqual(["n3 paused", "n3 cut off"]);
+  expect(text).toMatch(/ n3 is still cut off\.$/);
+});
+
+/** The inputs that Why? names for the first alert of this rule. */
+function blameAlert(run: Run, rule: string): readonly unknown[] {
+  const alert = eventsOfNames(run.domain, "alerts.raised").find(({ data }) => data.rule === rule);
+  const { causes } = explain(run, alert, ({ node, seq }) => run.world.nodes[node]?.trace.read(seq));
+  return causes.filter((cause) => typeof cause === "number");
+}
+
+test("Why? finds a cut that ended while its alert waited, and blames no surge beside slow machines", () => {
+  const healed = play({ 2.3: "cut n2>n4", 5.3: "heal n2>n4" })(7);
+  expect(blameAlert(healed.run, "service_unhealthy")).toEqual([1]);
+  const slowed = play({ 2.6: "slow every machine by 4", 4: SURGE })(5);
+  expect(blameAlert(slowed.run, "request_latency")).toEqual([]);
+});
+
+test("Registry stays with an agent's name when its node crashes again before the agent is back", () => {
+  const { run } = play({ 2: "crash n5", 4: "restart n5", 4.05: "crash n5" })(6);
+  expect(createRegistryView().render(run, undefined, {}).chosen.label).toMatch(/^agent_\d+$/);
 });
 
 test("a kill whose result is still open has a row beside the next fault", () => {

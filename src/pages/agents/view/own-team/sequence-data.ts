@@ -82,7 +82,7 @@ export function readSequence(run: Run, team: Team, request: SequenceRequest): Te
     ({ id, agent }) => current.has(id) && hasBegunAt(world.nodes, agent, nowUs),
   );
   const sentences = [
-    ...describeFaultsNow(run, faults),
+    ...faultsNow(run),
     ...describeInstant(
       told,
       nowUs,
@@ -242,10 +242,4 @@ function readCrashMarks(
       caption: `${createNamer(rows)(id)} crashes (${reason}).`,
     };
   });
-}
-
-function describeFaultsNow(run: Run, faults: TeamSequence["faults"]): readonly string[] {
-  const sentences = faultsNow(run);
-  if (sentences.length > 0) return sentences;
-  return faults.flatMap(({ fromUs, label }) => (fromUs === run.world.nowUs ? `Fault: ${label}.` : []));
 }

@@ -33,9 +33,9 @@ test("an election stops at each request and vote that a server handled, and look
   const inputs = [crash(720_000, "n1"), crash(voting[0].run.nowUs - 1_000, "n3")];
   const told = await stepThrough(await openFigure({ ...ELECTION, inputs }));
   expect(told.filter(({ outcome }) => /n3 gets|from n3/.test(outcome.text))).toEqual([]);
-  expect(told.find(({ outcome }) => outcome.text === "n3 crashes.").assigns.data.rows[2].request.fate).toBe(
-    "lost",
-  );
+  expect(
+    told.find(({ outcome }) => outcome.text === "Machine n3 crashed.").assigns.data.rows[2].request.fate,
+  ).toBe("lost");
 });
 
 test("a round of heartbeats that changes nothing is one step", async () => {
