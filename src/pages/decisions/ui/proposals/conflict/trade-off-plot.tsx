@@ -40,16 +40,16 @@ function allowedOn(
   return [Math.min(from, to), Math.abs(to - from)];
 }
 
-/** The value in force is named here while the plot has no point for it. */
-function headingOf({ data, conflict: { variables } }: PlotProps, marks: readonly Mark[]): string {
+/** The value in force is named here while the plot has no point for it, if there is room. */
+function headingOf({ data, area, conflict: { variables } }: PlotProps, marks: readonly Mark[]): string {
   const isLabel = data.variables.some((one) => one.isLabel && variables.includes(one.spec.name));
   const heading = `What each ${isLabel ? "value of " : ""}${listed(variables.map((name) => titleOf(data, name)))} gives`;
   const place = variables.flatMap(
     (name) => data.variables.find(({ spec }) => spec.name === name)?.value ?? [],
   );
-  return place.length === 0 || marks.some(({ isInForce }) => isInForce)
-    ? heading
-    : `${heading} (in force: ${placeText(place)})`;
+  if (place.length === 0 || marks.some(({ isInForce }) => isInForce)) return heading;
+  const withValue = `${heading} (in force: ${placeText(place)})`;
+  return fitted(withValue, area.width, 15) === withValue ? withValue : heading;
 }
 
 /** A ratio, such as headroom, needs its definition, which is the first clause of its description. */
