@@ -171,6 +171,8 @@ export interface Context {
   diskDelete(key: string): void;
   /** Whether every write of this record is durable. On a slow disk, a crash can undo a write until then. */
   diskIsSynced(key: string): boolean;
+  /** Whether a write that is made now becomes durable only later, as on a slow or stuck disk. */
+  diskIsDelayed(): boolean;
 
   /** A domain event for observers: recorded in the trace with its cause, never visible to other processes. */
   emit(event: string, data: Term): void;

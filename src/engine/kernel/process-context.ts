@@ -251,6 +251,10 @@ export class NodeContext extends TableContext implements Context {
           node.disk.pending.every((write) => write.key !== key),
         );
   }
+  diskIsDelayed(): boolean {
+    const node = this.home;
+    return isReplaying(node) ? (replay(node) as boolean) : answer(node, node.disk.isDelayed);
+  }
   diskPut(key: string, value: Term): void {
     writeOrRaise(this.home, key, value, false);
   }

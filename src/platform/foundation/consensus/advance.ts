@@ -10,7 +10,7 @@ import type { Context, Term } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";
 import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
 import { record } from "../telemetry/index.ts";
-import { write } from "./durable.ts";
+import { readSynced, write } from "./durable.ts";
 import type { CommandEntry, LogEntry, Snapshot } from "./entry.ts";
 import type { Report } from "./ordering.ts";
 import { hasDefect, leaderOf } from "./raft-state.ts";
@@ -28,7 +28,7 @@ const TIME_STEP_US = 10_000_000;
 
 /** Feeds one input to the Raft core and executes its effects. It does not forward requests. */
 export function advance(ctx: Context, server: ConsensusState, input: RaftInput): ConsensusState {
-  const moment = { nowUs: ctx.now(), random: ctx.draw("raft") };
+  const moment = { nowUs: ctx.now(), random: ctx.draw("raft"), synced: readSynced(ctx, server.raft) };
   const taken = step(server.raft, input, moment);
   const { state, effects } = write(ctx, taken.effects.writes) ? taken : refusedStep(server.raft, moment);
   for (const { to, message } of effects.messages) cast(ctx, { name: CONSENSUS, node: to }, ["raft", message]);

@@ -135,6 +135,30 @@ function followerOf(lab: Lab): number {
   return (lab.leader() + 1) % 5;
 }
 
+describe("a sole voter", () => {
+  it("leads only when its term is durable", () => {
+    const lab = new Lab({ size: 1 });
+    lab.node(0).disk.become("stuck", 0, 0);
+    lab.run(3_000_000);
+    expect(lab.view(0)).toMatchObject({ role: "candidate", term: 1 });
+    lab.node(0).disk.become("ok", 0, lab.nowUs);
+    lab.node(0).disk.settle(lab.nowUs);
+    lab.run(4_000_000);
+    expect(lab.view(0)).toMatchObject({ role: "leader", term: 1 });
+  });
+
+  it("answers a command only when its entry is durable", () => {
+    const lab = settled({ size: 1 });
+    lab.node(0).disk.become("ok", 300_000, lab.nowUs);
+    lab.probe(0, "submit", "a", 1, 1_000_000);
+    lab.run(2_250_000);
+    expect([lab.probes(), lab.list(0)]).toEqual([[], []]);
+    lab.run(2_500_000);
+    expect(lab.probes()).toEqual([["ok", 1, 2]]);
+    expect(lab.list(0)).toEqual(["a1"]);
+  });
+});
+
 describe("a cluster of consensus servers", { timeout: 30_000 }, () => {
   it("elects one leader, whom all know", () => {
     const lab = settled();

@@ -18,7 +18,9 @@ import { reportError } from "../errors/index.ts";
 import { mayWrite, writeUnlessRefused } from "../service/index.ts";
 import { COMMIT_KEY, END_KEY, entryKey, META_COPY_KEY, META_KEY } from "./disk-keys.ts";
 import type { Snapshot } from "./entry.ts";
-import type { Writes } from "./turn.ts";
+import { lastIndexOf } from "./log.ts";
+import type { RaftState } from "./raft-state.ts";
+import type { Moment, Writes } from "./turn.ts";
 
 const SNAPSHOT_KEYS = ["raft/snapshot/0", "raft/snapshot/1"] as const;
 
@@ -39,6 +41,15 @@ export function newestSnapshot(
   const isSecondNewer = (second?.snapshot?.index ?? 0) > (first?.snapshot?.index ?? 0);
   const { key, snapshot } = (isSecondNewer ? second : first) as NonNullable<typeof first>;
   return snapshot === undefined ? undefined : { key, snapshot };
+}
+
+/** What a sole voter may count as its own vote and copy. Undefined for other servers, and where writes are durable at once. */
+export function readSynced(ctx: Context, raft: RaftState): Moment["synced"] {
+  const { configuration, durable, commitIndex } = raft;
+  if (configuration.voters.length > 1 || !ctx.diskIsDelayed()) return undefined;
+  let index = commitIndex;
+  while (index < lastIndexOf(durable.log) && ctx.diskIsSynced(entryKey(index + 1))) index++;
+  return { term: ctx.diskIsSynced(META_KEY) ? durable.term : 0, index };
 }
 
 /** Makes the writes of a step durable. False if the disk refused, and then it is unchanged. Without a disk watch, a refusal raises. */

@@ -42,6 +42,11 @@ export function campaign(turn: Turn): void {
   if (next.role.kind === "leader" || next.loss !== undefined) return;
   if (!mayCampaign(next)) return;
   if (next.role.kind !== "follower" && hasDefect(next.config, "raft_campaigns_once")) return;
+  // Nobody can outvote a sole voter, so it needs no new term.
+  if (next.role.kind === "candidate" && isSoleVoter(next)) {
+    countOwnVote(turn);
+    return;
+  }
   const startedUs = "startedUs" in next.role ? next.role.startedUs : moment.nowUs;
   if (!next.config.preVote || hasDefect(next.config, "raft_no_pre_vote")) {
     becomeCandidate(turn, startedUs);
@@ -68,7 +73,18 @@ function becomeCandidate(turn: Turn, startedUs: number, isTransfer = false): voi
   next.role = { kind: "candidate", ballots: [], startedUs };
   drawElectionTimeout(turn);
   askForVotes(turn, "request_vote", next.durable.term, isTransfer);
-  count(turn, next.config.id, true);
+  countOwnVote(turn);
+}
+
+function isSoleVoter({ configuration, config }: RaftState): boolean {
+  return isQuorum(configuration, (id) => id === config.id);
+}
+
+/** A sole voter waits until its term is durable. Otherwise it could lead that term again after a crash. */
+function countOwnVote(turn: Turn): void {
+  const { next, moment } = turn;
+  const isSynced = moment.synced === undefined || moment.synced.term === next.durable.term;
+  if (isSynced || !isSoleVoter(next)) count(turn, next.config.id, true);
 }
 
 function askForVotes(turn: Turn, kind: VoteRequest["kind"], term: number, isTransfer = false): void {

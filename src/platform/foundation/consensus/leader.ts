@@ -86,5 +86,7 @@ export function tickLeader(turn: Turn): void {
     return;
   }
   role.heartbeatDueUs = nowUs + config.heartbeatUs;
+  // No reply tells a sole voter that its entries have become durable.
+  if (configuration.voters.length === 1) advanceCommit(turn);
   for (const progress of role.progress) sendAppend(turn, progress, []);
 }

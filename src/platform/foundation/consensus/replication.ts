@@ -150,7 +150,7 @@ export function advanceCommit(turn: Turn): void {
   const { config, configuration, durable } = next;
   const lastIndex = lastIndexOf(durable.log);
   const reached = (id: number): number =>
-    id === config.id ? lastIndex : (progressOf(turn, id)?.matchIndex ?? 0);
+    id === config.id ? (turn.moment.synced?.index ?? lastIndex) : (progressOf(turn, id)?.matchIndex ?? 0);
   const shortBy = hasDefect(config, "raft_small_quorum") ? 1 : 0;
   const { voters, learners } = configuration;
   // The seeded bug counts learners in place of voters, so that the size of a majority stays the same.

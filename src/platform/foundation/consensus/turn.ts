@@ -21,7 +21,15 @@ import { configurationBefore, hasDefect, type Loss, type RaftState } from "./raf
 import type { ReadyRead } from "./reading.ts";
 
 /** The time of a step and one uniform 32-bit random number, passed in so that the core stays pure. */
-export type Moment = { readonly nowUs: number; readonly random: number };
+export type Moment = {
+  readonly nowUs: number;
+  readonly random: number;
+  /**
+   * The term and the last entry that are durable, if the writes of this step will not be. Only a sole voter needs it: any other
+   * quorum includes a reply to a message, which left after the writes were durable.
+   */
+  readonly synced?: { readonly term: number; readonly index: number } | undefined;
+};
 
 export type IndexRange = readonly [from: number, to: number];
 

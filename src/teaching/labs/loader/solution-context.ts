@@ -17,6 +17,7 @@ const SYSTEM_CALLS = [
   ...(["tableNew", "tableGet", "tableHas", "tablePut", "tablePutNew", "tableAppend", "tableDelete"] as const),
   ...(["tableEntries", "tableSize", "tableExists", "tableNames", "tableOwner", "tableDrop"] as const),
   ...(["tableGiveAway", "tableSetHeir", "diskGet", "diskPut", "diskDelete", "diskIsSynced"] as const),
+  "diskIsDelayed",
 ];
 
 /** A negative time would let a solution's timers and disk writes finish in the past. */

@@ -27,7 +27,8 @@ export const commitDurable = raftChecker(
         for (let index = from; index <= after.commitIndex; index++) {
           const [key, term] = [entryKey(index), termAt(after.durable.log, index)];
           const holds = (id: number) =>
-            (nodes[id]?.disk.files.get(key) as LogEntry | undefined)?.term === term;
+            (nodes[id]?.disk.files.get(key) as LogEntry | undefined)?.term === term &&
+            !nodes[id]?.disk.pending.some((write) => write.key === key);
           if (isQuorum(after.configuration, holds)) continue;
           const holders = nodes.filter((_, id) => holds(id));
           return `${node.name} declared entry ${index} committed while only ${pluralize(holders.length, "server has", "servers have")} it on disk`;
