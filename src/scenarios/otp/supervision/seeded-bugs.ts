@@ -98,8 +98,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "N1",
     checker: "one_holder",
     scenario: "learning-cluster",
-    // The agents of a node contend for the turn to experiment, which is a name.
-    parameters: { nodes: 3, agentsPerNode: 4, taskEveryMs: 250, trialEveryTasks: 1, examplesPerTask: 16 },
+    plan: ["at 10 s: reproduce double_registration on n1"],
   },
   {
     id: "supervisor_never_retries",

@@ -79,6 +79,7 @@ export function* registerInCaller(
     return ok("registered");
   }
   if (holder === undefined || holder.pid === pid || !isHeld(ctx, holder)) return undefined;
+  if (ctx.hasDefect(TWO_HOLDERS)) return undefined;
   record(ctx, "registry.name_taken", { namespace, key, pid, holder: holder.pid });
   return err(["already_registered", holder.pid]);
 }
