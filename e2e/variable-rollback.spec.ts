@@ -10,5 +10,6 @@ test("the probation takes back what the agents had agreed on, and the page says 
   await pressToPlay(page.getByRole("button", { name: "Propose a risky change" }));
   await seek(page, 6);
   await expect(page.locator(".topic-outcome")).toContainText(/rolled back/i);
+  await expect(page.getByText(/^Accepted after \d+\sms: \d+ for.*Now rolled back\.$/)).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -16,6 +16,17 @@ export function verdictOf({ state }: Pick<ShownProposal, "state">): Verdict {
   return isAccepted({ state }) ? "accepted" : state === "rejected" ? "rejected" : "undecided";
 }
 
+/** How the vote ended, and what became of the change since. A proposal's duration is that of its vote. */
+export function splitOutcome({
+  state,
+  outcome,
+  isOnProbation,
+}: Pick<ShownProposal, "state" | "outcome" | "isOnProbation">): { ofVote: string; since?: string } {
+  return state === "rolled_back" || isOnProbation
+    ? { ofVote: "Accepted", since: outcome }
+    : { ofVote: outcome };
+}
+
 export function isLiar({ fault }: Pick<Voter, "fault">): boolean {
   return fault === "forging" || fault === "colluding" || fault === "equivocating";
 }

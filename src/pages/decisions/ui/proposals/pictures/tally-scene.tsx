@@ -9,7 +9,7 @@ import { formatDuration } from "../../../../../web/widgets/format.ts";
 import type { ShownProposal, Voter } from "../../../view/proposals/assigns.ts";
 import { isBelieved } from "../lie-text.ts";
 import { neededIn, otherRuleOf, ruleText } from "../outcome.ts";
-import { bidsOf, isLiar, isSwayed, percent, shareFor, sharesOf, verdictOf } from "../tally.ts";
+import { bidsOf, isLiar, isSwayed, percent, shareFor, sharesOf, splitOutcome, verdictOf } from "../tally.ts";
 import {
   fitted,
   Heading,
@@ -147,7 +147,7 @@ function InterestTitles({
 type ShownProps = SceneProps & { readonly shown: ShownProposal };
 
 function Result({ canvas, data, shown, barY }: ShownProps & { readonly barY: number }): ReactNode {
-  const { voters, state, outcome, durationUs, lie } = shown;
+  const { voters, state, durationUs, lie } = shown;
   // While a lie is being refused, the Raft log has no ballots yet.
   const [inFavour = 0, against = 0] =
     lie && shown.result === null
@@ -162,6 +162,12 @@ function Result({ canvas, data, shown, barY }: ShownProps & { readonly barY: num
     : tallyText({ ...shown, for: inFavour, against });
   // A vote is decided as soon as enough ballots are in, so its count leaves out the rest.
   const late = bids || shown.byInterest ? 0 : voters.filter(({ stage }) => stage === "late").length;
+  const { ofVote, since } = splitOutcome(shown);
+  const lateText = late > 0 ? `, ${late} came later` : "";
+  const end =
+    since === undefined ? lateText : `${canvas.isNarrow ? "" : lateText}. Now ${since.toLowerCase()}.`;
+  const took =
+    durationUs === null || (end !== "" && canvas.isNarrow) ? "" : ` after ${formatDuration(durationUs)}`;
   const isTrouble = state === "expired" || state === "rolled_back";
   const isWrong = isSwayed(shown) || isBelieved(shown);
   const tone = isWrong ? "bad" : isTrouble ? "warning" : verdict === "accepted" ? "good" : "neutral";
@@ -175,7 +181,7 @@ function Result({ canvas, data, shown, barY }: ShownProps & { readonly barY: num
       <Label at={{ x: canvas.width / 2, y: bottom + 46 }} size={canvas.isNarrow ? 13 : 18} tone={tone} isBold>
         {shown.refinement?.isVoting === false
           ? "The vote follows the last round"
-          : `${outcome}${durationUs === null || (late > 0 && canvas.isNarrow) ? "" : ` after ${formatDuration(durationUs)}`}: ${tally}${late > 0 ? `, ${late} came later` : ""}`}
+          : `${ofVote}${took}: ${tally}${end}`}
       </Label>
     </>
   );

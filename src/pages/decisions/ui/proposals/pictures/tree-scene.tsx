@@ -8,7 +8,7 @@ import { Box, Label } from "../../../../../web/picture/shapes.tsx";
 import { formatDuration } from "../../../../../web/widgets/format.ts";
 import type { ClusterRow } from "../../../view/proposals/assigns.ts";
 import { clusterName } from "../protocol-text.ts";
-import { verdictOf } from "../tally.ts";
+import { splitOutcome, verdictOf } from "../tally.ts";
 import { Heading, MARGIN, type SceneProps, VoterShape } from "./parts.tsx";
 
 const COORDINATOR = { y: 46, height: 48 };
@@ -31,7 +31,8 @@ export function TreeScene(props: TreeProps): ReactNode {
       ? `clusters cast ${sizes.join(" + ")} = ${size}`
       : `clusters cast ${size}`;
   const took = shown?.durationUs == null ? "" : ` after ${formatDuration(shown.durationUs)}`;
-  const state = shown === null || shown.state === "open" ? "waiting" : shown.outcome.toLowerCase();
+  const state =
+    shown === null || shown.state === "open" ? "waiting" : splitOutcome(shown).ofVote.toLowerCase();
   return (
     <>
       <Heading {...{ canvas, shown }} />
