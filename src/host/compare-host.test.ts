@@ -50,10 +50,15 @@ test("the charts begin with the failed requests, and add up to the table's figur
   };
   const surge = { kind: "set_inference_load", target: "network", requests: 1_000 } as const;
   const calm = { scenario: "platform", seed: 42, parameters, inputs: [] };
-  const { rows, a } = await compared({ ...calm, inputs: [{ atUs: 2_500_000, action: surge }] }, calm, 8e6);
+  const { rows, a, course } = await compared(
+    { ...calm, inputs: [{ atUs: 2_500_000, action: surge }] },
+    calm,
+    8e6,
+  );
   const [first] = Object.values(a.telemetry.series);
   expect([first.id, rows[0].id, rows[0].a > 0]).toEqual(["clients.failed", "clients.failed", true]);
   expect(first.lines.failed.reduce((sum, count) => sum + (count ?? 0), 0)).toBe(rows[0].a);
+  expect(course.node).toBe("clients");
 });
 
 test("a seeded bug makes the difference, and its first violation is a figure", async () => {

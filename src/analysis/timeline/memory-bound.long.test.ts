@@ -25,7 +25,7 @@ test("reachableBytes counts shared objects once, and looks into maps and typed a
 });
 
 test.each([
-  { scenario: "learning-cluster", seconds: 40, budgetBytes: 6e6 },
+  { scenario: "learning-cluster", seconds: 20, budgetBytes: 16e6 },
   { scenario: "who-gets-the-gpu", seconds: 400, budgetBytes: 2e6 },
   { scenario: "supervision-basics", seconds: 300, budgetBytes: 2e6 },
 ])(

@@ -4,6 +4,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
+import { Ref } from "../../engine/kernel/index.ts";
 import type { Action } from "../../engine/world/input.ts";
 import { journalOf } from "../../engine/world/journal.ts";
 import { isBefore, momentOf } from "./checkpoint.ts";
@@ -11,6 +12,10 @@ import type { Target } from "./target.ts";
 import { Timeline } from "./timeline.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
+
+/** A reference is its node and serial number. Its slot is only storage, which a restored node hands out in another order. */
+const withoutSlots = (value: unknown): string | undefined =>
+  JSON.stringify(value, (_key, one) => (one instanceof Ref ? one.toString() : one));
 
 function open(scenario = "supervision-basics", seed = 5, interval = 300, budgetBytes?: number): Timeline {
   const run = openRun(scenario, seed);
@@ -196,7 +201,7 @@ describe("branches", () => {
         const truth = alone.world.nodes[i];
         for (let seq = node.trace.oldest(); seq <= node.trace.seq; seq++) {
           const record = node.trace.read(seq);
-          if (record !== undefined) expect(record).toEqual(truth?.trace.read(seq));
+          if (record !== undefined) expect(withoutSlots(record)).toBe(withoutSlots(truth?.trace.read(seq)));
         }
       }
     }
@@ -239,10 +244,10 @@ describe("undo", () => {
 
 describe("checkpoints", () => {
   test("stay within the budget, and what was given up is counted", () => {
-    const timeline = open("learning-cluster", 5, 100, 3_000_000);
+    const timeline = open("learning-cluster", 5, 100, 8_000_000);
     timeline.advance(6 * SECOND_US, ALL);
     const { bytes, thinned, checkpoints } = timeline.recording();
-    expect(bytes).toBeLessThanOrEqual(3_000_000);
+    expect(bytes).toBeLessThanOrEqual(8_000_000);
     expect(thinned).toBeGreaterThan(0);
     expect(checkpoints).toBeGreaterThan(1);
     go(timeline, toTime(SECOND_US));

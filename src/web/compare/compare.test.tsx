@@ -122,6 +122,12 @@ describe("where the runs part", () => {
     expect(onJump).toHaveBeenCalledWith(course);
   });
 
+  test("is “at the clients” if it is outside the cluster", () => {
+    const outside = { ...divergence(1_000_000), node: "clients" };
+    render(<DivergenceNote content={outside} course={outside} atUs={8_000_000} onJump={() => undefined} />);
+    expect(plain(screen.getByRole("heading").textContent)).toBe("First divergence t 1.000 s at the clients");
+  });
+
   test("is one moment when content and course change together, and none when nothing differs", () => {
     const both = divergence(1_000_000);
     const { rerender } = render(

@@ -10,21 +10,23 @@ import { manifest } from "../manifest.ts";
 import { rolloutPreset, trainingPreset } from "./preset.ts";
 import { SYNCHRONISED_SWITCH } from "./synchronised-switch.ts";
 
+type Switches = { readonly scripted?: boolean; readonly clients?: boolean };
+
 /** A plan that the parameter `scripted` switches off. */
-function scripted(title: string, plan: string): PlatformFeature<{ readonly scripted?: boolean }> {
-  const script = scriptOf(plan, platform.actions);
+function scripted(title: string, planFor: (parameters: Switches) => string): PlatformFeature<Switches> {
   return {
     id: "script",
     title: "Script",
     summary: title,
     parameters: [{ name: "scripted", title, initial: true }],
-    script: ({ parameters }) => (parameters.scripted === false ? [] : script),
+    script: ({ parameters }) =>
+      parameters.scripted === false ? [] : scriptOf(planFor(parameters), platform.actions),
   };
 }
 
 const PARTITION = scripted(
   "Partition the network from 6 s to 14 s",
-  `at 3 s: propose learning_rate = 0.01
+  () => `at 3 s: propose learning_rate = 0.01
    at 6 s: cut off n1, n2
    at 8 s: propose learning_rate = 0.02
    at 14 s: heal every link`,
@@ -32,8 +34,9 @@ const PARTITION = scripted(
 
 const ROLLBACKS = scripted(
   "Make the proposals at 2 s and 7 s, and roll back at 10 s",
-  `at 2 s: propose learning_rate = 0.3 together with momentum = 0.999
-   at 7 s: propose learning_rate = 0.018 together with momentum = 0.95
+  // The clients keep a proposal on momentum open, so another one would be refused.
+  ({ clients }) => `at 2 s: propose learning_rate = 0.3${clients ? "" : " together with momentum = 0.999"}
+   at 7 s: propose learning_rate = 0.018${clients ? "" : " together with momentum = 0.95"}
    at 10 s: roll back learning_rate`,
 );
 
