@@ -35,6 +35,13 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     invariant: "V8",
     checker: "variables_compare_and_set",
     scenario: "learning-cluster",
+    parameters: { taskEveryMs: 500, trialEveryTasks: 0, examplesPerTask: 32, deadlineMs: 5_000 },
+    // The accepted proposal waits for the forced value's probation, and the rollback supersedes its base version.
+    plan: [
+      "at 11 s: force learning_rate = 0.0001",
+      "at 11.4 s: propose learning_rate = 0.01",
+      "at 13 s: roll back learning_rate",
+    ],
   },
   {
     id: "accept_without_majority",

@@ -88,6 +88,7 @@ function outdate(draft: Draft): void {
     }
     if (isRunning(trial)) endTrial(draft, trial, "stale");
     const proposal = findProposal(draft.state, trial.proposal ?? "");
+    if (draft.hasDefect("stale_base_accepted")) continue;
     if (proposal !== undefined && isUndecidedOrPending(proposal.state) && !isVoid(trial))
       adopt(draft, closeAsStale(draft.state, proposal, draft.index));
   }
