@@ -16,8 +16,8 @@ const SYSTEM_CALLS = [
   ...(["sendAfter", "startTimer", "cancelTimer", "readTimer", "connectedNodes", "monitorNodes"] as const),
   ...(["tableNew", "tableGet", "tableHas", "tablePut", "tablePutNew", "tableAppend", "tableDelete"] as const),
   ...(["tableEntries", "tableSize", "tableExists", "tableNames", "tableOwner", "tableDrop"] as const),
-  ...(["tableGiveAway", "tableSetHeir", "diskGet", "diskPut", "diskDelete", "diskIsSynced"] as const),
-  "diskIsDelayed",
+  ...(["tableGiveAway", "tableSetHeir"] as const),
+  ...(["diskGet", "diskPut", "diskDelete", "diskIsSynced", "diskIsDelayed"] as const),
 ];
 
 /** A negative time would let a solution's timers and disk writes finish in the past. */
