@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, type Page } from "playwright/test";
 import { migratePageId } from "../src/analysis/retired-pages.ts";
+import { withProcessNames } from "../src/cli/compatibility/testkit/fields.ts";
 import { FORMER_LESSONS } from "../src/teaching/course/model/former-lessons.ts";
 import { type Item, itemOf } from "../src/web/saved/items.ts";
 import { chooseFromMenu, openCodeEditor, openQuiz, openTool } from "./frame.ts";
@@ -230,6 +231,7 @@ for (const release of RELEASES)
       const { lensRailVisible, texts, lesson, ...state } = {
         ...promised,
         lens: migratePageId(promised.lens),
+        inputs: withProcessNames(mustShow.scenario, mustShow["inputs"]),
       };
       if (lesson) {
         await page.goto(`./${link}`);

@@ -16,7 +16,7 @@ import { readChapter } from "../../teaching/course/model/read-chapter.ts";
 import { readLinkFile } from "../../web/state/link-files.ts";
 import { parseAddress, writeAddress } from "../../web/state/url-state.ts";
 import { planOf } from "../run-plan.ts";
-import { CHANGED_DEFAULTS, RETIRED_PARAMETERS } from "./testkit/fields.ts";
+import { CHANGED_DEFAULTS, RETIRED_PARAMETERS, withProcessNames } from "./testkit/fields.ts";
 
 const FALLBACK = { scenario: "none", seed: -1, lens: "none", untilUs: null, speed: null };
 const parse = (link) =>
@@ -41,7 +41,13 @@ describe.each(RELEASES)("a link of release %s", (release) => {
         expect(parse(run).address).toMatchObject({ scenario, seed, lens, inputs });
       return;
     }
-    expect(address).toMatchObject({ scenario, seed, lens, selection, inputs });
+    expect(address).toMatchObject({
+      scenario,
+      seed,
+      lens,
+      selection,
+      inputs: withProcessNames(scenario, inputs),
+    });
     expect(address.parameters ?? {}).toMatchObject(set);
     // A data set never travels in a link, and an unchanged example is only named.
     const { data: _, ...parameters } = address.parameters ?? {};

@@ -14,6 +14,12 @@ export const CHANGED_DEFAULTS: readonly string[] = [
   "incentives",
 ];
 
+/** A link's inputs as they are read today. A pid of a scenario that has become a preset is replaced by its process's name. */
+export function withProcessNames(scenario: string, inputs: unknown): unknown {
+  if (scenario !== "partition-3-2") return inputs;
+  return JSON.parse(JSON.stringify(inputs).replaceAll("<n1.12>", "n1:variables"));
+}
+
 /** 0.6.0 kept the quotes of an Elixir string in a result's id and in the keys of a team's summary. */
 export function withoutQuotes(name: string): string {
   return name.replace(/^(agents\/\w+\/)?"(\w+)"$/, "$1$2");
