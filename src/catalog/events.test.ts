@@ -16,15 +16,23 @@ import { HEALTH_EVENTS } from "../platform/foundation/health/index.ts";
 import { MEMBERSHIP_EVENTS } from "../platform/foundation/membership/index.ts";
 import { PRIMITIVE_EVENTS } from "../platform/foundation/primitives/index.ts";
 import { MANAGED_REGISTRY_EVENTS } from "../platform/foundation/registry/managed/index.ts";
-import { REGISTRY_MODULES, readRegistry, register, registryChild } from "../platform/foundation/registry/process/index.ts";
+import {
+  REGISTRY_MODULES,
+  readRegistry,
+  register,
+  registryChild,
+} from "../platform/foundation/registry/process/index.ts";
 import { SERVICE_EVENTS } from "../platform/foundation/service/index.ts";
 import { SHARED_DATA_EVENTS } from "../platform/foundation/shared-data/index.ts";
-import { 
+import {
   type Catalogue,
   composeCatalogue,
   PLATFORM_METRICS,
-  readMetrics, 
-  STANDARD_METRICS,telemetryChild, telemetryModule, } from "../platform/foundation/telemetry/index.ts";
+  readMetrics,
+  STANDARD_METRICS,
+  telemetryChild,
+  telemetryModule,
+} from "../platform/foundation/telemetry/index.ts";
 
 /** Events of the coordination services, which a platform starts as needed: membership, leadership and placement. */
 const COORDINATION_EVENTS: Catalogue = composeCatalogue(
@@ -40,7 +48,10 @@ describe("the foundation of a node", () => {
   test("starts under a root supervisor, and its own events feed its metrics", () => {
     const client = { id: "client", start: ["t", "start", []], restart: "temporary" } as const;
     const telemetry = telemetryChild({ catalogue: FOUNDATION_EVENTS, metrics: STANDARD_METRICS });
-    const root = defineSupervisor("root", () => ["ok", [{}, [telemetry, eventStoreChild(), registryChild(), client]]]);
+    const root = defineSupervisor("root", () => [
+      "ok",
+      [{}, [telemetry, eventStoreChild(), registryChild(), client]],
+    ]);
     const module = {
       name: "t",
       functions: {
@@ -51,7 +62,15 @@ describe("the foundation of a node", () => {
         },
       },
     };
-    const code = createCode([BOOT, ...OTP_MODULES, telemetryModule, eventStoreModule, ...REGISTRY_MODULES, root, module]);
+    const code = createCode([
+      BOOT,
+      ...OTP_MODULES,
+      telemetryModule,
+      eventStoreModule,
+      ...REGISTRY_MODULES,
+      root,
+      module,
+    ]);
     const node = new Node({ index: 0, seed: 1, code });
     node.boot(["boot", "supervise", ["root"]], 0);
     while (node.step());

@@ -12,7 +12,7 @@ test("time ticks are round and inside the span", () => {
   expect(timeTicks(0, 86_400, 4)).toEqual([0, 21_600, 43_200, 64_800, 86_400]);
 });
 
-test("decade ticks enclose the values", () => {
+test("decade ticks enclose the values", async () => {
   expect(decadeTicks(0.004, 0.3)).toEqual([0.001, 0.01, 0.1, 1]);
   expect(decadeTicks(0.1, 0.1)).toEqual([0.1, 1]);
   expect(decadeTicks(1e-7, 1)).toEqual([1e-7, 1e-5, 1e-3, 0.1, 10]);
@@ -36,7 +36,7 @@ test("a fault keeps its label beside a newer mark, and the label ends inside the
   expect(shifts.get("fault")).toBeCloseTo(27.5);
 });
 
-test("at any magnitude, a few ticks with different labels enclose the values", () => {
+test("at any magnitude, a few ticks with different labels enclose the values", async () => {
   const digits = fc.integer({ min: -9_999_999, max: 9_999_999 });
   const property = fc.property(
     digits,
@@ -52,7 +52,7 @@ test("at any magnitude, a few ticks with different labels enclose the values", (
       expect(ticks.length).toBeLessThanOrEqual(6);
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 2_000 });
+  await fc.assert(property, { seed: 1, numRuns: 2_000 });
   expect([[], [Number.NaN], [0, 2]].map((values) => roundTicks(values))).toEqual([
     [0, 1],
     [0, 1],
