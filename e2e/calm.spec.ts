@@ -48,7 +48,9 @@ test("at most 40 controls and no scrolling, at rest and during a surge; on a pho
 }, async ({ page }) => {
   await openPaused(page, "");
   await seek(page, 3);
-  await expect(page.locator(".page-intro")).toContainText("A simulated Elixir/OTP cluster. Ten agents");
+  await expect(page.locator(".page-intro")).toContainText(
+    "A simulated Elixir/OTP cluster answers requests. Ten agents",
+  );
   await expectCalm(page);
 
   await page.setViewportSize({ width: 390, height: 844 });
