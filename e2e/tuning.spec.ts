@@ -66,7 +66,7 @@ test("on the day the agents beat every fixed size, and the visitor's line races 
 
 test("the visitor's own surge is repeated with fixed values, and one of them is enough", async ({ page }) => {
   test.setTimeout(180_000);
-  await openPaused(page, `${SMALL_RUN}&t=3`);
+  await openPaused(page, "#/run/platform?lens=tuning&t=3");
   await pressToPlay(page.getByRole("button", { name: /× traffic$/ }));
   await advance(page, 5);
   await expect(page.getByRole("region", { name: "Totals" })).toHaveAttribute("aria-busy", "false", {
@@ -74,6 +74,7 @@ test("the visitor's own surge is repeated with fixed values, and one of them is 
   });
   await expect(headline(page)).toHaveText(/^A fixed batch size of \d+ is enough here\./);
   expect(await readTotal(page, "best")).toBeLessThanOrEqual(await readTotal(page, "agents"));
+  expect(await readTotal(page, "untuned")).toBeGreaterThan(1_000);
   await seek(page, 2);
   await expect.poll(() => readTotal(page, "untuned")).toBe(0);
   await choose(page, /^Tune it yourself/);
