@@ -26,7 +26,7 @@ test("no page takes an extra node for a member that is in trouble", async () => 
   const pages = {};
   for (const [name, load] of loaders) pages[name] = (await load())().render(run, { playing: false }, {});
   const mentioning = Object.keys(pages).filter((name) => /\bn[45]\b/.test(JSON.stringify(pages[name])));
-  expect(mentioning.sort()).toEqual(["overview", "regions"]);
+  expect(mentioning.sort()).toEqual(["overview"]);
   expect(JSON.stringify(pages.pools)).not.toContain("down or stalled");
   expect(pages.services.data.services.filter(({ status }) => status !== "healthy")).toEqual([]);
 }, 60_000);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { SCENARIOS, withFeaturesOf } from "../../catalog/scenarios.ts";
+import { findScenario, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { runThatFinds } from "../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
@@ -70,10 +70,7 @@ describe("the catalogue of seeded bugs", () => {
   it("names checkers and scenarios that exist", () => {
     for (const { scenario, checker, parameters = {} } of SEEDED_BUGS) {
       if (checker in CONVERGENCE_CHECKS) continue;
-      const checkers = withFeaturesOf(
-        SCENARIOS.find(({ id }) => id === scenario),
-        parameters,
-      ).value.checkers;
+      const checkers = withFeaturesOf(findScenario(scenario).value, parameters).value.checkers;
       expect(checkers.map(({ id }) => id)).toContain(checker);
     }
   });

@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/play-features.ts";
+import { featureSample } from "../../platform/cluster/index.ts";
 import { createServingView } from "./view/serving-view.ts";
 
 const REGIONS = { ...SMALL_SERVICE, with: "multi-region+serving", onDemandAgents: 0 };
@@ -22,10 +23,10 @@ test.each(["multi-region+serving", "kubernetes+multi-region+serving"])(
     expect(Math.abs(after.lastSecond.p95Ms - before.lastSecond.p95Ms)).toBeLessThan(15);
     expect(timesOf("serving.requests_recovered")).toHaveLength(1);
     expect(run.checks.firstViolation).toBeUndefined();
-    const { history, replicas } = createServingView().render(run).data;
-    expect(history.requests.Failed.reduce((sum, count) => sum + count)).toBe(after.failed);
-    expect(Math.max(...history.latency["At the client"])).toBeGreaterThan(before.lastSecond.p95Ms + 50);
-    expect(replicas).toHaveLength(6);
+    const seconds = run.samples.map(({ custom }) => featureSample(custom, "serving"));
+    expect(seconds.reduce((sum, { failed }) => sum + failed, 0)).toBe(after.failed);
+    expect(Math.max(...seconds.map(({ p95Ms }) => p95Ms))).toBeGreaterThan(before.lastSecond.p95Ms + 50);
+    expect(createServingView().render(run).data.replicas).toHaveLength(6);
   },
 );
 
