@@ -9,6 +9,12 @@ export function healingActions(world: World): Action[] {
   if (world.nodes.length > 1) {
     actions.push({ kind: "calm_all", target: "network" }, { kind: "heal_all", target: "network" });
   }
+  // The cures of a simulation module's faults.
+  for (const { kind, family, role, target, whySkipped } of world.scenario.actions ?? []) {
+    const cure = { kind, target: "network" } as Action;
+    const isOwnCure = family === "custom" && role === "cure" && target === "world";
+    if (isOwnCure && whySkipped?.(world, cure) === undefined) actions.push(cure);
+  }
   for (const node of world.nodes) actions.push(...healNode(node, world.syncUs));
   return actions;
 }

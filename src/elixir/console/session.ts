@@ -131,6 +131,7 @@ export function declaredApplication(project: CompiledProject): Application {
     guesses: [],
     // A failure is the console's to show, and the run goes on.
     checkers: [],
+    actions: [],
     notes: [...notes, ...warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`)],
   };
 }

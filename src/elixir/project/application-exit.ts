@@ -22,6 +22,7 @@ import { CORE_ACTIONS } from "../../engine/world/faults/core-actions.ts";
 import { parsePid, parseRegistered } from "../../engine/world/faults/targets.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import { moduleText } from "../terms/kinds.ts";
+import { ownFaultsOn } from "./node-facts.ts";
 
 /** Elixir's default for `max_seconds`. */
 const DEFAULT_PERIOD_S = 5;
@@ -155,6 +156,11 @@ export class ApplicationExits {
     const hasActed = (input: InputRecord): boolean =>
       !(blamesNetwork && isLocalKill(input, node)) &&
       input.atUs <= (isRemoteKill(input, node) ? reachedUs : nowUs);
+    // A fault function without a cure is like a kill: enough of them make any supervisor give up.
+    const momentary = ownFaultsOn(node).filter(({ state }) => state === "momentary");
+    const isOwnKill = ({ atUs, action }: InputRecord): boolean =>
+      atUs >= sinceUs && atUs <= nowUs && momentary.some(({ name }) => action.kind === `fault_${name}`);
+    if (inputs.some(isOwnKill)) return undefined;
     if (inputs.some((input) => hasActed(input) && isExcuse(input, sinceUs))) return undefined;
     if (gaveUp === undefined) return `on ${node.name}, ${failure}`;
     const { id, intensity, period } = gaveUp.data;

@@ -16,6 +16,7 @@
 
 import type { Mfa, Module } from "../../engine/kernel/index.ts";
 import type { Checker } from "../../engine/world/checkers/checker.ts";
+import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { atCompileTime, CALLS_MAX, type Settings } from "../runtime/execution.ts";
 import { activate, type ElixirModule } from "../runtime/modules.ts";
@@ -28,6 +29,7 @@ import { ENTRIES_FILE } from "./files.ts";
 import { applicationRuns, checkerOf } from "./invariants.ts";
 import { callProject } from "./mix.ts";
 import { APPLICATION } from "./observe.ts";
+import { findOwnFaults } from "./own-faults.ts";
 
 /**
  * Nodes on which an application runs.
@@ -51,6 +53,8 @@ export interface Application {
   /** The calls that were guessed, such as `Cache.start_link([])`, because nothing says what to start. */
   readonly guesses: readonly string[];
   readonly checkers: readonly Checker[];
+  /** Those of its `fault_NAME/0` and `cure_NAME/0`. */
+  readonly actions: readonly ActionSpec[];
   /** What was left out, warned of or assumed, as sentences. */
   readonly notes: readonly string[];
 }
@@ -112,6 +116,7 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
   const started = roots.map(moduleText).join(", ");
   const startOf = (name: string): string =>
     `${moduleText(name)}.start_link(${program.modules.get(name)?.functions.has("start_link/1") ? "[]" : ""})`;
+  const faults = findOwnFaults(project, simulation as string);
   return {
     code: (settings) => [...createElixirCode({ program, callsMax: CALLS_MAX, ...settings }).values()],
     simulation: simulation as string | null,
@@ -120,8 +125,10 @@ export function applicationOf(project: CompiledProject, file: string): Applicati
     names,
     guesses: simulation === null ? roots.map(startOf) : [],
     checkers: [applicationRuns, ...invariants.map((one) => checkerOf(one, program))],
+    actions: faults.actions,
     notes: [
       ...project.notes,
+      ...faults.notes,
       ...project.warnings.map((one) => `${one.file}:${one.line}: ${one.message}`),
       ...(started === ""
         ? []

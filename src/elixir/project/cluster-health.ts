@@ -4,6 +4,7 @@ import type { WorldView } from "../../engine/world/checkers/checker.ts";
 import { isFaultFree } from "../../engine/world/checkers/fault-free.ts";
 import { endOfInputUs } from "../../engine/world/input.ts";
 import { hasLastingFault } from "./application-exit.ts";
+import { ownFaultsOn } from "./node-facts.ts";
 
 /** How long the cluster must have been healthy until a fault no longer excuses a crash. */
 const RECOVERY_US = 2_000_000;
@@ -21,7 +22,10 @@ export function undisturbedUs(world: WorldView): number {
 }
 
 export const isHealthyFor = (world: WorldView, us: number): boolean =>
-  undisturbedUs(world) >= us && world.nodes.every((node) => isFaultFree(node, world));
+  undisturbedUs(world) >= us &&
+  world.nodes.every(
+    (node) => isFaultFree(node, world) && ownFaultsOn(node).every(({ state }) => state !== "lasting"),
+  );
 
 /** Whether neither a fault nor the start of the run excuses a crash any longer. */
 export const hasRecovered = (world: WorldView): boolean =>

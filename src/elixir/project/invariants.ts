@@ -42,6 +42,7 @@ import {
   hasStartedOn,
   isStopping,
   missingChildrenOn,
+  ownFaultFailureOn,
   SOURCES,
   unsupportedOn,
 } from "./node-facts.ts";
@@ -67,6 +68,15 @@ interface Read {
   readonly kind: string;
   readonly key: Term;
   readonly seen: readonly (readonly Term[])[];
+}
+
+/** Another fault excuses the failure, because it may have taken down what the function calls. */
+function whyFaultFunctionFailed(node: Node, { inputs = [], nowUs }: WorldView): string | undefined {
+  const failure = ownFaultFailureOn(node);
+  if (failure === undefined) return undefined;
+  const harmless = [`fault_${failure.name}`, `cure_fault_${failure.name}`, "set_config"];
+  const isExcused = inputs.some(({ atUs, action }) => atUs <= nowUs && !harmless.includes(action.kind));
+  return isExcused ? undefined : `on ${node.name}, ${failure.text}`;
 }
 
 /** The invariant of every application. Without Erlang's distribution, an exit of the application is judged like a crash of the workload. */
@@ -98,6 +108,8 @@ export const applicationRuns: Checker = {
         // No fault excuses this: the run no longer says anything about the real program.
         const unsupported = unsupportedOn(node);
         if (unsupported !== undefined) return `on ${node.name}, ${unsupported}`;
+        const faulty = whyFaultFunctionFailed(node, world);
+        if (faulty !== undefined) return faulty;
         const failure = failureOn(node);
         exits?.follow(node);
         const repeated = workload.judge(node);

@@ -49,6 +49,24 @@ export const isStopping = (node: Node): boolean => settingOn(node, "stopping") =
 
 export const hasStartedOn = (node: Node): boolean => settingOn(node, "started") === true;
 
+/** The last call of a `fault_NAME/0` on a node. A fault that is `lasting` has not been cured yet. */
+interface OwnFault {
+  readonly name: string;
+  readonly inputSeq: number;
+  readonly state: "lasting" | "momentary" | "failed";
+}
+
+export function ownFaultsOn(node: Node): readonly OwnFault[] {
+  const rows = (itemsOf(settingOn(node, "faults")) ?? []) as [string, number, OwnFault["state"]][];
+  return rows.map(([name, inputSeq, state]) => ({ name, inputSeq, state }));
+}
+
+/** Why a `fault_NAME/0` or its cure has failed on the node. */
+export function ownFaultFailureOn(node: Node): { readonly name: string; readonly text: string } | undefined {
+  const row = settingOn(node, "fault_failure") as readonly [string, Binary] | undefined;
+  return row && { name: row[0], text: textOf(row[1]) };
+}
+
 export function telemetryOn(node: Node): readonly TelemetryRow[] {
   return ((node.up ? node.tables.get(TELEMETRY_TABLE)?.get(0) : undefined) ?? []) as TelemetryRow[];
 }

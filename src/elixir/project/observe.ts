@@ -1,14 +1,16 @@
 /** Runs Elixir code beside a run, for invariants and for printing. It has no process, so it cannot change the run. */
 
 import type { Term } from "../../engine/kernel/index.ts";
+import { reportDone, reportRefused } from "../../engine/world/outcomes.ts";
 import type { NativeModule } from "../natives/native-module.ts";
 import { externalFun } from "../runtime/closures.ts";
-import { raiseMessage } from "../runtime/errors.ts";
+import { context, raiseMessage } from "../runtime/errors.ts";
 import { atCompileTime, callNow } from "../runtime/execution.ts";
 import { activate, type Program } from "../runtime/modules.ts";
 import { COMPILE_TIME_OUTPUT } from "../runtime/output.ts";
 import { describeUnsupported, refusingUnsupported } from "../runtime/unsupported.ts";
-import type { Tuple } from "../terms/kinds.ts";
+import { textOf } from "../terms/binaries.ts";
+import type { Binary, Tuple } from "../terms/kinds.ts";
 
 /** The library's part of this folder's work at run time, in library/projects/simulation.ex. */
 export const APPLICATION = "elixir_application";
@@ -47,5 +49,10 @@ export const OBSERVER_MODULE: NativeModule = {
       reader === undefined
         ? raiseMessage("RuntimeError", "only an invariant can read the whole cluster")
         : reader(kind as string, key),
+    "report/2": (inputSeq, refusal) => {
+      if (refusal === null) reportDone(context(), inputSeq as number);
+      else reportRefused(context(), inputSeq as number, textOf(refusal as Binary));
+      return "ok";
+    },
   },
 };

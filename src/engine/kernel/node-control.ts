@@ -117,8 +117,8 @@ export function resumeFromOutside(node: Node, pid: Pid, inputSeq: number): boole
 }
 
 /** Sends a message from outside to a registered name. Returns false if the name is not registered. */
-export function sendFromOutside(node: Node, name: string, message: Term, inputSeq: number): boolean {
-  const pid = node.names.get(name);
+export function sendFromOutside(node: Node, to: string | Pid, message: Term, inputSeq: number): boolean {
+  const pid = typeof to === "string" ? node.names.get(to) : to;
   if (pid === undefined) return false;
   const seq = node.record(EVENT_KIND.input, undefined, pid, INPUT_NODE, inputSeq, message);
   node.arrivals.push(SIGNAL.message, pid, undefined, message, seq);

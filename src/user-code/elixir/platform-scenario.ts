@@ -206,6 +206,7 @@ function build(
     (platform) => ({
       ...platform,
       ...names,
+      actions: [...application.actions, ...(platform.actions ?? [])],
       // The platform's own names are in lower case, and some of them appear only later.
       whyNoProcess: (nodes, node, name) =>
         /^[A-Z]/.test(name) ? names.whyNoProcess?.(nodes, node, name) : undefined,

@@ -57,6 +57,7 @@ export const TEMPLATE_TITLES: Readonly<Record<string, string>> = {
   "ring-election.ex": "Your own agents: ring election",
   "epidemic.ex": "Your own agents: epidemic on a network",
   "autoscaler.ex": "Your own agents: an autoscaler",
+  "job-queue.ex": "A job queue with its own fault",
   "tuned-cache.ex": "Agents tune a GenServer",
   "request-service.ex": "A service under a surge, in Elixir",
   "voting-policy.ex": "Voting policy in Elixir",

@@ -30,11 +30,15 @@ function digits(): Uint8Array {
   return bytes;
 }
 
+export function resourcesFor(scenario: Scenario): RunOptions["resources"] {
+  return scenario.resources.includes("digits") ? { digits: digits() } : {};
+}
+
 export function optionsFor(id: string, seed: number, given?: Parameters): RunOptions {
   const scenario = scenarioNamed(id, given);
   const parameters = resolveParameters(scenario, given ?? scenario.campaignParameters ?? {});
   if (!parameters.ok) throw new Error(parameters.error);
-  const resources = scenario.resources.includes("digits") ? { digits: digits() } : {};
+  const resources = resourcesFor(scenario);
   return { scenario: prepared(scenario), seed, parameters: parameters.value, resources };
 }
 

@@ -76,6 +76,7 @@ defmodule :elixir_application do
     Process.set_label("init")
     Process.flag(:trap_exit, true)
     :elixir_process.put_setting(:init, self())
+    :elixir_faults.forget()
     {:ok, rex} = :elixir_node.start_link()
     GenServer.start_link(:application_controller, {}, name: :application_controller)
     init = self()
@@ -99,6 +100,10 @@ defmodule :elixir_application do
       :work ->
         {_pid, ref} = spawn_monitor(fn -> work(simulation) end)
         watch(Map.put(watched, ref, :workload), rex, simulation)
+
+      {verb, fault, input} when verb in [:fault, :cure, :fault_failed] ->
+        :elixir_faults.handle(verb, fault, input)
+        watch(watched, rex, simulation)
 
       {:halt, status} ->
         if status != 0, do: stop_node(logged("the node was halted with status #{status}"))
@@ -225,6 +230,72 @@ defmodule :elixir_application do
     if (is_map(variables) or is_list(variables)) and Enum.all?(variables, pair?),
       do: variables,
       else: raise(ArgumentError, ~s(:env must give each variable a string, as in %{"PORT" => "4000"}, got: ) <> inspect(variables))
+  end
+end
+
+# Calls `fault_NAME/0` and `cure_NAME/0` for the node's first process. The setting `:faults` lists `{name, input, state, pid}`.
+defmodule :elixir_faults do
+  # A function that has not returned by then counts as done. A refusal waits longer, so that a success on any node comes first.
+  @done_ms 20
+  @refusal_ms 50
+
+  # An application that starts again on a running node gets the lasting faults again.
+  def forget do
+    for {_, _, _, pid} <- faults(), do: Process.exit(pid, :kill)
+    if faults() != [], do: :elixir_process.put_setting(:faults, [])
+  end
+
+  def handle(:fault, {simulation, name, state}, input) do
+    unless match?({_, ^input, _, _}, List.keyfind(faults(), name, 0)) do
+      if state == :lasting, do: stop(name)
+      init = self()
+      put({name, input, state, spawn(fn -> begin(simulation, name, input, init) end)})
+    end
+  end
+
+  def handle(:fault_failed, name, input) do
+    with {_, ^input, _, pid} <- List.keyfind(faults(), name, 0), do: put({name, input, :failed, pid})
+  end
+
+  def handle(:cure, {simulation, name}, _input) do
+    with {_, _, :lasting, _} <- stop(name), do: spawn(fn -> call(simulation, "cure", name) end)
+    :elixir_process.put_setting(:faults, List.keydelete(faults(), name, 0))
+  end
+
+  defp faults, do: :elixir_process.setting(:faults, [])
+  defp put(row), do: :elixir_process.put_setting(:faults, List.keystore(faults(), elem(row, 0), 0, row))
+
+  defp stop(name) do
+    with {_, _, _, pid} = row <- List.keyfind(faults(), name, 0), true <- Process.exit(pid, :kill), do: row
+  end
+
+  defp begin(simulation, name, input, init) do
+    timer = spawn(fn -> report_after(@done_ms, input, nil) end)
+    problem = call(simulation, "fault", name)
+    Process.exit(timer, :kill)
+    if problem, do: send(init, {:fault_failed, name, input})
+    if problem, do: spawn(fn -> report_after(@refusal_ms, input, problem) end), else: :elixir_application.report(input, nil)
+  end
+
+  defp report_after(ms, input, refusal) do
+    Process.sleep(ms)
+    :elixir_application.report(input, refusal)
+  end
+
+  # Returns why the function has failed, or nil.
+  defp call(simulation, verb, name) do
+    Process.set_label("#{verb}_#{name}")
+    apply(simulation, :"#{verb}_#{name}", [])
+    nil
+  catch
+    :exit, :normal ->
+      nil
+
+    kind, reason ->
+      text = "#{verb}_#{name}/0 failed: " <> :elixir_process.format_failure(kind, reason, __STACKTRACE__)
+      Logger.__report__(text)
+      :elixir_process.put_setting(:fault_failure, {name, text})
+      text
   end
 end
 

@@ -1,6 +1,6 @@
 /** The parts that all actions share which ask a server to commit a change. */
 
-import { isTagged, type Node, type Term } from "../../kernel/index.ts";
+import { isTagged, type Node, type Pid, type Term } from "../../kernel/index.ts";
 import type { Destination } from "../requests.ts";
 import type { Affected } from "./action-spec.ts";
 
@@ -26,19 +26,19 @@ export function requestsTo(to: Destination, noun: string) {
   } as const;
 }
 
-/** The `whyLost` of a request that goes straight to a registered process, as `[tag, argument, inputSeq]`. */
-export function whyLostBy(
-  { nodes }: Affected,
-  server: string,
-  [tag, inputSeq]: readonly [tag: string, inputSeq: number],
-): string | undefined {
+type RequestId = readonly [tag: string, inputSeq: number];
+
+/** Whether a process has yet to handle a request that was sent straight to it, as `[tag, argument, inputSeq]`. */
+export function holdsRequest(node: Node, pid: Pid | undefined, [tag, inputSeq]: RequestId): boolean {
   const isRequest = (body: unknown): boolean =>
     isTagged(body as Term, tag) && (body as Term[])[2] === inputSeq;
-  const holds = (node: Node): boolean => {
-    const pid = node.up ? node.names.get(server) : undefined;
-    const process = pid === undefined ? undefined : node.find(pid);
-    if (process === undefined || process.isHung) return false;
-    return (process.mailbox?.find(isRequest) ?? -1) >= 0 || node.arrivals.toArray().some(isRequest);
-  };
-  return nodes.some(holds) ? undefined : `${server} hung, exited or dropped the request before it answered`;
+  const process = pid === undefined || !node.up ? undefined : node.find(pid);
+  if (process === undefined || process.isHung) return false;
+  return (process.mailbox?.find(isRequest) ?? -1) >= 0 || node.arrivals.toArray().some(isRequest);
+}
+
+/** The `whyLost` of such a request to a registered process. */
+export function whyLostBy({ nodes }: Affected, server: string, request: RequestId): string | undefined {
+  const isHeld = nodes.some((node) => holdsRequest(node, node.names.get(server), request));
+  return isHeld ? undefined : `${server} hung, exited or dropped the request before it answered`;
 }

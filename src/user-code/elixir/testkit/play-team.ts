@@ -1,6 +1,7 @@
 /** Runs a file of Elixir agents, and reads what the pages and the summary would show. */
 
 import { Run } from "../../../analysis/run/run.ts";
+import { resourcesFor } from "../../../dev/testkit/sim/open-run.ts";
 import { OUTPUT_EVENT, outputTextOf } from "../../../elixir/index.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { type Parameters, resolveParameters } from "../../../engine/world/scenario.ts";
@@ -30,7 +31,13 @@ export async function playTeam(text: string, options: TeamOptions = {}): Promise
   const inputs = scriptOf(plan, scenario.actions);
   const resolved = resolveParameters(scenario, parameters);
   if (!resolved.ok) throw new Error(resolved.error);
-  const run = new Run({ scenario, seed, parameters: resolved.value, resources: {}, inputs });
+  const run = new Run({
+    scenario,
+    seed,
+    parameters: resolved.value,
+    resources: resourcesFor(scenario),
+    inputs,
+  });
   const output: string[] = [];
   run.onDomainEvent = ({ name, data }) => {
     if (name === OUTPUT_EVENT) output.push(outputTextOf(data).trim());
