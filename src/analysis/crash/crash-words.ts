@@ -6,6 +6,7 @@ import { decideRestart, PARTITION_SUFFIX } from "../../engine/otp/index.ts";
 import { formatCount, formatNumber } from "../figures/numbers.ts";
 import { type Budget, EXITS_MAX, type Exit, failedRestartIn, isTruncated } from "./crash.ts";
 import { failedRestartText } from "./failed-restart.ts";
+import { findBackUs, type LostName } from "./recovery.ts";
 
 export interface Telling {
   /** At least one. */
@@ -243,13 +244,8 @@ function returnsText(telling: Telling): string {
   return `${inShort(lost)} ${lost.length === 1 ? "stays" : "stay"} down.`;
 }
 
-/** A registered name that a crash left without a holder. */
-export interface NameGap {
+export interface NameGap extends LostName {
   readonly name: string;
-  /** The process that lost it. */
-  readonly pid: Pid;
-  /** When it was registered again; null until then. */
-  readonly backUs: number | null;
   /** Its longest time without a holder, once that is over. */
   readonly lengthUs: number;
 }
@@ -341,6 +337,23 @@ function describeMissingNames(gaps: readonly NameGap[]): CrashCard | undefined {
   };
 }
 
+/** A process registers its name before it initialises. If that takes longer than this, the two times are told apart. */
+const SLOW_INIT_US = 1_000;
+
+/** `gap` is the one that ended last. */
+function describeNames(telling: Telling, gap: NameGap | undefined): string {
+  const first = firstOf(telling);
+  if (gap !== undefined && gap.lengthUs > 0) {
+    const text = `The name ${gap.name} had no holder for ${formatNumber(gap.lengthUs, "µs")}.`;
+    if (gap.pid !== first.pid) return text;
+    const initUs = (first.successor?.atUs ?? 0) - (gap.backUs ?? 0);
+    if (initUs > SLOW_INIT_US) return `${text} The rest was initialisation.`;
+  }
+  return first.address === undefined
+    ? "The new process has another pid."
+    : "The same name leads to the new process.";
+}
+
 function resultCard(telling: Telling, gaps: readonly NameGap[]): CrashCard {
   const { exits } = telling;
   const first = firstOf(telling);
@@ -349,22 +362,14 @@ function resultCard(telling: Telling, gaps: readonly NameGap[]): CrashCard {
   if (lost.length === 0) {
     const missing = describeMissingNames(gaps);
     if (missing !== undefined) return missing;
-    const [gap] = gaps;
-    const backUs =
-      exits.reduce((last, { successor }) => Math.max(last, successor?.atUs ?? 0), gap?.backUs ?? 0) -
-      first.atUs;
+    const backUs = findBackUs(exits, gaps) - first.atUs;
     const when = backUs === 0 ? "at once" : `in ${formatNumber(backUs, "µs")}`;
     if (refill !== undefined)
       return { tone: "good", title: `${capitalized(refill)}.`, detail: `Recovered ${when}.` };
     return {
       tone: "good",
       title: `${exits.length === 1 ? "Back" : "All back"} ${when}.`,
-      detail:
-        gap !== undefined && gap.pid !== first.pid && gap.lengthUs > 0
-          ? `The name ${gap.name} had no holder for ${formatNumber(gap.lengthUs, "µs")}.`
-          : first.address === undefined
-            ? "The new process has another pid."
-            : "The same name leads to the new process.",
+      detail: describeNames(telling, gaps[0]),
     };
   }
   const exited = new Set(exits.map(({ pid }) => pid));

@@ -44,7 +44,7 @@ export function findFailover(
 }
 
 /** An election that a short fault has set off ends within this time of the repair. */
-const ELECTION_US = 2_000_000;
+export const ELECTION_US = 2_000_000;
 
 export type LeaderFault = Pick<Fault, "effect" | "nodes" | "toUs"> & { readonly note: InputNote };
 

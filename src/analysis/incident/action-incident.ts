@@ -106,7 +106,7 @@ function followTuning(
   return followAgents(run, proposals, { sinceUs: atUs, untilUs, harmEndUs, retunes });
 }
 
-/** Puts them in order. A refusal replaces them, and a command without any has its own outcome. */
+/** Puts them in order, with the action's own outcome. A refusal replaces them. */
 function completeResponses(
   run: Run,
   action: FollowedAction,
@@ -116,8 +116,10 @@ function completeResponses(
   const answer = statusOf(run, action.note);
   if (answer.status === "refused" && findResponse({ responses: found }, "decision") === undefined)
     return [{ kind: "refusal", atUs: action.atUs, reason: answer.reason }];
-  if (found.length === 0 && retunes === null) return ownOutcome(run, action);
-  return found.toSorted(compareTimes);
+  return [
+    ...found.toSorted(compareTimes),
+    ...ownOutcome(run, action, found.length === 0 && retunes === null),
+  ];
 }
 
 /** What is still awaited comes last. */
@@ -134,13 +136,21 @@ function findDip({ world }: Run, { dip, note, request }: FollowedAction): Pick<I
   return { dip: { ...dip, metric: readMetric(world.nodes), ...(reason && { reason }) } };
 }
 
-/** The sentence that a command or a feature's fault has for its outcome, once that is final and says more than that it was given. */
-function ownOutcome(run: Run, { note, role }: FollowedAction): readonly Response[] {
-  if (run.notes.at(-1)?.number !== note.number) return [];
-  if (role !== "order" && !run.world.scenario.messages?.outcome?.(run.world, note.record, run.inputEffects))
-    return [];
-  const { text, pending, isAcknowledgement } = describeOutcome(run, note);
-  return isAcknowledgement || pending
-    ? []
-    : [{ kind: "report", atUs: note.record.atUs, text, isFailure: false }];
+/**
+ * What a feature says of its own action. That of a fault is told only if it is damage, or if nothing else is told (`isAlone`).
+ * Any other command gets the general sentence, once that is final and says more than that it was given.
+ */
+function ownOutcome(
+  run: Run,
+  { note, role, outcome }: FollowedAction,
+  isAlone: boolean,
+): readonly Response[] {
+  const { world, notes, inputEffects } = run;
+  const isNewest = notes.at(-1)?.number === note.number;
+  const own = isNewest ? world.scenario.messages?.outcome?.(world, note.record, inputEffects) : outcome;
+  const told = own ?? (isNewest && isAlone && role === "order" ? describeOutcome(run, note) : undefined);
+  if (told === undefined || (!own && (told.pending || "isAcknowledgement" in told))) return [];
+  const step = { atUs: told.pending ? null : (own?.atUs ?? note.record.atUs), text: told.text };
+  if (told.tone === "bad") return [{ kind: "damage", ...step }];
+  return isAlone || role === "order" ? [{ kind: "report", ...step, isFailure: false }] : [];
 }

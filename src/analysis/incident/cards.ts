@@ -6,7 +6,7 @@ import type { OutcomeTone } from "../../engine/world/messages.ts";
 import { formatCount } from "../figures/numbers.ts";
 import { variableTitle } from "../tuning/variable-wording.ts";
 import { CARD_WORDS_MAX, card, cardText, countWords, type IncidentCard } from "./card.ts";
-import { type Change, type Impact, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
+import { type Change, findResponse, type Impact, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
 import { responseSentences } from "./response-text.ts";
 import { dipSentence, resultCard } from "./result-card.ts";
 import { describeStep } from "./team-text.ts";
@@ -19,6 +19,7 @@ export function incidentCards(incident: Incident): readonly IncidentCard[] {
   const hasResult =
     status !== "pending" ||
     cure !== undefined ||
+    findResponse(incident, "damage") !== undefined ||
     (impact?.isMeasured === true && (responses.length > 0 || impact.isOverloaded));
   const hasResponse = hasResult || responses.length > 0 || dip?.fell != null;
   const cards = [
@@ -113,9 +114,12 @@ function trainingSentence({ dip, responses, cause }: Incident): string | undefin
 
 function responseCard(incident: Incident): IncidentCard {
   const training = [trainingSentence(incident) ?? []].flat();
-  const told = incident.responses.map((one) => responseSentences(one, incident));
+  // Damage is the result, so the last card tells it.
+  const responses = incident.responses.filter(({ kind }) => kind !== "damage");
+  const told = responses.map((one) => responseSentences(one, incident));
   const whole = [...training, ...told.flat()];
-  if (whole.length === 0) return card("neutral", [idleSentence(incident)]);
+  if (whole.length === 0)
+    return card("neutral", [!findResponse(incident, "damage") && idleSentence(incident)]);
   if (countWords(whole) <= CARD_WORDS_MAX || told.length === 1) return card("response", [], whole);
   return card("response", [...training, ...told.map(([first]) => first)]);
 }

@@ -12,6 +12,7 @@ import { readPlacement, readStage } from "../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
 import { readPlacedNodes } from "../../platform/foundation/distributed-supervision/index.ts";
 import { readClusterPicture } from "../cluster/read-picture.ts";
+import { findBackUs, listLostNames } from "../crash/recovery.ts";
 import { findFailover, findRestart } from "../faults/repairs.ts";
 import { observedSpec } from "../run/action-role.ts";
 import type { Run } from "../run/run.ts";
@@ -47,7 +48,7 @@ export function followCluster(run: Run, fault: TakenAction, nextUs: number): Rea
   const lingers = (effect === "impair" && note.pid !== undefined) || nodes.some((state) => state !== "up");
   const nearUs = Math.min(nextUs, lingers ? Infinity : Math.max(endedUs, atUs + AFTERMATH_US));
   const aftermath = { ...fault, run, nearUs };
-  const [elected, moved] = [election(aftermath), failover(aftermath)];
+  const [elected, moved, restarted] = [election(aftermath), failover(aftermath), restart(aftermath)];
   const isAwaited = [elected, moved].some((step) => step?.[0].atUs === null);
   // With all nodes down, none knows the voters.
   const isAllDown = fault.after.at(-1)?.nodes.every((state) => state === "down");
@@ -55,9 +56,12 @@ export function followCluster(run: Run, fault: TakenAction, nextUs: number): Rea
   const certain: readonly Step[] = [
     effect === "kill" && lostNodes[0] !== undefined
       ? [{ kind: "node_stop", atUs, node: lostNodes[0], failure: run.crashes.failedRestartAt(atUs) ?? null }]
-      : restart(aftermath),
+      : restarted,
+    dependants(aftermath, restarted?.[0].atUs),
     requestedStart(aftermath),
-    ...(isStuck ? [[{ kind: "no_majority", atUs: null }] as const] : [elected, moved, rejoin(aftermath)]),
+    // Without a majority nothing is promised, but what has happened stays.
+    ...[elected, moved, rejoin(aftermath)].filter((step) => !isStuck || step?.[0].atUs !== null),
+    isStuck ? [{ kind: "no_majority", atUs: null }] : undefined,
   ];
   const steps = certain.filter((step) => step !== undefined);
   const others = fault.steps ? declaredSteps(fault) : steps.length === 0 ? symptoms(aftermath) : [];
@@ -219,6 +223,20 @@ function restart(aftermath: Aftermath): Step {
   return run.world.nowUs - atUs < RESTART_WITHIN_US[isHang ? "hung" : "exited"]
     ? [{ ...response, atUs: null, isNoticed }, isHang ? "detection" : "recovery"]
     : [{ kind: "no_restart", atUs: null }];
+}
+
+/** The processes and names that a kill took along, if they come back after the killed process. Supervisors gives the same time. */
+function dependants({ run, note, lostNodes }: Aftermath, restartedUs: number | null | undefined): Step {
+  const exits = run.crashes.recent.find((crash) => String(crash.exits[0].pid) === note.pid)?.exits;
+  if (restartedUs == null || exits === undefined || lostNodes.length > 0) return undefined;
+  const names = listLostNames(run.world, exits, run.owners.capture());
+  if (exits.length === 1 && names.every(({ pid }) => pid === exits[0].pid)) return undefined;
+  const isAwaited = names.some(({ backUs }) => backUs === null);
+  if (isAwaited && run.world.nowUs - note.record.atUs < RESTART_WITHIN_US.exited)
+    return [{ kind: "dependants", atUs: null }, "recovery"];
+  const atUs = findBackUs(exits, names);
+  const isAllBack = !isAwaited && exits.every(({ successor }) => successor !== undefined);
+  return isAllBack && atUs > restartedUs ? [{ kind: "dependants", atUs }] : undefined;
 }
 
 /** What the cluster has noticed of a fault whose effect is not certain, such as packet loss, or of its cure. */

@@ -78,6 +78,7 @@ function follow(
   const isWaiting =
     (cluster.phase ?? request?.phase) != null ||
     statusOf(run, fault.note).status === "pending" ||
+    fault.outcome?.pending === true ||
     responses.some(({ kind }) => DEAD_ENDS.includes(kind));
   const setsTraffic = observedSpec(run.world, action)?.retunes === "live";
   const answeredUs = run.reports.about(fault.note.number)?.atUs ?? atUs;
@@ -94,6 +95,7 @@ function follow(
     // A delayed setting shows its effect only after it has been accepted.
     fault.delayedUntilUs === undefined ? answeredUs : measuredUs(fault.delayedUntilUs),
     isCutShort ? fault.endedUs : 0,
+    fault.outcome?.atUs ?? 0,
     ...responses.map((one) => one.atUs ?? 0),
   ];
   const awaited = {

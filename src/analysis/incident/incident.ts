@@ -121,10 +121,12 @@ export interface TimelineMark {
  * - `pending`: it is too early to know the result.
  * - `ongoing`: the harm goes on, and so does the response.
  * - `unresolved`: the harm goes on, and nothing has helped.
+ * - `damaged`: it is over, and has done damage that no repair undoes.
  * - `harmless`: it harmed no client, and nothing had to be repaired.
  * - `routine`: nothing went wrong; the agents changed a value by themselves.
  */
-export type Status = "pending" | "ongoing" | "unresolved" | "fixed" | "harmless" | "refused" | "routine";
+export type Status =
+  "pending" | "ongoing" | "unresolved" | "fixed" | "damaged" | "harmless" | "refused" | "routine";
 
 /** `timeout` and `voting` belong to an election. In `racing`, several values are tried at once. */
 export type Phase =
@@ -256,8 +258,12 @@ export type Response = { readonly atUs: number | null } & (
   | Decision
   | { readonly kind: "probation"; readonly isQueued: boolean }
   | { readonly kind: "rollback"; readonly changes: readonly Change[]; readonly isHarmful: boolean }
+  /** What had stopped with a killed supervisor runs again, and a lookup finds it. */
+  | { readonly kind: "dependants" }
   /** A step or an outcome in the words of the action's feature. */
   | { readonly kind: "report"; readonly text: string; readonly isFailure: boolean }
+  /** An outcome that the action's feature calls harm, such as an overwritten model. The clients' figures need not show it. */
+  | { readonly kind: "damage"; readonly text: string }
   | { readonly kind: "refusal"; readonly reason: string }
 );
 
@@ -309,9 +315,10 @@ export function findResponse<Kind extends Response["kind"]>(
   return responses.findLast((one): one is ResponseOf<Kind> => one.kind === kind);
 }
 
-/** Whether it has any harm: failed or late requests, or a fall of the agents' score. */
-export function countsHarm({ impact, dip }: Incident): boolean {
-  return Boolean(impact?.harmedSeconds || impact?.later || dip?.fell);
+/** Whether it has any harm: failed or late requests, a fall of the agents' score, or damage that a feature reports. */
+export function countsHarm(incident: Incident): boolean {
+  const { impact, dip } = incident;
+  return Boolean(impact?.harmedSeconds || impact?.later || dip?.fell || findResponse(incident, "damage"));
 }
 
 /** The time of its newest action that is no cure, or else of its start. */

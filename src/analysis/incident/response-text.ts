@@ -43,6 +43,8 @@ export function responseSentences(response: Response, incident: Incident): reado
       return ["The run no longer keeps the votes of that time."];
     case "restart":
       return restartSentences(response, incident);
+    case "dependants":
+      return [`What had stopped with it ${atUs === null ? "is not all back yet" : "came back too"}.`];
     case "false_vote":
       return [atUs === null ? "It can do harm only in the next vote." : BALLOTS[response.ballot]];
     case "node_stop":
@@ -69,6 +71,7 @@ export function responseSentences(response: Response, incident: Incident): reado
       return [`It was refused: ${response.reason.replace(/\.$/, "")}.`];
     case "health_check":
     case "report":
+    case "damage":
       return response.text.split(/(?<=\.) /);
   }
 }

@@ -4,6 +4,7 @@
  *
  * Invariants
  * - The card is green only while no fault is in effect, no constraint is broken and no harm goes on.
+ * - It is red after damage that a feature reports, whatever the clients got.
  * - It never says that no request failed if one did during the incident.
  * - The card of a timeline names no cause.
  */
@@ -59,9 +60,13 @@ function timelineResult(incident: Incident, timeline: Timeline): Result {
   const span = endUs === null ? `Since ${fromS} s` : `From ${fromS} to ${toS} s`;
   const cost = totals !== "" && `${span}, ${totals}.`;
   const breach = breaches.length > 0 && "A constraint is broken.";
+  const damage = findResponse(incident, "damage") && "Damage was done.";
   if (endUs !== null) {
-    const title = breach || `Back to normal at ${formatSeconds(endUs / SECOND_US)}.`;
-    return ["good", [title, cost || (impact && "No request failed."), impact?.isSilent && SILENCE]];
+    const title = damage || breach || `Back to normal at ${formatSeconds(endUs / SECOND_US)}.`;
+    return [
+      damage ? "problem" : "good",
+      [title, cost || (impact && "No request failed."), impact?.isSilent && SILENCE],
+    ];
   }
   const isDown = dip?.fell != null && dip.recovered === null;
   const problems = [
@@ -71,12 +76,13 @@ function timelineResult(incident: Incident, timeline: Timeline): Result {
     responses.some(({ kind }) => kind === "no_majority") && "No majority is left to elect a leader.",
     isDown && `${scoreName(dip)} is still down, at ${scoreText(dip, dip.now)}.`,
     breach,
+    damage,
   ].filter(Boolean);
   const surge = timeline.isSurging && "The surge goes on.";
   const [first = awaitsRepair(incident) && "Not everything is repaired yet.", ...others] = problems;
   if (first)
     return [
-      impact?.harmNow === "failures" || status === "unresolved" ? "problem" : "warning",
+      impact?.harmNow === "failures" || status === "unresolved" || damage ? "problem" : "warning",
       [first, cost, ...others, surge],
     ];
   return [status === "pending" ? "neutral" : "good", [calmSentence(incident, timeline), cost, surge]];
@@ -95,6 +101,11 @@ function calmSentence({ impact, status }: Incident, { seconds, failed }: Timelin
 function ownResult(incident: Incident): Result {
   const { status, impact, cause, breaches } = incident;
   const team = findResponse(incident, "decision")?.team;
+  const damage = findResponse(incident, "damage");
+  if (damage) {
+    const cost = impact?.harmedSeconds ? costSentences(incident, incident.endUs === null) : [];
+    return ["problem", [...responseSentences(damage, incident), ...cost]];
+  }
   if (impact?.later && impact.harmNow) {
     const totals = describeTotals(impact.failed + impact.later.failed, impact.late + impact.later.late);
     return ["warning", [HARM_SENTENCES[impact.harmNow], totals !== "" && `So far, ${totals}.`]];

@@ -40,6 +40,7 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
   const dips = records.flatMap(({ dip }) => dip ?? []);
   const dip = dips.findLast(({ fell, recovered }) => fell && !recovered) ?? dips.at(-1);
   const isPending = records.some(({ cure }) => cure?.isSettled === false);
+  const isDamaged = records.some(({ status }) => status === "damaged");
   const open = (["unresolved", "ongoing", "pending"] as const).find((one) =>
     records.some(({ status }) => status === one),
   );
@@ -48,7 +49,7 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
     why: (records.find((one) => one.impact?.harmedSeconds) ?? newest).why,
     ...{ responses, impact, remaining: [], breaches: [], repairedUs: null, ...(dip && { dip }) },
     inputs: [...new Set(records.flatMap(({ inputs }) => inputs))],
-    status: open ?? (impact?.harmNow ? "ongoing" : isPending ? "pending" : "fixed"),
+    status: open ?? (impact?.harmNow ? "ongoing" : isPending ? "pending" : isDamaged ? "damaged" : "fixed"),
     endUs: overUs > run.world.nowUs ? null : Math.max(...endsUs, impact?.harmEndUs ?? 0),
     phase: records.findLast(({ phase }) => phase)?.phase ?? null,
     timeline: {
@@ -74,7 +75,7 @@ function assignResponses(members: readonly Member[], records: readonly Incident[
     first.one.kind === one.kind &&
     (one.kind === "failover"
       ? compareTimes(first.one, one) >= 0 && lost(at).every((node) => lost(first.at).includes(node))
-      : /^(election|rejoin)$/.test(one.kind) && first.one.atUs === one.atUs);
+      : /^(election|rejoin|no_majority|no_failover)$/.test(one.kind) && first.one.atUs === one.atUs);
   return all.filter((later, place) => !all.slice(0, place).some((first) => covers(first, later)));
 }
 
@@ -85,6 +86,8 @@ function readBar({ run }: History, { action }: Member, record: Incident, own: Re
   const isOwn = request !== undefined && role !== "fault";
   const steps = [
     ...own
+      // The lack of a majority belongs to no single fault, so the card tells it.
+      .filter(({ kind }) => kind !== "no_majority")
       .filter(({ kind }) => isOwn || !/^(trials|decision|rollback|tuning_off|votes_dropped)$/.test(kind))
       .map((one) => ({ atUs: one.atUs, text: describeStep(one, record) })),
     ...(cure ? [{ atUs: cure.atUs, text: inLowerCase(cure.text), isCure: true as const }] : []),

@@ -9,6 +9,7 @@ import type { EventName, Node } from "../../engine/kernel/index.ts";
 import { tryReading } from "../../engine/world/console-errors.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
+import type { Messages } from "../../engine/world/messages.ts";
 import type { World } from "../../engine/world/world.ts";
 import type { TelemetrySample } from "../../platform/cluster/index.ts";
 import type { Dip } from "../incident/incident.ts";
@@ -32,6 +33,8 @@ export interface ActionEffects {
   readonly events: readonly DomainEvent[];
   /** Present for an action that may lower the score, such as a change of the data, and null until an agent has been validated. */
   readonly dip?: Dip | null;
+  /** What its feature said of it when the next input came, or at the last whole second if that was not final. */
+  readonly outcome?: ReturnType<NonNullable<Messages["outcome"]>> | undefined;
 }
 
 /**
@@ -72,6 +75,24 @@ export function withAction(
     ...all.slice(1 - INCIDENT_ACTIONS_MAX),
     { note, steps: spec.steps, nodesBefore: sample?.nodes ?? [], events: [], ...dip },
   ];
+}
+
+/** Asks the features again about the actions for which `findEvents` gives the events that followed them. */
+export function withOutcomes(
+  all: readonly ActionEffects[],
+  world: World,
+  findEvents: (action: ActionEffects) => readonly DomainEvent[] | undefined,
+): readonly ActionEffects[] {
+  return all.reduce((updated, one, at) => {
+    const events = findEvents(one);
+    const outcome =
+      events && tryReading(world, () => world.scenario.messages?.outcome?.(world, one.note.record, events));
+    if (outcome === undefined)
+      return events && one.outcome ? updated.with(at, { ...one, outcome: undefined }) : updated;
+    // An outcome that was awaited is dated by the first look that finds it final, unless it has its own time.
+    const atUs = outcome.atUs ?? (one.outcome?.pending ? world.nowUs : one.note.record.atUs);
+    return updated.with(at, { ...one, outcome: { ...outcome, atUs } });
+  }, all);
 }
 
 /** The scoreboard has to have the event already. */

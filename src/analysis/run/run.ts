@@ -32,7 +32,7 @@ import {
 import { CrashLog } from "../crash/crash-log.ts";
 import type { Fault } from "../faults/fault.ts";
 import { FaultLog } from "../faults/fault-log.ts";
-import { type ActionEffects, withAction, withEffect } from "./action-effects.ts";
+import { type ActionEffects, withAction, withEffect, withOutcomes } from "./action-effects.ts";
 import { type Election, withElection } from "./elections.ts";
 import { InputEffects } from "./input-effects.ts";
 import { type InputNote, noteInput, type SkippedInput } from "./input-note.ts";
@@ -357,6 +357,9 @@ export class Run {
       this.#skipped.add({ ...record, number, reason });
       return;
     }
+    this.actionEffects = withOutcomes(this.actionEffects, this.world, (one) =>
+      one.note.number === this.notes.at(-1)?.number ? this.inputEffects : undefined,
+    );
     this.#inputEffects.begin();
     const note = noteInput(this.world, record, number, this.domain.count);
     this.#notes.add(note);
@@ -396,6 +399,9 @@ export class Run {
     // A program can end a fault too, as `:sys.resume` does.
     this.#faults?.review();
     if (!this.#isSampled) return;
+    this.actionEffects = withOutcomes(this.actionEffects, this.world, ({ note, outcome }) =>
+      outcome?.pending ? this.domain.since(note.domainFrom) : undefined,
+    );
     const sample =
       this.knownSample?.(untilUs) ??
       tryReading(this.world, () => takeSample(this.world, this.scoreboard.accuracy()));

@@ -89,13 +89,21 @@ export interface Messages {
   readonly labels?: Readonly<Record<string, string>>;
   /**
    * What an input has led to, given the events since; `pending` while the system is still reacting. Without a `tone` it is
-   * pending or neutral. Return undefined to get the built-in sentence.
+   * pending or neutral, and "bad" counts as damage. `atUs` is when it happened, if an event shows that. Return undefined to get
+   * the built-in sentence.
    */
   readonly outcome?: (
     world: World,
     input: InputRecord,
     events: readonly DomainEvent[],
-  ) => { readonly text: string; readonly pending: boolean; readonly tone?: OutcomeTone } | undefined;
+  ) =>
+    | {
+        readonly text: string;
+        readonly pending: boolean;
+        readonly tone?: OutcomeTone;
+        readonly atUs?: number;
+      }
+    | undefined;
 }
 
 /** The text to display for a name: its entry in `labels`, or else the name itself. */

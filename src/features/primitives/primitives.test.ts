@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { describeOutcome } from "../../analysis/faults/outcome.ts";
-import { incidentText } from "../../analysis/incident/cards.ts";
-import { readIncident } from "../../analysis/incident/read-incident.ts";
+import { incidentCards, incidentText } from "../../analysis/incident/cards.ts";
+import { readIncident, readIncidents } from "../../analysis/incident/read-incident.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
@@ -62,8 +62,28 @@ describe("the lock", () => {
     expect.soft(press("Pause the lock holder", 12)).toMatch(/late write of agent_\d+ was refused/);
     press("Switch fencing off", 14);
     expect.soft(press("Pause the lock holder", 24)).toMatch(/late write of agent_\d+ overwrote the model/);
+    expect(incidentCards(readIncident(run)).map(({ tone }) => tone)).toEqual(["neutral", "problem"]);
     press("Switch fencing on", 25);
+    expect(
+      readIncidents(run)
+        .map(({ status }) => status)
+        .slice(0, 3),
+    ).toEqual(["harmless", "harmless", "damaged"]);
     expect(at(run, 25).switchedOff).toEqual([]);
+  });
+
+  test("an overwrite is awaited, and is told with its time although another action came before it", () => {
+    const options = optionsFor("primitives", 1, SMALL);
+    const plan = "at 1 s: switch the safeguard fencing off\nat 2 s: stall the lock holder by 6000 ms";
+    const run = new Run({ ...options, inputs: scriptOf(plan, options.scenario.actions) });
+    at(run, 4);
+    expect(readIncident(run).status).toBe("pending");
+    giveInput(run.world, { kind: "kill_process", target: "n1:config_server", reason: "kill" });
+    at(run, 10);
+    const { atUs } = run.domain.withArchive().find(({ name }) => name === "sync.model_overwritten");
+    const incident = readIncident(run);
+    expect(incident.timeline.bars[0].steps).toEqual([{ atUs, text: expect.stringContaining("overwrote") }]);
+    expect(incidentCards(incident)).toMatchObject([{ tone: "problem", title: "Damage was done." }]);
   });
 
   test("a pause that is too short for another holder says that no write came late", () => {

@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { findResponse } from "../../analysis/incident/incident.ts";
+import { readIncident } from "../../analysis/incident/read-incident.ts";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../engine/world/fault-script.ts";
@@ -62,6 +64,7 @@ test.each([
     expect(broken).toBeUndefined();
     expect(reading.forgeries).toMatchObject([{ forgedCounted: 2, outcome: "accepted" }]);
     expect(state.variables.learning_rate.value).toBe(0.000_01);
+    expect(findResponse(readIncident(run), "damage")).toBeDefined();
     expect(Object.values(state.agents).map(({ applied }) => applied.learning_rate)).toEqual([2, 2, 2]);
     expect(run.checks.states()[0]).toMatchObject({
       id: "security_votes_authentic",

@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { describeOutcome } from "../../../analysis/faults/outcome.ts";
+import { readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { playPreset } from "../../../dev/testkit/sim/play-preset.ts";
 import { manifest } from "../manifest.ts";
 import { createPodsView } from "../view/pods-view.ts";
@@ -12,7 +13,7 @@ const play = (seed) => playPreset(manifest.scenarios[0], createPodsView(), seed,
 const primary = ({ data }) => ({ kind: "roll_out_pods", target: "network", probe: nextRollout(data).probe });
 
 test("the first rollout loses the quorum, which stays on record; the retry keeps it", () => {
-  const { at, act } = play(1);
+  const { at, act, run } = play(1);
   act(primary(at(0.2)));
   const first = at(10.2);
   expect(first.data.voters).toEqual({ voters: 5, reached: 5, hasQuorum: true });
@@ -23,6 +24,7 @@ test("the first rollout loses the quorum, which stays on record; the retry keeps
   expect(outcomeOf(at(20).data).tone).toBe("pending");
   const { data } = at(33);
   expect(outcomeOf(data)).toMatchObject({ tone: "good", text: expect.stringContaining("Raft probe kept") });
+  expect(readIncidents(run).map(({ status }) => status === "damaged")).toEqual([true, false]);
   expect(data.operations[0]).toEqual(first.data.operations[0]);
   const fewest = ({ steps }) =>
     Math.min(...steps.map(({ voters }) => voters.filter((one) => one === "voting").length));

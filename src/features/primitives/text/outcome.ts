@@ -8,17 +8,17 @@ const MARGIN_US = 3_000_000;
 
 export const outcome: NonNullable<Messages["outcome"]> = ({ nowUs }, { action, atUs }, events) => {
   if (action.kind !== "pause_lock_holder") return undefined;
-  const overwritten = events.find(isNamed("sync.model_overwritten"))?.data;
+  const overwritten = events.find(isNamed("sync.model_overwritten"));
   if (overwritten !== undefined) {
-    const { agent, round, replaced } = overwritten;
+    const { agent, round, replaced } = overwritten.data;
     const text = `The late write of ${agent} overwrote the model of round ${replaced} with that of round ${round}.`;
-    return { text, pending: false, tone: "bad" };
+    return { text, pending: false, tone: "bad", atUs: overwritten.atUs };
   }
-  const refused = events.find(isNamed("sync.write_refused"))?.data;
+  const refused = events.find(isNamed("sync.write_refused"));
   if (refused !== undefined) {
-    const { agent, token, fence } = refused;
+    const { agent, token, fence } = refused.data;
     const text = `The late write of ${agent} was refused: its fencing token ${token} is below ${fence}.`;
-    return { text, pending: false, tone: "good" };
+    return { text, pending: false, tone: "good", atUs: refused.atUs };
   }
   return nowUs < atUs + 1_000 * action.ms + MARGIN_US
     ? { text: "Waiting for the late write of the paused lock holder…", pending: true }

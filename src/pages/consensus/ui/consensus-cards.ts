@@ -1,6 +1,7 @@
 /** The three cards of the Consensus page: the fault, the election, and what became of the log's entries. */
 
-import { listedUpTo } from "../../../engine/base/index.ts";
+import { formatSeconds } from "../../../analysis/figures/numbers.ts";
+import { listed, listedUpTo, SECOND_US } from "../../../engine/base/index.ts";
 import type { RunAssigns } from "../../../host/assigns/views.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
@@ -8,6 +9,7 @@ import { counted } from "../../../web/widgets/words.ts";
 import type {
   DecisionLog,
   InterruptedVote,
+  LogOverlap,
   LogStory,
   OwnProposal,
   StaleEntries,
@@ -15,6 +17,8 @@ import type {
 import { crashAction, HEAL } from "./consensus-actions.ts";
 
 const NODES_MAX = 3;
+/** A card lists only this many faults or elections: the newest. */
+const FACTS_MAX = 3;
 
 export const entriesText = ({ count, mayBeMore }: StaleEntries): string =>
   mayBeMore ? `at least ${count} entries` : counted(count, "entry", "entries");
@@ -40,6 +44,26 @@ function faultDetail({ effect, vote, lostLeader }: LogStory): string | undefined
   if (lostLeader === null) return undefined;
   if (vote !== null) return "The proposal had been sent to the others.";
   return effect === "partition" ? "Without a majority, a leader cannot commit." : undefined;
+}
+
+const timeText = (us: number): string => formatSeconds(us / SECOND_US);
+
+function overlapCard({ faults }: LogOverlap): StoryCard {
+  const facts = faults.slice(-FACTS_MAX).map(({ label, fromUs, toUs }) => {
+    if (toUs === null) return `${label} since ${timeText(fromUs)}`;
+    const [from, to] = [timeText(fromUs), timeText(toUs)];
+    return from === to ? `${label} at ${from}` : `${label} from ${from} to ${to}`;
+  });
+  const detail = `${faults.length > FACTS_MAX ? "The newest: " : ""}${facts.join("; ")}.`;
+  return { tone: "problem", title: `${faults.length} faults overlapped.`, detail };
+}
+
+function electionsCard({ elections }: LogOverlap): StoryCard {
+  const facts = elections.slice(-FACTS_MAX).map(({ leader, atUs }) => `${leader} at ${timeText(atUs)}`);
+  const [only] = elections.length === 1 ? elections : [];
+  if (only) return { tone: "response", title: `${only.leader} was elected at ${timeText(only.atUs)}.` };
+  const detail = `${elections.length > FACTS_MAX ? "The newest: " : ""}${listed(facts)}.`;
+  return { tone: "response", title: `${elections.length} leaders were elected.`, detail };
 }
 
 function voteCard({ outcome }: InterruptedVote): StoryCard {
@@ -85,11 +109,12 @@ function resultCard(log: DecisionLog, story: LogStory, isViolated: boolean): Sto
 const votersText = ({ quorum, nodes }: DecisionLog): string =>
   `${quorum.voters} ${nodes.length > quorum.voters ? "voting " : ""}nodes`;
 
-function responseCard(log: DecisionLog, { election, vote, isOver }: LogStory): StoryCard {
+function responseCard(log: DecisionLog, { election, vote, isOver, overlap }: LogStory): StoryCard {
   if (election === null) {
     const detail = isOver ? undefined : `It reaches ${log.quorum.reached} of ${votersText(log)}: a majority.`;
     return { tone: "response", title: "The leader stayed.", detail };
   }
+  if (overlap !== null) return electionsCard(overlap);
   return {
     tone: "response",
     title: `${election.leader} was elected after ${formatDuration(election.afterUs)}.`,
@@ -146,11 +171,14 @@ function listLogCards(log: DecisionLog, isViolated: boolean): readonly StoryCard
       ? waiting
       : [{ tone: "prompt", title: `Press “${crashAction(log).label}”.`, detail }];
   }
-  const fault: StoryCard = {
-    tone: "problem",
-    title: `${faultText(story, log)}${story.vote === null ? "" : " during a vote"}.`,
-    detail: faultDetail(story),
-  };
+  const fault: StoryCard =
+    story.overlap !== null && story.overlap.faults.length > 1
+      ? overlapCard(story.overlap)
+      : {
+          tone: "problem",
+          title: `${faultText(story, log)}${story.vote === null ? "" : " during a vote"}.`,
+          detail: faultDetail(story),
+        };
   return [
     fault,
     ...(leader === null ? waiting : [responseCard(log, story), resultCard(log, story, isViolated)]),

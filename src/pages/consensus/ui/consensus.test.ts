@@ -163,10 +163,54 @@ test(
       reason: "kill",
     });
     pass(run, 2);
-    expect(told(run)).toMatch(new RegExp(`^The leader ${leader} crashed. n. was elected`));
+    expect(told(run)).toMatch(
+      new RegExp(
+        `^2 faults overlapped. n. down since 2.0 s; ${leader} down since 4.0 s. n. was elected at 4`,
+      ),
+    );
     expect(read(run).story.election.afterUs).toBeLessThan(2e6);
   },
 );
+
+test("overlapping faults are told with every election since the first, and with no cause", SLOW, () => {
+  const run = openRun("consensus-five", 3, { checks: false });
+  const take = (kind: string, target: string, seconds: number): void => {
+    run.world.take({ kind, target });
+    pass(run, seconds);
+  };
+  const won = (at: number): string => {
+    const { leader, atUs } = run.elections.at(at);
+    return `n${leader + 1}${at === -1 ? " was elected" : ""} at ${(atUs / 1e6).toFixed(1)} s`;
+  };
+  const findFollower = (): string => read(run).servers.find(({ status }) => status === "follower").name;
+  pass(run, 2);
+  const first = read(run).leader;
+  take("crash_node", first, 1);
+  const follower = findFollower();
+  take("pause_node", follower, 1);
+  expect(told(run)).toBe(
+    `2 faults overlapped. ${first} down since 2.0 s; ${follower} paused since 3.0 s. ${won(-1)}. No committed entry was lost.`,
+  );
+  take("resume_node", follower, 1);
+  const second = read(run).leader;
+  take("crash_node", second, 2);
+  expect(told(run)).toContain(`paused from 3.0 s to 4.0 s; ${second} down since 5.0 s.`);
+  expect(told(run)).toContain(`2 leaders were elected. ${won(1)} and ${won(2)}.`);
+  for (const name of [first, second]) take("restart_node", name, 3);
+  take("crash_node", findFollower(), 1);
+  expect(told(run)).toMatch(/^n\d crashed. The leader stayed./);
+});
+
+test("a leader is not said to have stayed once another has taken over after the fault", SLOW, () => {
+  const run = openRun("consensus-five", 3, { checks: false });
+  pass(run, 2);
+  const target = read(run).nodes.find((name) => name !== read(run).leader);
+  for (const kind of ["crash_node", "restart_node", "transfer_leadership"]) {
+    run.world.take({ kind, target });
+    pass(run, 3);
+  }
+  expect(read(run)).toMatchObject({ leader: target, story: null });
+});
 
 test("a leader that begins at a committed index is reported as a loss", SLOW, () => {
   const run = openRun("registers", 3, { checks: false });

@@ -1,4 +1,4 @@
-/** The assigns of the Consensus page: the Raft log folded into a few wide columns, and what the latest fault did to it. */
+/** The assigns of the Consensus page: the Raft log folded into a few wide columns, and what the latest faults did to it. */
 
 import type { Fault } from "../../../analysis/faults/fault.ts";
 import type {
@@ -64,7 +64,17 @@ export type OwnProposal =
       readonly isOfNewLeader: boolean;
     };
 
+/** Faults that overlap, or one fault with several elections. Nothing shows which election followed from what. */
+export interface LogOverlap {
+  /** Oldest first. */
+  readonly faults: readonly Pick<Fault, "label" | "fromUs" | "toUs">[];
+  /** All since the first of the faults, oldest first. */
+  readonly elections: readonly { readonly leader: string; readonly atUs: number }[];
+}
+
+/** It is about the newest fault. With an `overlap`, its `election` is the newest, which may have come before that fault. */
 export interface LogStory {
+  readonly overlap: LogOverlap | null;
   readonly atUs: number;
   readonly effect: Fault["effect"];
   readonly nodes: readonly string[];

@@ -1,35 +1,50 @@
-/** What the latest fault did to the Raft log: who was elected, which vote went on, and which entries were overwritten. */
+/** What the latest faults did to the Raft log: who was elected, which vote went on, and which entries were overwritten. */
 
-import { joinFaults } from "../../../analysis/faults/fault.ts";
-import { findElection, type LeaderFault } from "../../../analysis/faults/repairs.ts";
+import { joinFaults, nameNodes } from "../../../analysis/faults/fault.ts";
+import { ELECTION_US, findElection, type LeaderFault } from "../../../analysis/faults/repairs.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import { nodeName } from "../../../engine/base/index.ts";
 import type { Context } from "../../../host/raft-log/context.ts";
 import type { Lane } from "../../../host/raft-log/reading.ts";
 import { OPEN_MAX } from "../../../platform/foundation/consensus/index.ts";
 import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
-import type { InterruptedVote, LogServer, LogStory } from "./consensus-assigns.ts";
+import type { InterruptedVote, LogOverlap, LogServer, LogStory } from "./consensus-assigns.ts";
 import { termAt } from "./consensus-columns.ts";
 
 /** A kill stops its whole node within this time if it hits the root supervisor, or escalates to it. */
 const HALT_US = 2_000_000;
 
-/** The newest fault of nodes, links or the leader's Raft process. */
-export function latestFault({ run: { world, notes, faults } }: Context): LeaderFault | undefined {
+export type LogFault = LeaderFault & LogOverlap["faults"][number];
+
+/** The faults of nodes, links and the leader's Raft process, oldest first. */
+function listLogFaults({ run: { world, notes, faults } }: Context): readonly LogFault[] {
   const downtimes = world.outages.items.filter(({ peer }) => peer === null);
-  for (const fault of joinFaults(faults).toReversed()) {
+  return joinFaults(faults).flatMap((fault): LogFault | [] => {
     const { effect, nodes, input, fromUs } = fault;
     const note = notes.findLast(({ number }) => number === input);
-    if (note === undefined || /^(impair|strain|byzantine)$/.test(effect)) continue;
+    if (note === undefined || /^(impair|strain|byzantine)$/.test(effect)) return [];
     if (fault.pid === null) return { ...fault, note };
     const [down, back] = downtimes.filter(
       ({ node, atUs }) => nodes.includes(nodeName(node)) && atUs >= fromUs,
     );
     if (effect === "kill" && down?.inputSeq === 0 && down.atUs - fromUs <= HALT_US)
-      return { effect: "crash", nodes, note, toUs: back?.atUs ?? null };
-    if (note.isLeaderProcess) return { effect, nodes, note, toUs: null };
-  }
-  return undefined;
+      return { ...fault, note, effect: "crash", label: `${nameNodes(nodes)} down`, toUs: back?.atUs ?? null };
+    return note.isLeaderProcess ? { ...fault, note } : [];
+  });
+}
+
+/** Until when an election can follow from these faults. */
+function findCalmUs(faults: readonly LogFault[]): number {
+  return Math.max(...faults.map(({ toUs }) => toUs ?? Infinity)) + ELECTION_US;
+}
+
+/** The newest fault and all that overlap with it, directly or through others; oldest first. */
+export function listLatestFaults(context: Context): readonly LogFault[] {
+  let group: LogFault[] = [];
+  for (const fault of listLogFaults(context))
+    if (fault.fromUs < findCalmUs(group)) group.push(fault);
+    else group = [fault];
+  return group;
 }
 
 export function readVoteOutcome({ transitions }: Proposal): InterruptedVote["outcome"] {
@@ -37,17 +52,25 @@ export function readVoteOutcome({ transitions }: Proposal): InterruptedVote["out
   return state === "open" || state === "accepted" || state === "rejected" ? state : "undecided";
 }
 
-/** Null once the leader has changed for another reason. */
+/** Null without a fault, and once the leader has changed for another reason. */
 export function storyOf(
   context: Context,
-  fault: LeaderFault,
+  faults: readonly LogFault[],
   proposals: readonly Proposal[],
 ): LogStory | null {
+  const [first, fault] = [faults[0], faults.at(-1)];
+  if (first === undefined || fault === undefined) return null;
   const { effect, nodes, note, toUs } = fault;
   const { run, situation } = context;
   const { atUs } = note.record;
   const elected = findElection(run, fault);
-  if (elected?.isCaused === false) return null;
+  const elections = run.elections.filter((one) => one.atUs > first.note.record.atUs);
+  const newest = elections.at(-1);
+  if ((newest?.atUs ?? 0) > findCalmUs(faults) || (fault === first && elected?.isCaused === false))
+    return null;
+  const hasAllCommitted = elections.every((one) =>
+    faults.every(({ note }) => note.record.atUs >= one.atUs || one.firstIndex > note.committed),
+  );
   const isLost = elected !== undefined || situation.quorum?.state !== "committing";
   // A proposal that was overwritten and sent again has its entry in the new term.
   const inherited = Math.min(note.lastIndex, (elected?.firstIndex ?? Number.POSITIVE_INFINITY) - 1);
@@ -61,22 +84,29 @@ export function storyOf(
     atUs,
     effect,
     nodes,
-    isOver: toUs !== null,
+    isOver: toUs !== null && effect !== "kill",
     lostLeader: isLost && note.leaderNode !== undefined ? nodeName(note.leaderNode) : null,
-    election: elected
+    overlap:
+      faults.length > 1 || elections.length > 1
+        ? {
+            faults: faults.map(({ label, fromUs, toUs }) => ({ label, fromUs, toUs })),
+            elections: elections.map((one) => ({ leader: nodeName(one.leader), atUs: one.atUs })),
+          }
+        : null,
+    election: newest
       ? {
-          leader: nodeName(elected.leader),
-          afterUs: elected.atUs - atUs,
-          event: eventIdText(elected.leader, elected.seq),
-          firstIndex: elected.firstIndex,
-          hasAllCommitted: elected.firstIndex > note.committed,
+          leader: nodeName(newest.leader),
+          afterUs: newest.atUs - atUs,
+          event: eventIdText(newest.leader, newest.seq),
+          firstIndex: newest.firstIndex,
+          hasAllCommitted,
         }
       : null,
     vote: isLost && vote ? { id: vote.id, outcome: readVoteOutcome(vote) } : null,
   };
 }
 
-/** Entries that are gone are known from the notes of the fault and its repair, which list what was not committed then. */
+/** Entries that are gone are known from the notes since the first fault, which list what was not committed then. */
 export function compareWithLeader(
   context: Context,
   lane: Lane,

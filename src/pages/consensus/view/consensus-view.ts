@@ -20,7 +20,7 @@ import {
 import type { DecisionLog, LogServer } from "./consensus-assigns.ts";
 import { columnsOf } from "./consensus-columns.ts";
 import { readLists } from "./consensus-lists.ts";
-import { compareWithLeader, latestFault, storyOf } from "./consensus-story.ts";
+import { compareWithLeader, listLatestFaults, storyOf } from "./consensus-story.ts";
 import { readOwnProposal } from "./own-proposal.ts";
 
 /** Learners are shown only in a cluster up to this size. */
@@ -58,8 +58,8 @@ function logOf(context: Context, wanted: string): DecisionLog {
   const { quorum, network } = situation;
   const variables = readVariables(run.world.nodes);
   const { proposals } = variables;
-  const fault = latestFault(context);
-  const story = fault === undefined ? null : storyOf(context, fault, proposals);
+  const faults = listLatestFaults(context);
+  const story = storyOf(context, faults, proposals);
   const own = readOwnProposal(run, proposals, story);
   const followed =
     proposals.find(({ id, number }) => id === wanted || String(number) === wanted) ??
@@ -72,7 +72,7 @@ function logOf(context: Context, wanted: string): DecisionLog {
     .map((lane) => ({
       name: lane.node.name,
       status: statusOf(lane, context),
-      ...compareWithLeader(context, lane, fault),
+      ...compareWithLeader(context, lane, faults[0]),
     }));
   const breaks = [story?.election?.firstIndex ?? [], ...servers.map(({ stale }) => stale?.from ?? [])].flat();
   const copies = servers.filter(

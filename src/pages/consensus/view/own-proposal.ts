@@ -23,7 +23,8 @@ export function readOwnProposal(
   const proposal = proposals.find(({ id }) => id === opened?.id);
   if (proposal === undefined) return input.status === "pending" ? { state: "waiting" } : null;
   if (!isOfStory) return null;
+  const { election } = story;
   const isOfNewLeader =
-    (proposal.transitions[0]?.index ?? 0) > (story.election?.firstIndex ?? Number.POSITIVE_INFINITY);
+    election !== null && election.afterUs > 0 && (proposal.transitions[0]?.index ?? 0) > election.firstIndex;
   return { state: readVoteOutcome(proposal), id: proposal.id, isOfNewLeader };
 }

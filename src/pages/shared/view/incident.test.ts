@@ -121,6 +121,16 @@ test("a second fault begins a timeline, and without a majority nothing is promis
   ]);
 });
 
+test("a lost majority is told once, by the card, and a bar keeps the election that it had", () => {
+  inject({ kind: "crash_node", target: name }, 600);
+  const next = `n${picture().leader + 1}`;
+  inject({ kind: "crash_node", target: next }, 1_000);
+  const steps = incident().timeline.bars.map((bar) => bar.steps.map(({ text }) => text));
+  expect(steps).toEqual([[`${next} elected`], []]);
+  expect(incident().responses.map(({ kind }) => kind)).toEqual(["election", "no_majority"]);
+  expect(cards()[0]).toContain("No majority is left");
+});
+
 test("a timeline lasts until the first action after all its faults are over", () => {
   inject({ kind: "partition", target: name, group: [name] }, 50);
   inject({ kind: "hang_process", target: `${name}:config_server` }, 50);

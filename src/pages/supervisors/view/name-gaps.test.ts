@@ -1,6 +1,7 @@
 // Supervisors and Registry tell one crash alike: when its names were found again, and what each pid was.
 import { expect, test } from "vitest";
 import { formatNumber } from "../../../analysis/figures/numbers.ts";
+import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { laneOf, recordedNames } from "../../../host/views/name-lanes.ts";
@@ -40,8 +41,24 @@ test.each(["foundation", "registry_sup", "registry_tables"])(
       detail: `The name agent_01 had no holder for ${formatNumber(toUs - fromUs, "µs")}.`,
     });
     expect(names?.map(({ id }) => id)).toContain("agents/agent_01");
+    expect(readIncident(run).repairedUs).toBe(toUs);
   },
 );
+
+test("an agent has its name before it has loaded its checkpoint, and the card tells the two times apart", () => {
+  kill("agent_01", 1);
+  const eventUs = (name: string): number =>
+    run.domain
+      .withArchive()
+      .findLast((one) => one.name === name && Object.values(one.data).includes("agent_01")).atUs;
+  const { fromUs, toUs } = periodsOf("agents/agent_01").find(({ state }) => state === "lost");
+  const startedUs = eventUs("placement.copy_started");
+  expect([toUs, readIncident(run).repairedUs]).toEqual([eventUs("registry.registered"), startedUs]);
+  expect(read().crash?.cards.at(-1)).toMatchObject({
+    title: `Back in ${formatNumber(startedUs - fromUs, "µs")}.`,
+    detail: `The name agent_01 had no holder for ${formatNumber(toUs - fromUs, "µs")}. The rest was initialisation.`,
+  });
+});
 
 test("a holder between a crash and its successor is marked as a failed restart", () => {
   kill("placement_sup", 1);
