@@ -1,10 +1,10 @@
-// No label is cut or covered on the main pages, in the demo, or on the first page of a scenario.
+// No label is cut or covered on the main pages, in presentation mode, in the demo, or on the first page of a scenario.
 
 import { expect, type Page } from "playwright/test";
 import { GALLERY, scenariosOf } from "../src/catalog/gallery.ts";
 import { choose } from "../tools/generate/topics.mjs";
 import { expectWholeLabels, listLabelFaults } from "./labels.ts";
-import { goTo } from "./page.ts";
+import { goTo, openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, openPaused, seek } from "./virtual-time.ts";
 
@@ -122,6 +122,22 @@ for (const [name, sizes, tag] of [
     await advance(page, 4);
     await tour("in a surge");
   });
+
+test("presentation mode with overlapping faults", async ({ page }) => {
+  await openPage(page, "#/run/platform?v=7&t=4&do=2:kill:n1;2.5:kill:n2&present=1");
+  await waitForRun(page, (run) => !run.playing && run.nowUs === 4_000_000);
+  await expect(page.locator(".timeline-picture")).toBeVisible();
+  await checkAtSizes(page, "the presented Overview", [PROJECTOR, LAPTOP]);
+  await page.keyboard.press("u");
+  await expect(page.locator(".event-sentence").first()).toBeVisible();
+  await checkAtSizes(page, "the presented event log", [PROJECTOR, LAPTOP]);
+});
+
+test("Consensus without a majority, on a phone", async ({ page }) => {
+  await openPaused(page, "#/run/platform?v=7&t=4&do=2:kill:n1;2.5:kill:n2;3:kill:n3&lens=decision-log");
+  await expect(page.getByText("No majority is left.")).toBeVisible();
+  await checkAtSizes(page, "Consensus without a majority", [PHONE]);
+});
 
 test("every scene of the demo", async ({ page }) => {
   await openPaused(page, "#/run/supervision-basics?v=7&t=0.1");

@@ -4,6 +4,7 @@ import { expect } from "playwright/test";
 import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
+import { expectWholeLabels } from "./labels.ts";
 import { openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 
@@ -91,27 +92,16 @@ for (const viewport of [
   { width: 1920, height: 1080 },
 ])
   test(`presentation mode cuts and covers no text at ${viewport.width} px`, async ({ page }) => {
-    const cut = (selector: string): Promise<unknown[]> =>
-      page
-        .locator(selector)
-        .evaluateAll((all) =>
-          all.flatMap((one) =>
-            one.scrollWidth > one.clientWidth || one.scrollHeight > one.clientHeight + 1
-              ? one.textContent
-              : [],
-          ),
-        );
     await page.setViewportSize(viewport);
     await openPage(page, "#/run/platform?v=7&t=4&do=2:kill:n1;2.5:kill:n2&present=1");
     await waitForRun(page, (run) => !run.playing && run.nowUs === 4_000_000);
     await expect(page.locator(".timeline-picture")).toBeVisible();
-    expect(await cut(".timeline-picture > b")).toEqual([]);
     await page.keyboard.press("Shift+ArrowLeft");
     const now = await page.getByRole("button", { name: /^Now/ }).boundingBox();
     expect(now?.y).toBeGreaterThan((await page.locator(".transport").boundingBox())?.y ?? Infinity);
     await page.keyboard.press("u");
     await expect(page.locator(".event-sentence").first()).toBeVisible();
-    expect(await cut(".event-log :has(> .event-time), .event-sentence[data-input=true]")).toEqual([]);
+    await expectWholeLabels(page, "the event log in the past");
   });
 
 test("in presentation mode, a card's Why? shows the causes, and leaving clears the address", async ({

@@ -6,6 +6,7 @@ import type { Point } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { type EntryLook, type LogCell, LogMark, LogRow } from "../../../web/picture/log.tsx";
 import { type Canvas, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
+import { textWidth } from "../../../web/picture/search/scales.ts";
 import { Box, type Fill, Label, NodeShape } from "../../../web/picture/shapes.tsx";
 import type { Tone } from "../../../web/picture/tone.ts";
 import { counted, shortened } from "../../../web/widgets/words.ts";
@@ -204,7 +205,11 @@ function Server(
     </NodeShape>
   );
   // In a column, a status can be wider than the server's room, so neighbours take opposite sides.
-  const statusAt = pointAt(centre + (!isVertical ? radius + 7 : place % 2 === 0 ? 23 : -23), middle);
+  // The last status must stay within the picture, and those on its side move with it.
+  const last = log.servers.at(-1)?.status ?? "follower";
+  const isMoved = isVertical && last !== "follower" && (log.servers.length - 1 - place) % 2 === 0;
+  const shift = isMoved ? Math.max(0, (textWidth(last) - pitch) / 2) : 0;
+  const statusAt = pointAt(centre + (!isVertical ? radius + 7 : place % 2 === 0 ? 23 : -23), middle - shift);
   return (
     <>
       {!isVertical && (
@@ -225,12 +230,7 @@ function Server(
         disc
       )}
       {status !== "follower" && (
-        <Label
-          at={statusAt}
-          anchor={!isVertical ? "start" : place === log.servers.length - 1 && pitch < 60 ? "end" : "middle"}
-          tone={tone}
-          isBold
-        >
+        <Label at={statusAt} anchor={isVertical ? "middle" : "start"} tone={tone} isBold>
           {status}
         </Label>
       )}

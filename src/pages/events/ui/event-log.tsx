@@ -1,5 +1,7 @@
 /** The list of events itself, with the line below that says whether it follows the run or is held. */
+
 import type { EventRow } from "../../../host/assigns/views.ts";
+import { useTextScale, useWidth } from "../../../web/charts/use-width.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { DataGrid } from "../../../web/widgets/data-grid.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
@@ -32,8 +34,11 @@ export interface EventLogProps {
 
 export function EventLog(props: EventLogProps) {
   const { log, room, selected, onAsk } = props;
+  const { ref, width } = useWidth<HTMLDivElement>();
+  const rowPx = props.isRaw ? (room === "narrow" ? ROW_NARROW_PX : ROW_PX) : SENTENCE_ROW_PX[room];
+  const rowHeight = Math.round(rowPx * useTextScale(ref, width));
   return (
-    <div className="event-log" data-room={room}>
+    <div className="event-log" ref={ref} data-room={room}>
       {log.rows.length === 0 ? (
         <NoEvents filtered={props.filtered} onClear={props.onClear} />
       ) : (
@@ -41,7 +46,7 @@ export function EventLog(props: EventLogProps) {
           label="Events, newest first"
           columns={(props.isRaw ? COLUMNS : PLAIN_COLUMNS)[room]}
           rowCount={log.rows.length}
-          rowHeight={props.isRaw ? (room === "narrow" ? ROW_NARROW_PX : ROW_PX) : SENTENCE_ROW_PX[room]}
+          rowHeight={rowHeight}
           rowAt={(index): EventRow | undefined => log.rows[index]}
           isSelected={(row) => row.id === selected}
           active={log.active}

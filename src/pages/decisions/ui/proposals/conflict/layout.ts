@@ -106,7 +106,7 @@ export function fitAxis(levels: readonly number[], limit: number | null, from: n
   };
 }
 
-function overlap(a: Area, b: Area): boolean {
+export function overlap(a: Area, b: Area): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 

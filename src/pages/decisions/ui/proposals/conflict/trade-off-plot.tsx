@@ -6,11 +6,11 @@ import { Control } from "../../../../../web/picture/control.tsx";
 import type { Point } from "../../../../../web/picture/geometry.ts";
 import { InterestColour } from "../../../../../web/picture/interest.tsx";
 import { Link, Polyline } from "../../../../../web/picture/links.tsx";
-import { fitted, placeText } from "../../../../../web/picture/search/scales.ts";
+import { fitted, placeText, textWidth } from "../../../../../web/picture/search/scales.ts";
 import { Label, NodeShape } from "../../../../../web/picture/shapes.tsx";
 import type { Conflict, ConflictInterest, CoordinationData } from "../../../view/proposals/assigns.ts";
 import { titleOf } from "../activity-text.ts";
-import { type Area, type Axis, axisFor, fitAxis, placeLabels } from "./layout.ts";
+import { type Area, type Axis, axisFor, fitAxis, overlap, placeLabels } from "./layout.ts";
 import { handleOf, LimitLine } from "./limit-line.tsx";
 
 interface PlotProps {
@@ -231,6 +231,18 @@ function Points({ marks, isLarge }: Pick<PointsProps, "marks" | "isLarge">): Rea
   );
 }
 
+const UNTRIED = "No trial has a result yet";
+
+/** In a corner of the frame, or as near to it as the limits' handles allow. */
+function placeHint(frame: Area, handles: readonly Area[], isLarge: boolean): Area | undefined {
+  const [width, height] = [textWidth(UNTRIED, 13) + 8, 24];
+  const x = isLarge ? frame.x + frame.width - width - 8 : frame.x + 8;
+  return [0, 1, 2, 3]
+    .map((step) => (isLarge ? frame.y + frame.height - 30 - step * height : frame.y + 12 + step * height))
+    .map((y) => ({ x, y, width, height }))
+    .find((box) => !handles.some((handle) => overlap(box, handle)));
+}
+
 /** The labels of the plot's points. They are drawn last, so that no limit crosses them out. */
 function PointLabels({ marks, frame, limits, handles, isUntried, isLarge }: PointsProps): ReactNode {
   const labelled = marks
@@ -251,22 +263,15 @@ function PointLabels({ marks, frame, limits, handles, isUntried, isLarge }: Poin
     .sort((a, b) => Number(b.isInForce) - Number(a.isInForce) || Number(b.isRequired) - Number(a.isRequired))
     .slice(0, LABELS_MAX);
   const size = isLarge ? 19 : 13;
-  const places = placeLabels(labelled, frame, limits, { handles, size });
+  const hint = isUntried || marks.length === 0 ? placeHint(frame, handles, isLarge) : undefined;
+  const places = placeLabels(labelled, frame, limits, { handles: handles.concat(hint ?? []), size });
   return (
     <g className="decisions-points">
-      {isUntried || marks.length === 0 ? (
-        <Label
-          at={
-            isLarge
-              ? { x: frame.x + frame.width - 12, y: frame.y + frame.height - 18 }
-              : { x: frame.x + 12, y: frame.y + 24 }
-          }
-          anchor={isLarge ? "end" : "start"}
-          tone="neutral"
-        >
-          No trial has a result yet
+      {hint && (
+        <Label at={{ x: hint.x + hint.width / 2, y: hint.y + hint.height / 2 }} tone="neutral">
+          {UNTRIED}
         </Label>
-      ) : null}
+      )}
       {labelled.map((mark, index) => {
         const at = places[index];
         return (
