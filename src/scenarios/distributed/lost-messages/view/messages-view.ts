@@ -82,15 +82,13 @@ function processOn(node: Node): ReturnType<Node["find"]> {
   return pid === undefined ? undefined : node.find(pid);
 }
 
-function participantOn({ notes, world }: Run, node: Node): Participant {
+function participantOn({ world }: Run, node: Node): Participant {
   const process = processOn(node);
-  const crash = notes.findLast(
-    ({ record: { action } }) => action.kind === "crash_node" && action.target === node.name,
-  );
+  const crash = world.outages.items.findLast((one) => one.node === node.index && one.peer === null);
   return {
     state: ((process && serverStateOf(process)?.state) ?? null) as ParticipantState | null,
     isCut: world.nodes.some(({ index }) => world.network.isCut(index, node.index)),
-    crashedUs: node.up ? null : (crash?.record.atUs ?? null),
+    crashedUs: node.up ? null : (crash?.atUs ?? null),
   };
 }
 

@@ -1,12 +1,13 @@
 /** The view of the Raft picture, which all Raft scenarios share. */
 
+import type { Fault } from "../../../../analysis/faults/fault.ts";
 import { type OutageWindow, readOutageWindow } from "../../../../analysis/faults/fault.ts";
-import type { InputNote } from "../../../../analysis/run/input-note.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Timeline } from "../../../../analysis/timeline/timeline.ts";
 import { nodeName } from "../../../../engine/base/index.ts";
 import { isDamaged, type Node } from "../../../../engine/kernel/index.ts";
 import { serverStateOf } from "../../../../engine/otp/index.ts";
+import { fieldOf } from "../../../../engine/world/faults/action.ts";
 import { clusterNodes } from "../../../../engine/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { type Context, contextOf } from "../../../../host/raft-log/context.ts";
@@ -64,7 +65,10 @@ export function raftDataOf(run: Run, lanes: readonly Lane[], timeline: Timeline 
       isApart: main.length > 0 && !main.includes(node),
       entries: columns.map((index) => (index === null ? null : entryOf(lanes, lane, index, unsafe))),
       dropped: dropped[node] ?? [],
-      hasTornWrite: hasTornWrite(lane.node, notes),
+      hasTornWrite: hasTornWrite(
+        lane.node,
+        run.faults.filter(({ fromUs }) => fromUs >= window.fromUs),
+      ),
     })),
     columns,
     state: quorum?.state ?? (window.outages.length === 0 ? "electing" : "lost"),
@@ -140,13 +144,11 @@ function serverOf(
 }
 
 /** The record is on the disk until the node restarts, and then its server reports it. */
-function hasTornWrite(node: Node, notes: readonly InputNote[]): boolean {
-  const crash = notes.findLast(
-    ({ record: { action } }) => action.kind === "crash_node" && action.target === node.name,
-  )?.record;
-  if (crash?.action.kind !== "crash_node" || crash.action.storage !== "torn") return false;
+function hasTornWrite(node: Node, faults: readonly Fault[]): boolean {
+  const crash = faults.findLast(({ effect, nodes }) => effect === "crash" && nodes.includes(node.name));
+  if (crash === undefined || fieldOf(crash.action, "storage") !== "torn") return false;
   if (!node.up) return [...node.disk.files.values()].some(isDamaged);
-  return readErrors([node]).some(({ type, atUs }) => type === "data_corruption" && atUs >= crash.atUs);
+  return readErrors([node]).some(({ type, atUs }) => type === "data_corruption" && atUs >= crash.fromUs);
 }
 
 function batchSizeOn(node: Node): number | null {

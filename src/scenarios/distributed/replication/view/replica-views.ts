@@ -55,9 +55,9 @@ function officesOf(world: World): Offices {
   };
 }
 
-function sidesOf({ notes, world: { nodes } }: Run): Omit<SeatsAssigns, keyof Offices> {
-  const cut = notes.findLast(({ record }) => record.action.kind === "partition")?.record.action;
-  const group = cut?.kind === "partition" ? cut.group : nodes.slice(-2).map(({ name }) => name);
+function sidesOf({ faults, world: { nodes } }: Run): Omit<SeatsAssigns, keyof Offices> {
+  const cut = faults.findLast((one) => one.effect === "partition" && one.nodes.length < nodes.length);
+  const group = cut?.nodes ?? nodes.slice(-2).map(({ name }) => name);
   const [minority, majority] = [true, false]
     .map((isInGroup): HallSide => {
       const own = nodes.filter(({ name }) => group.includes(name) === isInGroup);
