@@ -20,7 +20,7 @@ export function declareWarnings({ warnings }: FederatedData): PanelList {
 }
 
 export function declareDetails({
-  summary: { round, coordinator, aggregator },
+  summary: { round, coordinator, aggregator, poisoned, stragglers, dropoutPercent },
   clients,
 }: FederatedData): Sections {
   const server =
@@ -30,15 +30,12 @@ export function declareDetails({
       {
         title: `Round ${round}`,
         hint: `${server}. Update norm: how far an update moves the weights (L2). Weights used: the share of it that the rule kept`,
-        controls: listActionForms(
-          {
-            set_aggregator: "Aggregation rule",
-            poison_updates: "Poisoned agents",
-            delay_updates: "Stragglers",
-            drop_updates: "Dropout",
-          },
-          { values: { rule: aggregator } },
-        ),
+        controls: [
+          ...listActionForms({ set_aggregator: "Aggregation rule" }, { values: { rule: aggregator } }),
+          ...listActionForms({ poison_updates: "Poisoned agents" }, { values: { agents: poisoned } }),
+          ...listActionForms({ delay_updates: "Stragglers" }, { values: { agents: stragglers } }),
+          ...listActionForms({ drop_updates: "Dropout" }, { values: { percent: dropoutPercent } }),
+        ],
         table: defineTable({
           rows: clients,
           id: (row) => row.agent,
