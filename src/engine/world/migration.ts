@@ -111,12 +111,22 @@ interface StoredRun {
   readonly parameters?: Parameters | undefined;
 }
 
+function hadSmallTree({ scenario, engine }: StoredRun): boolean {
+  return SMALL_TREE_SCENARIOS.includes(scenario) && isEarlierEngine(engine);
+}
+
+/** Drops the selection of a process or an event of the smaller tree, because its number means another one on the platform. */
+export function migrateSelection(run: StoredRun, selection: string | null): string | null {
+  const isNumbered = selection !== null && (parsePid(selection) !== undefined || /^n\d+#/.test(selection));
+  return isNumbered && hadSmallTree(run) ? null : selection;
+}
+
 /** Replaces the pid of a process of the smaller tree by its name, because another process has that pid on the platform. */
 export function migrateInputs<T extends Pick<InputRecord, "action">>(
   run: StoredRun,
   inputs: readonly T[],
 ): readonly T[] {
-  if (!SMALL_TREE_SCENARIOS.includes(run.scenario) || !isEarlierEngine(run.engine)) return inputs;
+  if (!hadSmallTree(run)) return inputs;
   return inputs.map((input) => {
     const pid = parsePid(input.action.target);
     const name = pid && listSmallTree(run, pid.node + 1)[pid.serial - 2];

@@ -320,6 +320,19 @@ describe("links of another engine", () => {
     });
   });
 
+  test.each([
+    ["learning-cluster?v=6&sel=n2.15", null],
+    ["partition-3-2?v=6&sel=n2%2340", null],
+    ["learning-cluster?v=6&sel=n2", "n2"],
+    ["learning-cluster?v=7&sel=n2.15", "<n2.15>"],
+    ["unsupervised?v=6&sel=n2.15", "<n2.15>"],
+  ])("a number that now means another process or event is not selected: %s", (link, selection) => {
+    expect(parseAddress(`#/run/${link}`, SCENARIOS, FALLBACK)).toMatchObject({
+      address: { selection },
+      problems: [],
+    });
+  });
+
   test("an earlier one is marked, and is no problem", () => {
     expect(parse(4)).toEqual({ address: { ...FALLBACK, seed: 7, otherVersionOf: "link" }, problems: [] });
   });

@@ -16,7 +16,7 @@
 import { migratePageId } from "../../analysis/retired-pages.ts";
 import { INPUT_LIMITS } from "../../engine/base/index.ts";
 import { ENGINE_VERSION, isEarlierEngine } from "../../engine/world/engine.ts";
-import { migrateInputs } from "../../engine/world/migration.ts";
+import { migrateInputs, migrateSelection } from "../../engine/world/migration.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import { isExampleProject } from "../../host/user-code.ts";
 import { PAGE_IDS, type PageId } from "../navigation/index.ts";
@@ -235,6 +235,7 @@ export function parseAddress(hash: string, scenarios: readonly string[], fallbac
     address: {
       ...address,
       inputs: migrateInputs({ ...address, engine: version }, address.inputs),
+      selection: migrateSelection({ ...address, engine: version }, address.selection),
       ...(isEarlier && { otherVersionOf: "link" }),
     },
     problems,
