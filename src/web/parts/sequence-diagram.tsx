@@ -13,12 +13,14 @@ import {
   LINE_PX,
   labelText,
   layOutSequence,
+  type SequenceFrame,
   type SequenceLayout,
   type SequenceRow,
 } from "./sequence-layout.ts";
 import "./sequence-diagram.css";
 
 const WIDTH_MIN_PX = 240;
+const ARROW_ROW_PX = LINE_PX + 14;
 /** Without buttons, the keyboard scrolls the diagram itself. */
 const FOCUSABLE = { tabIndex: 0, role: "group", "aria-label": "Messages" } as const;
 
@@ -27,6 +29,9 @@ interface SequenceDiagramProps extends Sequence {
   readonly footnote?: string | undefined;
   /** Arrows may share a row. */
   readonly isDense?: boolean;
+  readonly frame?: SequenceFrame;
+  /** A text alternative for the whole diagram. */
+  readonly description?: string;
   /** Called with the event of the arrow that was pressed. Without it, the rows are no buttons. */
   readonly onGo?: (event: string, isShifted: boolean) => void;
   /** What a press does, for the tooltip. */
@@ -36,11 +41,12 @@ interface SequenceDiagramProps extends Sequence {
 
 export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
   const { participants, arrows, fold, phases, label = "Sequence diagram", footnote, isDense, onGo } = props;
+  const { frame, description } = props;
   const { ref, width } = useWidth<HTMLDivElement>();
   const layout = useMemo(() => {
     const sequence = { participants, arrows, ...(fold && { fold }), ...(phases && { phases }) };
-    return layOutSequence(sequence, Math.max(WIDTH_MIN_PX, width), isDense);
-  }, [participants, arrows, fold, phases, width, isDense]);
+    return layOutSequence(sequence, Math.max(WIDTH_MIN_PX, frame?.widthPx ?? width), isDense, frame);
+  }, [participants, arrows, fold, phases, width, isDense, frame]);
   const lives = useMemo(() => livesOf(layout), [layout]);
   // The arrows share one tab stop.
   const [focused, setFocused] = useState(0);
@@ -64,7 +70,9 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
           ))}
           <Headings {...props} at={arrows.length} />
         </ol>
+        {frame && <FreeRows {...{ layout, lives }} count={frame.rows - layout.rows.length} />}
         {footnote === undefined ? null : <figcaption>{footnote}</figcaption>}
+        {description && <figcaption className="visually-hidden">{description}</figcaption>}
       </figure>
     </div>
   );
@@ -215,6 +223,21 @@ function livesOf({ lanes, rows }: SequenceLayout): Lives {
       )?.index;
     return [indexOf("spawn", "spawn_link") ?? -1, indexOf("exit") ?? Number.POSITIVE_INFINITY];
   });
+}
+
+/** The lifelines below the last arrow. */
+function FreeRows({
+  layout: { lanes, width },
+  lives,
+  count,
+}: Omit<DrawingProps, "row"> & { readonly count: number }): ReactNode {
+  const height = Math.max(0, count) * ARROW_ROW_PX;
+  const alive = lanes.filter((_, lane) => lives[lane]?.[1] === Number.POSITIVE_INFINITY);
+  return (
+    <svg {...{ width, height }} aria-hidden="true">
+      <path className="sequence-lifeline" d={alive.map(({ x }) => `M${x} 0V${height}`).join("")} />
+    </svg>
+  );
 }
 
 const crossAt = (x: number, y: number): string => `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`;
