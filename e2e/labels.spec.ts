@@ -135,7 +135,7 @@ test("presentation mode with overlapping faults", async ({ page }) => {
 
 test("Consensus without a majority, on a phone", async ({ page }) => {
   await openPaused(page, "#/run/platform?v=7&t=4&do=2:kill:n1;2.5:kill:n2;3:kill:n3&lens=decision-log");
-  await expect(page.getByText("No majority is left.")).toBeVisible();
+  await expect(page.getByText("No majority is left.").first()).toBeVisible();
   await checkAtSizes(page, "Consensus without a majority", [PHONE]);
 });
 
