@@ -237,6 +237,9 @@ test("a team without variables has no parameter tuning", () => {
 test.each([
   [0, 0, 0, "No request was late or failed in any of the three runs."],
   [100, 101, 102, "All three runs had about as many late or failed requests."],
+  // The Tuning page takes these differences for chance too.
+  [2, 0, 40, "All three runs had about as many late or failed requests."],
+  [1_080, 1_000, 1_050, "All three runs had about as many late or failed requests."],
   [0, 470, 4744, "Your agents had the fewest late or failed requests."],
   [100, 101, 900, "Your agents and the built-in tuner had the fewest late or failed requests."],
   [
