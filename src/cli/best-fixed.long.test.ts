@@ -22,6 +22,30 @@ test("the best fixed value loses what a run with that value does, and no more th
   expect(summary.objectives.find(({ id }) => id === "in_time").total.bad).toBe(bestFixed.lost.fixed);
 }, 600_000);
 
+test("on a service with a surge, no value that was tried loses less in a run of its own", async () => {
+  const shed =
+    "run fixtures/tuning/services/shed.ts --set nodes=3,agentsPerNode=1,taskEveryMs=2000 --no-checks --json --until 35s";
+  const lostWith = async (options: string): Promise<number> => {
+    const { summary } = JSON.parse((await run(`${shed} --summary ${options}`.trim())).stdout);
+    return summary.objectives.find(({ id }) => id === "in_time").total.bad;
+  };
+  const { bestFixed } = JSON.parse((await run(`${shed} --compare-untuned --best-fixed`)).stdout);
+  const plan = join(mkdtempSync(join(tmpdir(), "best-fixed-")), "plan.txt");
+  const lost = new Map<number, number>();
+  for (const value of bestFixed.tried) {
+    writeFileSync(plan, `at 1 s: configure app.queue_limit = ${value}\n`);
+    lost.set(value, await lostWith(`--set tuning=off --faults ${plan}`));
+  }
+  expect(bestFixed.tried).toEqual(expect.arrayContaining([1, 128, 1_000]));
+  expect(lost.get(bestFixed.value)).toBe(Math.min(...lost.values()));
+  expect(bestFixed.lost).toEqual({
+    fixed: lost.get(bestFixed.value),
+    tuned: await lostWith(""),
+    untuned: await lostWith("--set tuning=off"),
+  });
+  expect(bestFixed.lost.fixed).toBeLessThan(bestFixed.lost.untuned);
+}, 600_000);
+
 test.each([
   ["platform", "this run has no live variable"],
   ["tuning-day --until 2s", "the run must last at least 3 s"],
