@@ -73,7 +73,7 @@ export const RECIPES = {
     command: "mabeam run platform --preset --faults plan.txt --until 5s",
     files: { "plan.txt": "at 1 s: crash n2 for 500 ms\n" },
   },
-  "tuning.png": { link: "#/run/tuning-day?t=80" },
+  "tuning.png": { link: "#/run/tuning-day?t=80", width: 1_366, height: 700 },
   "objectives.png": {
     link: SMALL_RUN,
     async act(page) {
