@@ -284,6 +284,19 @@ test.for(["waits", "skips ahead"])(
   },
 );
 
+test("on a slow device the last scene does not wait for the day, which plays to its end in it", async () => {
+  const { step } = SCENES.find(({ id }) => id === "day");
+  const { director, tick, run } = await openDemo(1, { step, hash: "", startsUs: [] });
+  director.progress.setState({ isAutomatic: true });
+  while (director.progress.getState().isOpening) await tick();
+  let ms = 0;
+  while ((await tick())[0].id === "day") ms += TICK_MS;
+  expect(run().world.nowUs).toBeLessThan(DAY_END_US);
+  expect(ms).toBeLessThanOrEqual(13_000);
+  while (runStore.getState().assigns.run.playing && run().world.nowUs <= DAY_END_US) await tick();
+  expect(run().world.nowUs).toBe(DAY_END_US);
+}, 600_000);
+
 test("a paused demo waits, and so does one that a speaker has turned", { timeout: 600_000 }, async () => {
   const { session, director, tick } = await openDemo(1);
   async function sceneAfter(seconds) {

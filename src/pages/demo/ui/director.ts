@@ -37,6 +37,8 @@ const RUNS = { main: MAIN_RUN, together: TOGETHER_RUN, day: DAY_RUN } as const;
 const POLL_MS = 100;
 /** How long a scene waits for its event: in the run, and on the clock if the scene has paused the run. */
 const PATIENCE = { us: 20_000_000, ms: 60_000 } as const;
+/** A slow device gets the last scene after this time, and computes the rest of the day in it. */
+const DAY_PATIENCE_MS = 12_000;
 const SKIP_US = 500_000;
 const RESULT_MS = 4_000;
 /** How long a demo that runs by itself leaves a rewound run alone. */
@@ -284,9 +286,9 @@ async function begin(stage: Stage, scene: Scene, index: number): Promise<number>
   return sinceUs;
 }
 
-/** The day is never late, because no action can keep it from its end. */
-function isLate(scene: Scene, sinceUs: number): boolean {
-  return !isOnDay(scene) && nowUs() - sinceUs > PATIENCE.us;
+function isOverdue(scene: Scene, sinceUs: number, waitedMs: number): boolean {
+  if (isOnDay(scene)) return waitedMs >= DAY_PATIENCE_MS;
+  return nowUs() - sinceUs > PATIENCE.us || (scene.speed === 0 && waitedMs > PATIENCE.ms);
 }
 
 function isOver(scene: Scene, sinceUs: number): boolean {
@@ -327,10 +329,9 @@ async function watch(stage: Stage, scene: Scene, sinceUs: number, isRewound: () 
     if (progress.waits !== waits || !progress.isAutomatic || (isNews && scene.speed === 0)) waitedMs = 0;
     else if (isNews && scene.endsOnResult) waitedMs = Math.min(waitedMs, 1_000 * scene.seconds - RESULT_MS);
     [waits, wasOver] = [progress.waits, wasOver || over];
-    const isOverdue = isLate(scene, sinceUs) || (scene.speed === 0 && waitedMs > PATIENCE.ms);
     const isDue = rewound
       ? waitedMs >= REWOUND_MS
-      : waitedMs >= 1_000 * scene.seconds && (wasOver || isOverdue || scene.ask);
+      : waitedMs >= 1_000 * scene.seconds && (wasOver || isOverdue(scene, sinceUs, waitedMs) || scene.ask);
     stage.isMovingOn = !isLast && Boolean(isDue);
     if (stage.isMovingOn) return 1;
     await wait(POLL_MS);

@@ -226,6 +226,6 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     ...{ holds: true, looksBack: true },
     isOver: ({ nowUs }) => nowUs >= DAY_END_US,
   },
-  // A visitor who skips ahead gets this scene at once, and the day goes on to its end in it.
+  // After a skip, or on a slow device, the day goes on to its end in this scene.
   { id: "end", step: 8, run: "day", subject: "tuning", seconds: 0, speed: DAY_SPEED, looksBack: true },
 ];

@@ -3,14 +3,14 @@
 import { onTestFinished, vi } from "vitest";
 import { openLivePage } from "../../../../dev/testkit/live-page.tsx";
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";
-import { createDirector } from "../director.ts";
+import { type Bookmark, createDirector } from "../director.ts";
 import { factsOf } from "../facts.ts";
 import { SCENES } from "../scenes.ts";
 
 export const TICK_MS = 500;
 
 /** With one frame a tick, the run falls behind to half its speed, as on a slow machine. */
-export async function openDemo(framesPerTick: number) {
+export async function openDemo(framesPerTick: number, from?: Bookmark) {
   const { session, pass, run } = await openLivePage("platform", 1_000, {
     isDrawn: false,
     // Work that takes no time gets no checkpoints, so each rewind would replay the whole run.
@@ -18,7 +18,7 @@ export async function openDemo(framesPerTick: number) {
   });
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   uiStore.setState({ demoOpen: true });
-  const director = createDirector(session);
+  const director = createDirector(session, from);
   onTestFinished(() => {
     director.close();
     uiStore.setState({ demoOpen: false });
