@@ -31,7 +31,6 @@ test("the autoscaler meets a surge on the Overview, and one press compares three
     /^Your agents/,
     /^Built-in tuner/,
     /^Best fixed/,
-    /^Your value/,
     /^No tuning/,
   ]);
   const cells = totals

@@ -109,9 +109,9 @@ test("doing what each caption asks advances the demo, with one large subject in 
   expect(await axeFindings(page)).toEqual([]);
   // The visitor's line keeps the arrows, and a remote's page key still goes back.
   const ownTotal = page.locator('[data-run="chosen"] dd');
-  const lost = await ownTotal.innerText();
+  await expect(ownTotal).toBeHidden();
   await page.locator(".tuning-plot").getByRole("slider").press("ArrowUp");
-  await expect(ownTotal).not.toHaveText(lost);
+  await expect(ownTotal).toHaveText(/\d/);
   await page.keyboard.press("PageUp");
   await pass(page, "day");
   await button(page, "Try it yourself").click();

@@ -43,14 +43,14 @@ test("on the day the agents beat every fixed size, and the visitor's line races 
   await expect(evidence(page)).toBeInViewport({ ratio: 1 });
   expect(await axeFindingsInBothThemes(page)).toEqual([]);
 
-  const atFirst = await readTotal(page, "chosen");
+  await expect(page.locator(".tuning")).not.toContainText(/You: |Your size/);
   const bestLine = await plot.locator(".tuning-best").boundingBox();
-  await plot.getByText(/^You: /).hover();
+  await plot.getByText("Try one").hover();
   await page.mouse.down();
   await page.mouse.move(600, (bestLine?.y ?? 0) + 1, { steps: 4 });
   await page.mouse.up();
   await expect.poll(() => readTotal(page, "chosen")).toBe(best);
-  expect(atFirst).toBeGreaterThan(best);
+  await expect(plot).toContainText(/You: \d+/);
   for (const key of ["ArrowUp", "PageDown", "End", "Home"]) {
     await line(page).press(key);
     expect(await listLabelFaults(plot)).toEqual([]);

@@ -107,7 +107,6 @@ export function planBand(question: BandQuestion, records: BandRecords): BandPlan
     };
     let values = listGridValues(factor);
     wanted.push(...values.map(runOf));
-    const isGridDone = !wanted.some(isPending);
     while (!values.map(runOf).some(isPending)) {
       const searched = tested.filter(
         ({ value, seconds }) => values.includes(value) && seconds.length >= untilS,
@@ -117,12 +116,7 @@ export function planBand(question: BandQuestion, records: BandRecords): BandPlan
       values = [...values, ...added].slice(0, VALUES_MAX);
     }
     const refined = values.map(runOf);
-    // The best value of the grid gives a first total. Later ones wait for the end of the search, which would overtake them.
-    const isSettled = !refined.some(isPending);
-    if (isSettled || (isGridDone && !question.seeksOnlyBest)) {
-      const known = isSettled ? tested : tested.filter(({ value }) => listGridValues(factor).includes(value));
-      wanted.push(...exactly(findBestValue(question, known)));
-    }
+    if (!refined.some(isPending)) wanted.push(...exactly(findBestValue(question, tested)));
     wanted.push(...refined);
   }
   const runs = [...new Map(wanted.map((run) => [run.id, run])).values()];

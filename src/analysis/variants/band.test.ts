@@ -34,13 +34,25 @@ test("a run with little training paints the band, but gives no total", () => {
   expect(pendingIn(records)).toEqual(["size=2"]);
   expect(readBand(question, records)).toMatchObject({
     rows: [{ works: [false] }, { works: [true] }, { works: [false] }],
-    best: { value: 2, lost: null },
+    best: null,
     isComplete: false,
   });
   expect(readBand(question, { ...records, "size=2": steadily(3) })).toMatchObject({
     best: { value: 2, lost: 12 },
     isComplete: true,
   });
+});
+
+test("no value is the best while another is still to be run, but the visitor's own run is not awaited", () => {
+  const first = { untuned: steadily(50) };
+  const second = { ...first, "size=2": steadily(3) };
+  const all = { ...second, "quick size=3": steadily(9) };
+  for (const chosen of [null, 3]) {
+    const bests = [first, second, all].map(
+      (records) => readBand({ ...question, chosen }, records).best?.value,
+    );
+    expect(bests).toEqual([undefined, undefined, 2]);
+  }
 });
 
 test("a value whose exact run has failed is not the best, whatever its quick twin lost", () => {

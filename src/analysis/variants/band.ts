@@ -60,7 +60,10 @@ export interface Band {
   /** All totals cover the time from the start to this second. */
   readonly untilS: number;
   readonly untuned: Contender | null;
-  /** The tested value with the fewest losses, of those that keep the constraints if any does. It is chosen in hindsight. */
+  /**
+   * The tested value with the fewest losses, of those that keep the constraints if any does. It is chosen in hindsight, and is
+   * null until the search has ended.
+   */
   readonly best: Contender | null;
   readonly chosen: Contender | null;
   readonly rule: Contender | null;
@@ -68,7 +71,7 @@ export interface Band {
   readonly builtIn: Contender | null;
   /** In variants. The total grows as the search finds edges. */
   readonly progress: { readonly done: number; readonly total: number };
-  /** Whether the search has ended, so that `best` is final. */
+  /** Whether all runs have ended, that of the visitor's value too. */
   readonly isComplete: boolean;
   readonly problem: string | null;
 }
@@ -85,6 +88,10 @@ export function readBand(question: BandQuestion, records: BandRecords): Band {
   const fixed = (value: ParameterValue | null): Contender | null =>
     value === null || factor === undefined ? null : contender(nameFixedRun(question, factor, value), value);
   const { runs, pending } = planBand(question, records);
+  // The search does not wait for the visitor's value, so that the best one stays while their line moves.
+  const isSearched =
+    pending.length === 0 ||
+    (chosen !== null && planBand({ ...question, chosen: null }, records).pending.length === 0);
   const withoutTuning = untuned ? contender(untuned.id, factor?.current) : null;
   // A service that asks for the team, as with `listAgents(ctx, kind)`, throws in the run that lacks it.
   const hasBuiltIn = builtIn !== undefined && records[builtIn.id]?.problem === undefined;
@@ -99,7 +106,7 @@ export function readBand(question: BandQuestion, records: BandRecords): Band {
     })),
     untilS,
     untuned: withoutTuning,
-    best: fixed(findBestValue(question, tested)),
+    best: isSearched ? fixed(findBestValue(question, tested)) : null,
     chosen: fixed(chosen),
     rule: rule ? contender(rule.id) : null,
     builtIn: hasBuiltIn ? contender(builtIn.id) : null,

@@ -58,5 +58,5 @@ export const CAPTIONS = {
   past: () => "Every process, queue and model is exactly as it was.",
   day: () => "Would one fixed size do? Here is a whole day. Green marks the sizes that work.",
   end: () =>
-    "Drag the blue line to race the agents. The machines were simulated; the learning and the votes were real.",
+    "Drag the blue handle to race the agents. The machines were simulated; the learning and the votes were real.",
 } as const satisfies Readonly<Record<string, (facts: Facts) => string>>;

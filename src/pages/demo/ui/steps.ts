@@ -44,6 +44,6 @@ export const STEPS = [
   {
     title: "The agents against a fixed size",
     notes:
-      "One surge could be survived with a large fixed size. This is a new run of 80 seconds, played fast: a peak, slow machines, and another peak. Green marks the sizes that work. It was measured beforehand, by repeating this run with every fixed size, and the agents cannot see it. Peaks need large batches and slow machines need small ones, so no level line stays in the green. The purple line is the agents' choice; they lose requests each time until they have followed. Ask the audience for a size, and drag the blue line there. Then choose “Try it yourself”, and let them break something.",
+      "One surge could be survived with a large fixed size. This is a new run of 80 seconds, played fast: a peak, slow machines, and another peak. Green marks the sizes that work. It was measured beforehand, by repeating this run with every fixed size, and the agents cannot see it. Peaks need large batches and slow machines need small ones, so no level line stays in the green. The purple line is the agents' choice; they lose requests each time until they have followed. Ask the audience for a size, and drag the blue handle there. Then choose “Try it yourself”, and let them break something.",
   },
 ] as const;

@@ -20,8 +20,8 @@ import { formatValue } from "./words.ts";
 
 interface ActionsMenuProps extends Pick<PageProps<"tuning">, "act" | "select" | "playing"> {
   readonly data: TuningData;
-  /** The visitor's value. */
-  readonly fixed: VariableValue;
+  /** The visitor's value; null until they have chosen one. */
+  readonly fixed: VariableValue | null;
   readonly push: (params: Readonly<Record<string, unknown>>) => void;
 }
 
@@ -42,7 +42,7 @@ export function ActionsMenu(props: ActionsMenuProps): ReactNode {
   const tools = useToolEntries(data);
   const act = (action: Action): void => {
     // The evidence turns to the request, which a paused run would not deliver.
-    push({ decision: "", suggest: "", fixed: props.fixed });
+    push({ decision: "", suggest: "", fixed: props.fixed ?? "" });
     props.act(action);
     if (!playing) commands?.().transport({ kind: "play" });
   };
@@ -88,26 +88,29 @@ function listChanges(
   onType: () => void,
 ): readonly MenuEntry[] {
   const { variable, isFrozen, path, evidence, spanS } = data;
-  const [target, text] = [variable.name, formatValue(variable, value)];
-  const isDisabled = value === variable.value;
+  const target = variable.name;
+  const submit = (kind: "propose" | "force", verb: string, description: string): MenuEntry =>
+    value === null
+      ? {
+          title: verb,
+          description: "First drag the blue handle to a value",
+          isDisabled: true,
+          run: () => undefined,
+        }
+      : {
+          title: `${verb} ${formatValue(variable, value)}`,
+          description,
+          isDisabled: value === variable.value,
+          run: () => act({ kind, target, value }),
+        };
   const suggestion = {
     title: "Suggest a value",
     description: "Tries values on copies, and moves your line to the best",
     run: () => push({ suggest: `${spanS[1]} ${target}` }),
   };
   return [
-    {
-      title: `Propose ${text}`,
-      description: "The agents judge your value, and vote",
-      isDisabled,
-      run: () => act({ kind: "propose", target, value }),
-    },
-    {
-      title: `Force ${text}`,
-      description: "No trial and no vote. It is rolled back if it does harm",
-      isDisabled,
-      run: () => act({ kind: "force", target, value }),
-    },
+    submit("propose", "Propose", "The agents judge your value, and vote"),
+    submit("force", "Force", "No trial and no vote. It is rolled back if it does harm"),
     { title: "Type a value", description: "An exact one, or together with other variables", run: onType },
     ...(variable.isLive || evidence === null ? [] : [suggestion]),
     {

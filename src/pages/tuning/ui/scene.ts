@@ -24,35 +24,30 @@ export function findSuggestion(
   return suggestion !== null && suggestion.request === params["suggest"] ? suggestion.forecast : undefined;
 }
 
-/** On a logarithmic scale, a whole number is rounded to a power of two, which is among the fixed values that are run anyway. */
-function findMiddle(spec: Variable["spec"]): VariableValue {
-  const middle = nearestStop(variableAxis(spec, [spec.initial], []), 0.5);
-  const power = 2 ** Math.round(Math.log2(Number(middle)));
-  return spec.type === "integer" && spec.scale === "log" && power >= spec.min && power <= spec.max
-    ? power
-    : middle;
+/** Where the visitor's handle waits: in the middle of a live variable's range, and at the value of any other. */
+function findRest({ spec, value, isLive }: Variable): VariableValue {
+  return isLive ? nearestStop(variableAxis(spec, [spec.initial], []), 0.5) : value;
 }
 
-/** Until it is moved, the line races from the middle of a live variable's range, and rests on the value of any other. */
-export function findVisitorsValue(data: TuningData, params: Params): VariableValue {
-  const { spec, value, isLive } = data.variable;
+/** Null until the visitor has chosen a value, or has asked for a suggestion. */
+export function findVisitorsValue(data: TuningData, params: Params): VariableValue | null {
   const text = String(params["fixed"] ?? "");
-  const parsed = text === "" ? undefined : parseBySpec(spec, text);
-  const chosen = findSuggestion(data, params)?.value ?? (parsed?.ok ? parsed.value : undefined);
-  return chosen ?? (isLive ? findMiddle(spec) : value);
+  const parsed = text === "" ? undefined : parseBySpec(data.variable.spec, text);
+  return findSuggestion(data, params)?.value ?? (parsed?.ok ? parsed.value : null);
 }
 
 export function buildScene(
   data: TuningData,
   others: Band | null,
-  fixed: VariableValue,
+  fixed: VariableValue | null,
   scenario: string,
 ): { readonly scene: Scene; readonly headline: Headline } {
   const standings = compareRuns(data, others);
   const band = standings && others;
   const isDay = scenario === DAY.scenario;
+  const handle = fixed ?? findRest(data.variable);
   // Each of these is a stop of the axis, so that the visitor's line can rest on it.
-  const marked = [fixed, ...[...data.path, ...(band?.rows ?? [])].map(({ value }) => value)];
+  const marked = [handle, ...[...data.path, ...(band?.rows ?? [])].map(({ value }) => value)];
   const axis = variableAxis(
     data.variable.spec,
     marked.toSorted(),
@@ -60,7 +55,7 @@ export function buildScene(
   );
   const endS = Math.max(data.spanS[1], isDay ? DAY.seconds : SPAN_MIN_S);
   return {
-    scene: { data, band, standings, axis, fixed, endS },
+    scene: { data, band, standings, axis, fixed, handle, endS },
     headline: writeHeadline(data, standings, band, isDay ? "day" : "run"),
   };
 }

@@ -1,6 +1,7 @@
 /** Sets the open run beside the other runs, over the seconds that all of them have covered. */
 
 import type { Band, Contender } from "../../../analysis/variants/band.ts";
+import { isClearlyMore } from "../../../analysis/variants/chance.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import { sumBy } from "../../../engine/numeric/index.ts";
 import { levelText, limitText } from "../../../platform/cluster/index.ts";
@@ -51,6 +52,10 @@ export function compareRuns({ seconds, goals, variable }: TuningData, band: Band
     rule: measure(band.rule),
     builtIn: measure(band.builtIn),
   };
+}
+
+export function losesMoreThanUntuned({ agents, untuned }: Standings): boolean {
+  return untuned?.lost != null && isClearlyMore(agents.lost, untuned.lost);
 }
 
 /** "p99 latency is 180 ms, against 440 ms without tuning", for each tuned metric and constraint that both runs have measured. */

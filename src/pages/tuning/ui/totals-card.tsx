@@ -6,6 +6,7 @@ import type { Band } from "../../../analysis/variants/band.ts";
 import { capitalisedName } from "../../shared/view/messages.ts";
 import type { TuningData } from "../view/assigns.ts";
 import { compareGoals, type Standing, type Standings } from "./standings.ts";
+import { describeTrialLosses } from "./verdict.ts";
 import { formatValue, nameValue, TUNER_TITLES } from "./words.ts";
 
 interface TotalsCardProps {
@@ -42,15 +43,13 @@ function listRows({ data: { variable, tuner }, standings, band }: TotalsCardProp
       id: "best",
       title: `Best fixed ${noun}`,
       run: best,
-      note: band.isComplete ? formatFixed(best) : `${band.progress.done} of ${band.progress.total} runs done`,
+      note:
+        best || band.isComplete
+          ? formatFixed(best)
+          : `${band.progress.done} of ${band.progress.total} runs done`,
       hint: `Chosen in hindsight, among the ${noun}s that were run. The other variables keep their initial values.`,
     },
-    {
-      id: "chosen",
-      title: `Your ${noun}`,
-      run: chosen,
-      note: [formatFixed(chosen), "drag the line"].filter(Boolean).join(", "),
-    },
+    ...(chosen ? [{ id: "chosen", title: `Your ${noun}`, run: chosen, note: formatFixed(chosen) }] : []),
     {
       id: "untuned",
       title: "No tuning",
@@ -65,6 +64,7 @@ export function TotalsCard(props: TotalsCardProps): ReactNode {
   const { sent, rule } = standings;
   const isLagging = props.data.spanS[1] - band.untilS >= LAG_S;
   const rows = listRows(props);
+  const trialLosses = describeTrialLosses(props.data, standings, band.untilS);
   const most = Math.max(1, ...rows.map(({ run }) => run?.lost ?? 0));
   return (
     <section
@@ -93,6 +93,7 @@ export function TotalsCard(props: TotalsCardProps): ReactNode {
           </div>
         ))}
       </dl>
+      {trialLosses && <p className="tuning-trial-losses">{trialLosses}</p>}
       {props.data.isOwnService &&
         compareGoals(standings).map(({ text }, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a run's goals keep their order.

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { compareRuns } from "./standings.ts";
-import { describePath, describeVerdict, judgeTuning, writeHeadline } from "./verdict.ts";
+import { describePath, describeTrialLosses, describeVerdict, judgeTuning, writeHeadline } from "./verdict.ts";
 
 const run = (lost, more = {}) => ({ lost, value: null, breaksConstraint: false, goals: [], ...more });
 const standingsOf = (agents, best, untuned) => ({
@@ -11,9 +11,8 @@ const standingsOf = (agents, best, untuned) => ({
   best: typeof best === "object" ? best : run(best, { value: 12 }),
   untuned: typeof untuned === "number" ? run(untuned) : untuned,
 });
-const MIXED = { rows: [{ value: 12, works: [true, false] }], isComplete: true };
-const SUITED = { rows: [{ value: 12, works: [true, true] }], isComplete: true };
-const RUNNING = { ...MIXED, isComplete: false };
+const MIXED = { rows: [{ value: 12, works: [true, false] }] };
+const SUITED = { rows: [{ value: 12, works: [true, true] }] };
 const UNFINISHED = { value: 5, works: [true, null] };
 const BROKEN = { value: 12, breaksConstraint: true };
 
@@ -22,20 +21,18 @@ test.each([
   ["no fixed value suits", 100, 400, 45_170, { ...MIXED, rows: [...MIXED.rows, UNFINISHED] }],
   ["agents are ahead", 100, 400, 45_170, { ...MIXED, rows: [UNFINISHED] }],
   ["agents are ahead", 100, 400, 45_170, SUITED],
-  ["pending", 2_438, 4_659, 45_170, RUNNING],
-  ["pending", 2_438, null, 45_170, RUNNING],
-  ["pending", 2_438, 4_659, run(null), RUNNING],
+  ["pending", 2_438, null, 45_170, MIXED],
+  ["pending", 2_438, 4_659, run(null), MIXED],
   ["fixed is ahead", 7_199, 4_659, 45_170, MIXED],
-  ["fixed is ahead", 7_199, 4_659, 45_170, RUNNING],
   ["fixed is enough", 2_729, 117, 7_165, SUITED],
   ["fixed is enough", 2, 0, 0, SUITED],
   ["tie", 4_400, 4_659, 45_170, MIXED],
   ["tie", 40, 0, 45_170, MIXED],
   ["tuning harms", 1_190, 0, 36, SUITED],
-  ["tuning harms", 1_190, null, 36, RUNNING],
+  ["tuning harms", 1_190, null, 36, MIXED],
   ["agents break a constraint", run(0, BROKEN), 0, 0, SUITED],
   ["agents keep a constraint", 140, run(0, BROKEN), run(0, BROKEN), MIXED],
-  ["pending", 140, run(0, BROKEN), run(0, BROKEN), RUNNING],
+  ["pending", 140, null, run(0, BROKEN), MIXED],
   ["fixed is enough", 140, 0, run(0, BROKEN), SUITED],
   ["fixed keeps a constraint", run(0, BROKEN), 900, run(0, BROKEN), MIXED],
 ])("%s: the agents %j, the best fixed value %j, no tuning %j", (verdict, agents, best, untuned, band) => {
@@ -76,6 +73,29 @@ test("where nothing is lost, the headline gives what tuning did to the tuned met
   const standings = standingsOf(run(0, { goals: goals(180) }), 0, run(0, { goals: goals(440) }));
   expect(tell("fixed is enough", standings)).toBe(
     "A fixed batch size of 12 meets the objectives too. The agents' p99 latency is 180 ms, against 440 ms without tuning.",
+  );
+});
+
+test("harm is told with the losses in the seconds of trials, as far as those are known", () => {
+  const seconds = [100, 200, 400, 800, 1_600, 3_200].map((lost, at) => ({ atS: at + 1, lost }));
+  const tellTrials = (spans, { sinceS = 0, untuned = 0 } = {}) =>
+    describeTrialLosses(
+      { liveTrials: { sinceS, spans: spans.map(([fromS, toS]) => ({ fromS, toS })) } },
+      standingsOf(run(3_100, { seconds }), null, untuned),
+      5,
+    )?.replaceAll("\u00a0", " ");
+  // Two trials share the second that ends at 2 s, and the last goes on beyond the totals.
+  const spans = [
+    [1, 2],
+    [1.2, 1.4],
+    [4.5, null],
+  ];
+  expect(tellTrials(spans)).toBe(
+    "1 800 of the agents' 3 100 lost requests fell in the 2 s in which a value was on trial.",
+  );
+  expect(tellTrials([[0.5, null]])).toMatch(/^All of .* the 5 s /);
+  expect([tellTrials([]), tellTrials(spans, { sinceS: 1 }), tellTrials(spans, { untuned: 3_000 })]).toEqual(
+    Array(3).fill(undefined),
   );
 });
 

@@ -3,10 +3,12 @@
 import { formatCount } from "../../../analysis/figures/numbers.ts";
 import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
 import type { Band } from "../../../analysis/variants/band.ts";
+import { isClearlyMore } from "../../../analysis/variants/chance.ts";
 import { pluralize } from "../../../engine/base/index.ts";
+import { sumBy } from "../../../engine/numeric/index.ts";
 import type { TopicOutcome } from "../../../web/picture/contract.ts";
 import type { TuningData } from "../view/assigns.ts";
-import { compareGoals, type Standings } from "./standings.ts";
+import { compareGoals, losesMoreThanUntuned, type Standings } from "./standings.ts";
 import { formatValue, nameSubject, TUNER_TITLES } from "./words.ts";
 
 export type Verdict =
@@ -21,40 +23,23 @@ export type Verdict =
   | "agents are ahead"
   | "no fixed value suits";
 
-/** Two runs differ only if one loses more than this share and this number beyond the other. Less can be chance. */
-const NOISE = { share: 0.1, count: 50 } as const;
-
-function isClearlyMore(lost: number, other: number): boolean {
-  return lost - other > Math.max(NOISE.count, NOISE.share * other);
-}
-
-/**
- * Invariant: the agents are said to beat fixed values only once all of those have been run. A fixed value that beats the agents
- * is named at once, because further runs can only find a better one.
- */
-export function judgeTuning(
-  { agents, untuned, best }: Standings,
-  band: Pick<Band, "rows" | "isComplete">,
-): Verdict {
+/** Invariant: harm is named as soon as the run without tuning shows it. Every other verdict waits for the best fixed value. */
+export function judgeTuning({ agents, untuned, best }: Standings, band: Pick<Band, "rows">): Verdict {
   if (untuned?.lost == null) return "pending";
   if (agents.breaksConstraint && !untuned.breaksConstraint) return "agents break a constraint";
   const isKeeping = untuned.breaksConstraint && !agents.breaksConstraint;
   if (isClearlyMore(agents.lost, untuned.lost) && !isKeeping) return "tuning harms";
   if (best?.lost == null) return "pending";
-  if (best.breaksConstraint && !agents.breaksConstraint)
-    return band.isComplete ? "agents keep a constraint" : "pending";
+  if (best.breaksConstraint && !agents.breaksConstraint) return "agents keep a constraint";
   if (agents.breaksConstraint && !best.breaksConstraint) return "fixed keeps a constraint";
   // A period without events has no verdict for any value. Otherwise a blank means that this value's run did not get there.
   const suits = ({ works }: Band["rows"][number]): boolean =>
     works.every((one, at) => one ?? band.rows.every((row) => row.works[at] === null));
-  if (isClearlyMore(best.lost, agents.lost)) {
-    if (!band.isComplete) return "pending";
+  if (isClearlyMore(best.lost, agents.lost))
     return band.rows.some(suits) ? "agents are ahead" : "no fixed value suits";
-  }
   if (!best.breaksConstraint && band.rows.some((row) => row.value === best.value && suits(row)))
     return "fixed is enough";
-  if (isClearlyMore(agents.lost, best.lost)) return "fixed is ahead";
-  return band.isComplete ? "tie" : "pending";
+  return isClearlyMore(agents.lost, best.lost) ? "fixed is ahead" : "tie";
 }
 
 export interface Headline {
@@ -99,6 +84,27 @@ function describeLoss(unit: Standings["unit"], count: number): string {
 function describeLead(unit: Standings["unit"], less: number, more: number): string {
   const [verb, , many] = LOSS_WORDS[unit];
   return `${verb} ${less === 0 ? 100 : Math.min(99, Math.round(100 * (1 - less / more)))}% fewer ${many}`;
+}
+
+/**
+ * Where the agents lost clearly more than no tuning: how much of their loss fell in the seconds of live trials. It names no cause,
+ * and is left out once the run has forgotten its first trials.
+ */
+export function describeTrialLosses(
+  { liveTrials: { sinceS, spans } }: TuningData,
+  standings: Standings,
+  untilS: number,
+): string | undefined {
+  if (sinceS > 0 || !losesMoreThanUntuned(standings)) return undefined;
+  const { agents, unit } = standings;
+  const onTrial = agents.seconds.filter(
+    ({ atS }) => atS <= untilS && spans.some(({ fromS, toS }) => fromS < atS && (toS ?? atS) > atS - 1),
+  );
+  if (onTrial.length === 0) return undefined;
+  const lost = sumBy(onTrial, (second) => second.lost);
+  const part = lost === 0 ? "None" : lost === agents.lost ? "All" : formatCount(lost);
+  const whole = `${formatCount(agents.lost)} ${unit === "requests" ? "lost requests" : "misses"}`;
+  return `${part} of the agents' ${whole} fell in the ${onTrial.length}\u00a0s in which a value was on trial.`;
 }
 
 export function describeVerdict(

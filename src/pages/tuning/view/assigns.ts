@@ -30,6 +30,14 @@ export interface TrialMark {
   readonly toS: number | null;
 }
 
+/** When some nodes served requests with a value on trial, of any variable. */
+export interface LiveTrials {
+  /** The run has forgotten the trials, or the losses of each second, before this time. */
+  readonly sinceS: number;
+  /** They can overlap. `toS` is null while a trial runs. */
+  readonly spans: readonly { readonly fromS: number; readonly toS: number | null }[];
+}
+
 /** A fault, or several that began together. `toS` is null while it lasts. */
 export interface Condition {
   readonly fromS: number;
@@ -67,6 +75,7 @@ export interface TuningData {
   /** Oldest first. The first is the initial value. */
   readonly path: readonly Step[];
   readonly trials: readonly TrialMark[];
+  readonly liveTrials: LiveTrials;
   readonly conditions: readonly Condition[];
   /** Empty in a run that counts nothing, and for a variable that is not live. */
   readonly seconds: readonly RunSecond[];

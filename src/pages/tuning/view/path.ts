@@ -7,8 +7,8 @@ import { trialTimesIn } from "../../../analysis/tuning/trial-times.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import { isReturn, readTeam, readTuning } from "../../../platform/cluster/index.ts";
 import { findProposal, type Variable, variableOf } from "../../../platform/mabeam/variables/index.ts";
-import { isProbation, type Trial } from "../../../platform/tuning/model/index.ts";
-import type { Variable as ShownVariable, Step, TrialMark } from "./assigns.ts";
+import { isProbation, TRIALS_KEPT, type Trial } from "../../../platform/tuning/model/index.ts";
+import type { LiveTrials, Variable as ShownVariable, Step, TrialMark } from "./assigns.ts";
 
 interface TimedTrial extends TrialMark, Pick<Trial, "epoch" | "proposal"> {}
 
@@ -30,6 +30,21 @@ function readTeamTrials(run: Run, name: string): readonly TimedTrial[] {
       proposal,
     };
   });
+}
+
+/** It covers all variables, because a run's losses are not counted by variable. */
+export function readLiveTrials(run: Run): LiveTrials {
+  const { trials, trialCount } = readTuning(run.world.nodes);
+  const timesOf = trialTimesIn(run);
+  const spans = trials
+    .filter((trial) => trial.source === "live" && !isProbation(trial))
+    .map(timesOf)
+    .flatMap(({ startedUs, endedUs }) =>
+      startedUs === null ? [] : { fromS: startedUs / SECOND_US, toS: endedUs && endedUs / SECOND_US },
+    );
+  // A trial that is cancelled before its start leaves no record, so a gap in the numbers does not mean that the log is full.
+  const keptUs = trialCount > TRIALS_KEPT ? (trials[0]?.startedUs ?? run.world.nowUs) : 0;
+  return { sinceS: Math.max(keptUs, run.samples[0]?.atUs ?? 0) / SECOND_US, spans };
 }
 
 function findCause(run: Run, { proposal: id, rollback }: Variable["history"][number]): Step["cause"] {

@@ -30,3 +30,18 @@ test("a forced value and its rollback each have their cause and their evidence",
     path: [{ cause: "start" }],
   });
 });
+
+test("the times of live trials are the same on every variable's plot, and leave out probations", async () => {
+  const tuned = await openTuned([workFeature()], {
+    faults: "at 3 s: force size = 90\nat 9 s: propose size = 30",
+    parameters: { nodes: 3 },
+    isSampled: true,
+  });
+  const read = (variable: string) =>
+    createTuningView().render(tuned.run, { playing: false }, { variable }).data;
+  expect(tuned.at(12).results.join()).toMatch(/probation.*vote/);
+  const { trials, liveTrials } = read("size");
+  expect(trials.length).toBeGreaterThan(0);
+  expect(liveTrials).toEqual({ sinceS: 0, spans: trials.map(({ atS, toS }) => ({ fromS: atS, toS })) });
+  expect(read("momentum").liveTrials).toEqual(liveTrials);
+});

@@ -29,7 +29,7 @@ import { readOffers } from "../../shared/view/offers.ts";
 import { createSearchReading, type SearchReading } from "../../shared/view/search-reading.ts";
 import { readSearchStatus } from "../../shared/view/search-status.ts";
 import type { Condition, DecisionEvidence, Step, TuningData, Variable } from "./assigns.ts";
-import { readPath } from "./path.ts";
+import { readLiveTrials, readPath } from "./path.ts";
 
 /** The present is rounded down to this, so that a playing run sends no more differences than it has to. */
 const AXIS_STEP_US = 100_000;
@@ -104,6 +104,7 @@ function readTuningData(
   const team = ownTeamOf(nodes[0]) ? "own team" : "built-in";
   return {
     ...{ variables, variable, path, trials, seconds },
+    liveTrials: readLiveTrials(run),
     spanS: [
       (run.samples[0]?.atUs ?? 0) / SECOND_US,
       (Math.floor(nowUs / AXIS_STEP_US) * AXIS_STEP_US) / SECOND_US,

@@ -16,8 +16,10 @@ export interface Scene {
   readonly band: Band | null;
   readonly standings: Standings | null;
   readonly axis: VariableAxis;
-  /** The visitor's value. */
-  readonly fixed: VariableValue;
+  /** The visitor's value; null until they have chosen one. */
+  readonly fixed: VariableValue | null;
+  /** The value at which the visitor's handle stands. */
+  readonly handle: VariableValue;
   /** The end of the time axis. */
   readonly endS: number;
 }
@@ -34,7 +36,8 @@ export interface Layout {
   readonly shareAt: (y: number) => number;
 }
 
-export const STRIP = { height: 13, pitch: 17 } as const;
+/** Up to five strips share this height, so that the plot does not move when one appears, as under the visitor's first drag. */
+const STRIPS_HEIGHT = 80;
 export const TITLE_ROW = 24;
 /** The room above the highest value and below the lowest. */
 const PADDING = 14;
@@ -54,7 +57,7 @@ export function layOut(
   const trafficHeight = data.seconds.length > 0 ? Math.min(70, Math.round(0.115 * height)) : 0;
   const conditionsBottom = trafficHeight + (trafficHeight > 0 || data.conditions.length > 0 ? TITLE_ROW : 0);
   const timeAxisY = height - 20;
-  const stripsTop = timeAxisY - strips * STRIP.pitch;
+  const stripsTop = timeAxisY - (strips > 0 ? STRIPS_HEIGHT : 0);
   const [top, bottom] = [conditionsBottom + 8, stripsTop - (strips > 0 ? 10 : 0)];
   const [fromS] = data.spanS;
   const span = bottom - top - 2 * PADDING;

@@ -24,7 +24,6 @@ export function listObstacles(scene: Scene, layout: Layout): readonly Rectangle[
     top: y - 2,
     bottom: y + 2,
   });
-  const best = standings?.best?.value;
   const steps = data.path.flatMap(({ atS, value }, at) => {
     const [x, y, before] = [xOf(atS), yOf(value), yOf(data.path[at - 1]?.value ?? value)];
     return [
@@ -41,8 +40,7 @@ export function listObstacles(scene: Scene, layout: Layout): readonly Rectangle[
     ...steps,
     ...data.trials.map(({ atS, value }) => surround({ x: xOf(atS), y: yOf(value) }, TRIAL_RADIUS + 1)),
     ...data.trials.map(({ atS, toS, value }) => level(yOf(value), xOf(atS), xOf(toS ?? data.spanS[1]))),
-    level(yOf(fixed)),
-    ...(best == null ? [] : [level(yOf(best))]),
+    ...[fixed, standings?.best?.value].flatMap((value) => (value == null ? [] : level(yOf(value)))),
   ];
 }
 

@@ -81,7 +81,7 @@ export function placeLabels(
 
 /** Places all over an area, the nearest to its middle first. */
 export function spreadOver({ left, right, top, bottom }: Rectangle): readonly Place[] {
-  const shares = [0.5, 0.35, 0.65, 0.2, 0.8];
+  const shares = [0.5, 0.2, 0.8, 0.35, 0.65];
   return shares.flatMap((down) =>
     shares.map(
       (across): Place => ({

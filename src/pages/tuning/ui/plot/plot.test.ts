@@ -2,9 +2,11 @@
 
 import { expect, test } from "vitest";
 import { variableAxis } from "../../../../web/picture/search/scales.ts";
+import { findVisitorsValue } from "../scene.ts";
 import { labelBand, listCells } from "./band-cells.ts";
 import { findPlateaus } from "./conditions.tsx";
 import { layOut } from "./layout.ts";
+import { listStrips } from "./loss-strips.tsx";
 import { labelPath, listObstacles } from "./path-labels.ts";
 import { overlaps, placeLabels } from "./place-labels.ts";
 
@@ -69,6 +71,26 @@ test("however many decisions there are, no label covers another, a mark or a lin
     for (const [at, box] of boxes.entries())
       expect([...obstacles, ...boxes.slice(at + 1)].filter((other) => overlaps(box, other))).toEqual([]);
   }
+});
+
+test("the visitor has no value and no strip until they choose, and their choice does not move the plot", () => {
+  const [scene] = sceneWith([]);
+  const data = { ...scene.data, variable: { spec, value: 2, isLive: true }, suggestion: null };
+  const drawn = [{}, { fixed: "" }, { fixed: "many" }, { fixed: "8" }].map((params) => {
+    const fixed = findVisitorsValue(data, params);
+    const strips = listStrips({ data, standings: { chosen: fixed && { value: fixed } } });
+    const { values } = layOut({ ...scene, fixed }, { width: 800, height: 440 }, strips.length, false);
+    return [fixed, strips.some(({ title }) => title === "you"), values];
+  });
+  const { 2: values } = drawn[0];
+  expect(drawn).toEqual([...Array(3).fill([null, false, values]), [8, true, values]]);
+});
+
+test("the times of trials are drawn above the agents' losses where those exceed the losses without tuning", () => {
+  const data = { tuner: "built-in", spanS: [0, 20] };
+  const firstWith = (lost) =>
+    listStrips({ data, standings: { agents: { lost: 500 }, untuned: { lost } } })[0].title;
+  expect([0, 480, null].map(firstWith)).toEqual(["on trial", "agents", "agents"]);
 });
 
 test("steady traffic is told apart from a ramp and from noise", () => {

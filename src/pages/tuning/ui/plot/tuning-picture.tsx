@@ -109,7 +109,7 @@ function Plot({
   onSelect,
   canvas,
 }: TuningPictureProps & { readonly canvas: Canvas }): ReactNode {
-  const { data, standings, fixed, endS } = scene;
+  const { data, standings, handle, endS } = scene;
   const strips = listStrips(scene);
   const layout = layOut(scene, canvas, strips.length, hasTotals);
   const { values, yOf, timeAxisY } = layout;
@@ -134,7 +134,7 @@ function Plot({
       <path className="tuning-fails" d={outline(cells.filter(({ works }) => !works))} />
       <path className="tuning-works" d={outline(cells.filter(({ works }) => works))} />
       {listValueTicks(scene, layout)
-        .filter((tick) => Math.abs(yOf(tick) - yOf(fixed)) > PILL_HEIGHT / 2 + 7)
+        .filter((tick) => Math.abs(yOf(tick) - yOf(handle)) > PILL_HEIGHT / 2 + 7)
         .map((tick) => (
           <Label key={String(tick)} at={{ x: left - 10, y: yOf(tick) }} anchor="end" tone="quiet">
             {fitted(placeText([tick]), left - 10)}
@@ -227,9 +227,9 @@ function AgentsPath({
 
 /** A press anywhere in the plot moves the line there. A finger drags it by its handle, and scrolls the page elsewhere. */
 function VisitorsLine({ scene, layout, onMove }: PartProps & Pick<TuningPictureProps, "onMove">): ReactNode {
-  const { axis, fixed, data, standings } = scene;
+  const { axis, fixed, handle, data } = scene;
   const { left, right, top, bottom } = layout.values;
-  const [y, width] = [layout.yOf(fixed), left - 5];
+  const [y, width] = [layout.yOf(handle), left - 5];
   const shareUnder = ({ clientX, clientY, currentTarget }: PointerEvent): number =>
     layout.shareAt(
       new DOMPoint(clientX, clientY).matrixTransform((currentTarget as SVGGElement).getScreenCTM()?.inverse())
@@ -237,13 +237,14 @@ function VisitorsLine({ scene, layout, onMove }: PartProps & Pick<TuningPictureP
     );
   const label = `Your value of ${labelVariable(data.variable)}`;
   const slider = {
-    ...sliderProps(label, { ...axis, shareUnder }, fixed, onMove),
+    ...sliderProps(label, { ...axis, shareUnder }, handle, onMove),
+    ...(fixed === null && { "aria-valuetext": "none chosen" }),
     "aria-orientation": "vertical" as const,
   };
   return (
     <g className="tuning-line" {...slider}>
       <rect x={left} y={top} width={right - left} height={bottom - top} fill="transparent" />
-      {(standings !== null || fixed !== data.variable.value) && <path d={`M${left - 4} ${y}H${right}`} />}
+      {fixed !== null && <path d={`M${left - 4} ${y}H${right}`} />}
       <g ref={preventScrolling}>
         <rect y={y - 22} width={left} height={44} fill="transparent" />
         <Box
@@ -255,7 +256,7 @@ function VisitorsLine({ scene, layout, onMove }: PartProps & Pick<TuningPictureP
           fill="solid"
         >
           <Label at={{ x: (width - 10) / 2, y: PILL_HEIGHT / 2 }} isBold>
-            {fitted(`You: ${placeText([fixed])}`, width - 14)}
+            {fixed === null ? "Try one" : fitted(`You: ${placeText([fixed])}`, width - 14)}
           </Label>
           <path className="tuning-arrows" d={`M${width - 11} 5l3.5 5h-7zm0 14l3.5-5h-7z`} />
         </Box>
