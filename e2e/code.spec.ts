@@ -111,7 +111,7 @@ test("seed search, shrinking, Compare and exports work on a user's code", async 
   await chooseFromMenu(page, "Tools", "Compare");
   const compare = page.getByRole("main", { name: "Compare" });
   await compare.getByRole("button", { name: "Compare", exact: true }).click();
-  await expect(compare.getByText(/^Both /)).toBeVisible();
+  await expect(compare.getByText("Compared up to 1.0 s.")).toBeVisible();
   await compare.press("Escape");
 
   await chooseFromMenu(page, "Tools", "Measure");

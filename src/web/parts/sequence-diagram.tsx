@@ -6,6 +6,7 @@ import { Fragment, type KeyboardEvent, type ReactNode, useMemo, useState } from 
 import { formatDuration } from "../../analysis/figures/numbers.ts";
 import type { Sequence, SequenceArrow } from "../../host/assigns/sequence.ts";
 import { useWidth } from "../charts/use-width.ts";
+import { useMedia } from "../widgets/use-media.ts";
 import { MessageArrow } from "./sequence-arrow.tsx";
 import {
   isNote,
@@ -21,6 +22,7 @@ import "./sequence-diagram.css";
 
 const WIDTH_MIN_PX = 240;
 const ARROW_ROW_PX = LINE_PX + 14;
+const TOUCH_ROW_PX = 44;
 /** Without buttons, the keyboard scrolls the diagram itself. */
 const FOCUSABLE = { tabIndex: 0, role: "group", "aria-label": "Messages" } as const;
 
@@ -43,10 +45,13 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
   const { participants, arrows, fold, phases, label = "Sequence diagram", footnote, isDense, onGo } = props;
   const { frame, description } = props;
   const { ref, width } = useWidth<HTMLDivElement>();
+  const rowMinPx = useMedia("(pointer: coarse)") && onGo !== undefined ? TOUCH_ROW_PX : 0;
   const layout = useMemo(() => {
     const sequence = { participants, arrows, ...(fold && { fold }), ...(phases && { phases }) };
-    return layOutSequence(sequence, Math.max(WIDTH_MIN_PX, frame?.widthPx ?? width), isDense, frame);
-  }, [participants, arrows, fold, phases, width, isDense, frame]);
+    const roomPx = Math.max(WIDTH_MIN_PX, frame?.widthPx ?? width);
+    const { rows, ...rest } = layOutSequence(sequence, roomPx, isDense, frame);
+    return { ...rest, rows: rows.map((row) => ({ ...row, height: Math.max(row.height, rowMinPx) })) };
+  }, [participants, arrows, fold, phases, width, isDense, frame, rowMinPx]);
   const lives = useMemo(() => livesOf(layout), [layout]);
   // The arrows share one tab stop.
   const [focused, setFocused] = useState(0);

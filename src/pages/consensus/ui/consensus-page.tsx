@@ -11,6 +11,7 @@ import { ReadOnlyRun } from "../../../web/picture/page-topic.tsx";
 import { uiStore, useRun } from "../../../web/state/hooks.ts";
 import { setPage, setParams } from "../../../web/state/ui-store.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import { useMedia } from "../../../web/widgets/use-media.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { RevealedDetails } from "../../shared/ui/revealed-details.tsx";
 import type { DecisionLog, LogColumn } from "../view/consensus-assigns.ts";
@@ -101,10 +102,16 @@ function LogCard({ page: { params, select, playing, drawTimeUs }, log, push }: L
     setParams(uiStore, "coordination", { ...uiStore.getState().params.coordination, proposal });
     setPage(uiStore, "coordination");
   };
-  const style = { "--servers": log.servers.length } as CSSProperties;
+  const isTouch = useMedia("(pointer: coarse)");
+  const committed = log.columns.filter(({ isCommitted }) => isCommitted).length;
+  const style = { "--servers": log.servers.length, "--committed": committed } as CSSProperties;
   return (
     <div className="part-card decision-log" ref={ref} data-vertical={isVertical} style={style}>
-      <ConsensusPicture {...{ log, isVertical, onColumn, playing, drawTimeUs }} onServer={select} isFluid />
+      <ConsensusPicture
+        {...{ log, isVertical, isTouch, onColumn, playing, drawTimeUs }}
+        onServer={select}
+        isFluid
+      />
       <button
         type="button"
         className="link-button log-every-entry"

@@ -16,6 +16,8 @@ import { entriesText } from "./consensus-cards.ts";
 /** `head` has the servers' discs, `side` the columns' headings, and `pending` the entries that are not committed. */
 const HORIZONTAL = { head: 128, side: 50, foot: 26, pending: 122, columnMax: 200 } as const;
 const VERTICAL = { head: 66, sideMin: 160, foot: 18, pending: 28, columnMax: 44 } as const;
+/** On a touch screen, each entry is a button for a finger. */
+const TOUCH = { ...VERTICAL, pending: 48, columnMax: 46 } as const;
 const CHARACTER_WIDTH = 6.7;
 const GAP = 5;
 
@@ -38,6 +40,7 @@ const LEGEND: readonly (readonly [EntryLook, string])[] = [
 interface Props extends Pick<PictureProps, "playing" | "drawTimeUs" | "isFluid"> {
   readonly log: DecisionLog;
   readonly isVertical: boolean;
+  readonly isTouch?: boolean;
   readonly onServer?: (name: string) => void;
   readonly onColumn?: (column: LogColumn) => void;
 }
@@ -74,8 +77,13 @@ function describeServer({ name, status, stale }: LogServer): string {
 }
 
 /** Uncommitted entries come and go many times a second, so their place is always kept. */
-function layOut({ columns, servers }: DecisionLog, { width, height }: Canvas, isVertical: boolean): Layout {
-  const { head, pending, columnMax } = isVertical ? VERTICAL : HORIZONTAL;
+function layOut(
+  { columns, servers }: DecisionLog,
+  { width, height }: Canvas,
+  isVertical: boolean,
+  isTouch: boolean,
+): Layout {
+  const { head, pending, columnMax } = !isVertical ? HORIZONTAL : isTouch ? TOUCH : VERTICAL;
   const weightOf = (column: LogColumn): number =>
     isVertical ? 1 : column.proposal !== null ? 2.3 : isStriped(column) ? 1.15 : 1.5;
   const spread = (some: readonly LogColumn[], from: number, to: number): Span[] => {
@@ -139,7 +147,14 @@ function listCells(log: DecisionLog, server: LogServer, { spans, isVertical }: L
   });
 }
 
-export function ConsensusPicture({ log, isVertical, onServer, onColumn, ...frame }: Props): ReactNode {
+export function ConsensusPicture({
+  log,
+  isVertical,
+  isTouch = false,
+  onServer,
+  onColumn,
+  ...frame
+}: Props): ReactNode {
   const looks = new Set(log.columns.map((column) => chooseLook(column, log)).concat("uncommitted"));
   for (const { stale } of log.servers) if (stale) looks.add(stale.isOverwritten ? "dropped" : "conflicting");
   const legend = LEGEND.filter(([look]) => isVertical && looks.has(look));
@@ -156,7 +171,7 @@ export function ConsensusPicture({ log, isVertical, onServer, onColumn, ...frame
       {...frame}
     >
       {(canvas) => {
-        const layout = layOut(log, canvas, isVertical);
+        const layout = layOut(log, canvas, isVertical, isTouch);
         return (
           <>
             {log.servers.map((server, place) => (
