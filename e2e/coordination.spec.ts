@@ -30,7 +30,10 @@ test("the cap stops liars, and the run is switched to PBFT and compared", async 
   const picture = page.getByRole("figure", { name: "Weighted vote" });
   await pressToPlay(page.getByRole("button", { name: "Let 2 agents overstate their expertise" }));
   await advanceUntil(picture.getByText("46% for: rejected"));
+  const open = (name: string) => page.getByRole("button", { name, exact: true }).press("Enter");
+  await open("Evidence");
   await expect(page.getByText(/% of the weight in favour/)).toBeVisible();
+  await open("Evidence");
   await pressToPlay(page.getByRole("button", { name: "Replay without the cap" }));
   await advanceUntil(picture.getByText(/% for: accepted, liars win/));
   await pressToPlay(picture.getByRole("button", { name: "Vote again with agent_02 honest" }));
@@ -41,7 +44,6 @@ test("the cap stops liars, and the run is switched to PBFT and compared", async 
   await picker.selectOption(await picker.getByRole("option", { name: grown }).getAttribute("value"));
   await expect(picture.getByText(/^momentum/).first()).toBeVisible();
   await picker.selectOption("newest");
-  const open = (name: string) => page.getByRole("button", { name, exact: true }).press("Enter");
   await open("Protocol");
   await page.getByRole("combobox", { name: "Agent", exact: true }).selectOption("agent_03");
   await page.getByRole("button", { name: "Set behaviour" }).press("Enter");

@@ -85,7 +85,7 @@ test("the replay page opens from a file, asks nothing of any network, and moves 
     await expect(replay.locator("#story li").last()).toBeInViewport();
   }
   await expect(replay.getByText("interventions", { exact: true })).toBeHidden();
-  await replay.locator("#story button").first().click();
+  await replay.locator("#story button", { hasText: /kill/i }).first().click();
   await expect(replay.locator("#time")).toHaveText(/^t 1\.000\ss$/);
   await replay.locator("#story button").last().click();
   const slider = replay.getByRole("slider", { name: "Virtual time" });
