@@ -135,7 +135,9 @@ test("the slides of a protocol are the stops of Next message, in a chapter and o
   await figure.getByRole("button", { name: "Use this figure" }).press("Enter");
   const [, zip] = await downloaded(page, () => page.getByRole("menuitem", { name: /^Steps/ }).click());
   const [, ...captions] = slidesIn(zip).captions;
-  expect(captions.join("\n")).toMatch(/^The shop sends.*\n.*is lost.*\n(.*\n){3}.*has charged 120.$/);
+  expect(captions.join("\n")).toMatch(
+    /^You cut.*\nThe shop sends.*\n.*is lost.*\nYou healed.*\n(.*\n){3}.*has charged 120.$/,
+  );
   await expect(page.getByRole("dialog")).toHaveCount(0);
   for (const caption of captions) {
     await next.click();
@@ -145,7 +147,7 @@ test("the slides of a protocol are the stops of Next message, in a chapter and o
 
   await openPaused(page, "#/run/lost-reply?t=0.05");
   await page.getByRole("button", { name: "Next message" }).click();
-  await expect(page.locator(".topic-outcome")).toHaveText(captions[0] ?? "");
+  await expect(page.locator(".topic-outcome")).toHaveText(captions[1] ?? "");
 });
 
 for (const format of ["video", "gif"] as const)

@@ -68,7 +68,7 @@ test("L lists the sections about a playing run, and one is read by keys only", a
   for (const key of ["Tab", "ArrowDown", "Tab", "Enter"]) await page.keyboard.press(key);
   await page.getByRole("button", { name: "Show the result now" }).press("Enter");
   await expect(page.getByRole("region", { name: /^All four participants/ })).toContainText("Not quite");
-  await expect(page.getByText("the sale is aborted")).toBeVisible();
+  await expect(page.locator(".chapter-outcome .topic-outcome").last()).toContainText("the seats stay locked");
 });
 
 test("Search explains a term of the glossary", async ({ page }) => {
@@ -96,7 +96,7 @@ test("Teach starts from a chapter's prediction, with its run, its answer and its
     .evaluateAll((boxes) => boxes.map((box) => (box as HTMLInputElement).value).join("\n"));
   expect(texts).toContain("* They wait, and keep their locks");
   expect(texts).toContain("The coordinator may have committed");
-  await waitForRun(page, (run) => run.scenario === "last-seats" && run.nowUs === 3_050_000);
+  await waitForRun(page, (run) => run.scenario === "last-seats" && run.nowUs === 3_091_000);
   await expect(teach).not.toContainText("written for another scenario");
   expect(await axeFindings(page)).toEqual([]);
 });

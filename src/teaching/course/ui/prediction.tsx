@@ -41,7 +41,16 @@ function useAnswer(block: PredictionBlock) {
   };
   const figure = block.figure?.id ?? "";
   useEffect(() => {
-    if (phase === "playing") void figures.get(figure)?.then((handle) => handle?.reset().then(handle.press));
+    if (phase !== "playing") return;
+    // A reader who asks for the result while the figure loads must not see it start again.
+    let isPlaying = true;
+    void figures.get(figure)?.then(async (handle) => {
+      await handle?.reset();
+      if (isPlaying) await handle?.press();
+    });
+    return () => {
+      isPlaying = false;
+    };
   }, [phase, figures, figure]);
   const finish = (): void => {
     setPhase("answered");
