@@ -128,10 +128,10 @@ test("market: the rule and what an agent says are changed by keys, its agents op
   await tabTo(page, page.getByRole("combobox", { name: "Rule" }));
   await tabTo(page, page.locator("summary", { hasText: "Agents and their strategies" }));
   await press(page, "Enter");
-  await tabTo(page, page.getByRole("table").getByRole("button", { name: "agent_1" }));
-  await press(page, "Enter");
-  await opened(page, /<n2\.\d+>/);
-  await tabTo(page, page.getByRole("combobox", { name: "Bid strategy of agent_1" }));
+  await tabTo(page, page.getByRole("grid", { name: "Agents" }));
+  await press(page, "Home", "ArrowDown", "Enter");
+  await opened(page, /<n\d\.\d+>/);
+  await tabTo(page, page.getByRole("combobox", { name: "Bid strategy of agent_2" }));
 });
 
 test("cluster has a table: its nodes open by Enter", async ({ page }) => {
@@ -139,7 +139,7 @@ test("cluster has a table: its nodes open by Enter", async ({ page }) => {
   await enter(page, "w");
   await tabTo(page, page.locator("summary", { hasText: "What each node believes" }));
   await press(page, "Enter");
-  await tabTo(page, page.getByRole("columnheader").getByRole("button", { name: "n3" }));
-  await press(page, "Enter");
+  await tabTo(page, page.getByRole("grid", { name: "Leader and membership" }));
+  await press(page, "Home", "ArrowDown", "ArrowDown", "Enter");
   await opened(page, /Node n3/);
 });

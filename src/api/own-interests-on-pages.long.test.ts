@@ -67,7 +67,8 @@ test("of three interests, Decisions lists all and plots the first against the on
   run.advance(20_000_000, Number.POSITIVE_INFINITY);
   const render = (params) => createProposalsView().render(run, { playing: false }, params);
   const assigns = render({ proposal: render({}).data.shown.id });
-  const texts = (params) => textsOf(topicOf({ assigns, params, playing: false, drawTimeUs: () => 0 }));
+  const texts = (params) =>
+    textsOf(topicOf({ assigns, run: {}, params, playing: false, drawTimeUs: () => 0 }));
   const axes = (params) => texts(params).flatMap((text) => /^\w+(?= \(lower is better\))/.exec(text) ?? []);
   expect(texts({})).toEqual(
     expect.arrayContaining([
@@ -88,7 +89,7 @@ test("of three interests, Decisions lists all and plots the first against the on
     action: { kind: "set_limit", target: "network", interest: "cheap", limit: 5 },
   });
   run.advance(26_000_000, Number.POSITIVE_INFINITY);
-  const blocked = topicOf({ assigns: render({}), params: {}, playing: false, drawTimeUs: () => 0 });
+  const blocked = topicOf({ assigns: render({}), run: {}, params: {}, playing: false, drawTimeUs: () => 0 });
   expect(blocked.outcome.text).toContain("Cost is now 10, above its limit of 5.");
   expect(blocked.outcome.text).toContain("No tried value keeps every limit");
 });

@@ -188,6 +188,9 @@ const SUGGESTIONS: Readonly<Record<string, Suggestion>> = {
 /** Their buttons start Python or further workers, which needs a browser. */
 const IN_BROWSER_ONLY = ["python-policy", "python-objective", "agent-memory"];
 
+/** The day has no primary button: it plays by itself, and the visitor's move is to drag a line. e2e/tuning.spec.ts does that. */
+const WITHOUT_BUTTON = ["tuning-day"];
+
 /** The Overview has its sentence in the shell's headline, and Agents in its cards. */
 const SENTENCES = { overview: ".headline p", agents: ".story-cards" };
 const sentence = (): string =>
@@ -234,16 +237,18 @@ function expectOneMoment({ worker, session }): void {
   }
 }
 
-const CASES = SUMMARIES.filter(({ id }) => !IN_BROWSER_ONLY.includes(id)).flatMap(({ id }) => {
-  const row = SUGGESTIONS[id];
-  const own = { name: id, id, row: row as Suggestion | undefined };
-  return row?.page === undefined
-    ? [own]
-    : [
-        { ...own, row: undefined },
-        { ...own, name: `${id} on Topology` },
-      ];
-});
+const CASES = SUMMARIES.filter(({ id }) => ![...IN_BROWSER_ONLY, ...WITHOUT_BUTTON].includes(id)).flatMap(
+  ({ id }) => {
+    const row = SUGGESTIONS[id];
+    const own = { name: id, id, row: row as Suggestion | undefined };
+    return row?.page === undefined
+      ? [own]
+      : [
+          { ...own, row: undefined },
+          { ...own, name: `${id} on Topology` },
+        ];
+  },
+);
 
 /** Without a row, the sentence and the picture must have changed by then. */
 const STEPS_S = [0.5, 1, 2, 4, 8];
