@@ -131,29 +131,10 @@ end
 defmodule Jobs.Simulation do
   use MABEAM.Simulation
 
-  def workload do
-    Process.sleep(round(2000 * :rand.uniform() / (15 * Application.get_env(:jobs, :traffic, 1.0))))
-    :telemetry.execute([:jobs, :job, :start], %{})
-    Jobs.Queue.push(:welcome_mail)
-    workload()
-  end
+  def request, do: Jobs.Queue.push(:welcome_mail)
 
   def platform_feature do
-    [
-      id: :jobs,
-      title: "a job queue",
-      settings: [
-        "jobs.pool_size": [title: "Pool size", initial: 2, min: 1, max: 32],
-        "jobs.traffic": [title: "Traffic", initial: 1.0, min: 0.1, max: 5]
-      ],
-      metrics: [
-        "jobs.sent": [kind: :counter, event: [:jobs, :job, :start]],
-        "jobs.latency": [kind: :histogram, unit: "ns", event: [:jobs, :job, :stop], measurement: :duration],
-        "jobs.failed": [kind: :counter, event: [:jobs, :job, :exception]]
-      ],
-      requests: [sent: "jobs.sent", latency: "jobs.latency", within_ms: 500, failed: "jobs.failed", traffic: "jobs.traffic"],
-      variables: [[name: :pool_size, setting: "jobs.pool_size", scale: :log, load: "jobs.sent", objective: [metric: "jobs.latency"]]]
-    ]
+    [per_second: 45, span: [:jobs, :job], within_ms: 500, tune: ["jobs.pool_size": [initial: 2, max: 32]]]
   end
 
   def fault_mail_provider_down, do: Jobs.Mailer.set(:down)

@@ -15,6 +15,8 @@ export interface RunText {
   readonly isHashWrong: boolean;
   /** The run has ExUnit tests, and ended before they did. */
   readonly isUnfinished?: boolean;
+  /** What the run has shown to be wrong with the user's options. */
+  readonly mistakes?: readonly string[];
   /** The scenario's own results. */
   readonly results?: readonly string[] | undefined;
   /** Lists the invariants that hold or do not apply. */
@@ -30,6 +32,7 @@ export function runText(text: RunText): string {
   const { seed, invariants, events, virtualUs, hash } = report;
   const lines = [
     `${text.name}, seed ${seed}: ${withMissedActions(verdictOf(text), text)}`,
+    ...(text.mistakes ?? []).map((mistake) => `  ${mistake}`),
     ...invariants.filter(isFinding).map(invariantLine),
     ...invariants.flatMap(({ id, notChecked }) => (notChecked ? `  not checked  ${id}: ${notChecked}` : [])),
     ...invariants.flatMap(({ warning }) => warning?.details ?? []).map((detail) => `  warning  ${detail}`),
@@ -46,10 +49,16 @@ export function runText(text: RunText): string {
   return `${lines.join("\n")}\n`;
 }
 
-function verdictOf({ report: { invariants, virtualUs }, isHashWrong, isUnfinished }: RunText): string {
+function verdictOf({
+  report: { invariants, virtualUs },
+  isHashWrong,
+  isUnfinished,
+  mistakes = [],
+}: RunText): string {
   const broken = invariants.filter(({ violation }) => violation !== null).map(({ id }) => id);
   if (broken.length > 0) return `FAILED, ${broken.join(", ")} violated at ${virtualUs / 1e6} s`;
   if (isHashWrong) return "FAILED, the run differs from the journal's";
+  if (mistakes.length > 0) return `FAILED, ${pluralize(mistakes.length, "mistake")} in the simulation module`;
   if (isUnfinished) return `UNFINISHED, ${UNFINISHED_TESTS}`;
   const waiting = invariants.filter(({ notChecked }) => notChecked).map(({ id }) => id);
   if (waiting.length > 0) return `finished without checking ${waiting.join(", ")}`;

@@ -173,6 +173,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
       results: comparison ? [...comparedLines(run, comparison, plan), ...(read?.lines ?? [])] : read?.lines,
       isHashWrong: isHashWrong(plan, hashMatches),
       isUnfinished: hasUnfinishedTests(run),
+      mistakes: world.scenario.mistakes?.(world.nodes) ?? [],
       isVerbose: flags.has("verbose"),
     },
     statuses: outcomes.filter(({ number }) => number > scripted).map(({ status }) => status),
@@ -195,8 +196,9 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
     notes,
   );
   if (violation !== undefined || text.isHashWrong) return 1;
-  if (text.isUnfinished && flags.has("json")) note(UNFINISHED_TESTS);
-  return text.isUnfinished ? 2 : 0;
+  const unfinished = [...text.mistakes, ...(text.isUnfinished ? [UNFINISHED_TESTS] : [])];
+  if (flags.has("json")) for (const reason of unfinished) note(reason);
+  return unfinished.length > 0 ? 2 : 0;
 }
 
 function comparisonFields({ costs, goals, lateOrFailed, counters, bestFixed }: UntunedComparison): object {

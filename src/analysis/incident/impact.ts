@@ -15,6 +15,7 @@ import {
 } from "./harm.ts";
 import type { History } from "./history.ts";
 import type { Impact } from "./incident.ts";
+import { measureUnserved } from "./unserved.ts";
 
 export interface ImpactSpan {
   readonly atUs: number;
@@ -52,6 +53,8 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
   const latenciesMs = harmed.flatMap(({ p95Ms }) => p95Ms ?? []);
   const { errorBudget = 0 } = clients;
   const isFailing = newest !== undefined && failedShareOf(newest) > errorBudget;
+  const unserved =
+    history.run && !isBystander && measureUnserved(history.run, atUs, Math.max(settledUs, overUs));
   return {
     isMeasured: last !== undefined,
     ...countCost(costed.slice(0, firstCount)),
@@ -64,6 +67,7 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
     ...readCapacities(clients, history, span),
     ...(errorBudget > 0 && all.some(({ failed }) => failed > 0) && { usesErrorBudget: true }),
     isSilent: last?.sent === 0,
+    ...(unserved && { unserved }),
     worstUs: worst ? endUsOf(worst) : null,
   };
 }

@@ -192,6 +192,8 @@ export interface Impact {
   readonly usesErrorBudget?: boolean;
   /** Whether the clients sent nothing in its last second. */
   readonly isSilent: boolean;
+  /** How long no node ran and whether that goes on, if the clients of a user's service run on the nodes. Nobody counted failures then. */
+  readonly unserved?: { readonly us: number; readonly isDown: boolean };
   /** The worst whole second before the cure, which a rewind goes to. Null without harm. */
   readonly worstUs: number | null;
 }

@@ -37,7 +37,8 @@ const SILENCE = "The clients are sending no requests.";
 
 export function resultCard(incident: Incident): IncidentCard {
   const { status, remaining, breaches, cure, timeline } = incident;
-  const [tone, sentences] = timeline ? timelineResult(incident, timeline) : ownResult(incident);
+  const [tone, sentences] =
+    unservedResult(incident) ?? (timeline ? timelineResult(incident, timeline) : ownResult(incident));
   // While its response is pending, the other two cards already show the only fault.
   const standing = [...(status === "pending" && !timeline ? [] : remaining), ...breaches];
   const isEarly = cure?.isSettled === false;
@@ -50,6 +51,22 @@ export function resultCard(incident: Incident): IncidentCard {
     ],
     cure?.responses.map((one) => responseSentences(one, { ...incident, atUs: cure.atUs })[0]),
   );
+}
+
+/** Undefined unless the clients were down with all nodes. Their counts then say nothing of the outage, so they are not its cost. */
+function unservedResult({ impact }: Incident): Result | undefined {
+  if (impact?.unserved === undefined) return undefined;
+  const { us, isDown } = impact.unserved;
+  const time = formatRoundedDuration(us);
+  const totals = describeTotals(impact.failed, impact.late);
+  return [
+    isDown ? "problem" : "warning",
+    [
+      `Nothing ${isDown ? "has been" : "was"} served for ${time}.`,
+      `Your clients ${isDown ? "are" : "were"} down too, so failures ${isDown ? "are" : "were"} not counted.`,
+      totals !== "" && `While they ran, ${totals}.`,
+    ],
+  ];
 }
 
 /** The present state, and the totals since the first fault. */

@@ -17,6 +17,7 @@ import {
 import type { World } from "../../engine/world/world.ts";
 import {
   type ClientSecond,
+  hasOwnOutsideClients,
   memberNodes,
   type RequestFigures,
   readNodesOnTrial,
@@ -66,6 +67,28 @@ const LEDGER: ObservationLog = {
   reduce: (ledger, fact, nowUs) => withFact(advanced((ledger ?? EMPTY) as Ledger, nowUs), fact as Fact),
 };
 
+/** The counts of clients outside the cluster. The key is 1 more than the index of the node that got the request, or 0 if none did. */
+const CLIENT_LEDGER: ObservationLog = { ...LEDGER, name: "client_ledger", keysKept: 1_000 };
+
+/** For the outside clients of a user's service. The nodes' metrics then give only the queues and the capacity. */
+export function countClientRequest(ctx: Context, node: number | undefined, fact: Fact): void {
+  ctx.observe(CLIENT_LEDGER, (node ?? -1) + 1, fact);
+}
+
+/** For each key of the clients' ledger. Empty if the clients run on the nodes. */
+function readClientLedgers(nodes: readonly Node[]): readonly Ledger[] {
+  if (nodes[0] === undefined || !hasOwnOutsideClients(nodes[0])) return [];
+  const outside = nodes.slice(memberNodes(nodes).length);
+  return Array.from(
+    { length: nodes.length - outside.length + 1 },
+    (_, key) => readObservations<Ledger>(outside, CLIENT_LEDGER, key)[0] ?? EMPTY,
+  );
+}
+
+export function countClientFailures(nodes: readonly Node[]): number {
+  return countsOfRun(nodes).failed;
+}
+
 function added(a: Counts, b: Counts): Counts {
   return {
     sent: a.sent + b.sent,
@@ -103,7 +126,8 @@ export function observeRequests(
   const byMetric = new Map(METRIC_ROLES.map((role) => [roles[role], role]));
   return (ctx, metric, given) => {
     const role = byMetric.get(metric);
-    if (role === undefined) return;
+    const isGauge = role === "waiting" || role === "capacity";
+    if (role === undefined || (!isGauge && hasOwnOutsideClients(ctx))) return;
     const value = role === "latency" ? Math.min(Number.MAX_VALUE, given * msPerUnit) : given;
     ctx.observe(LEDGER, 0, [role, value, value > roles.withinMs] satisfies Fact);
   };
@@ -148,11 +172,12 @@ export function readRequests(
   roles: RequestRoles,
   { nodes, nowUs }: Pick<World, "nodes" | "nowUs">,
 ): RequestFigures {
-  const ledgers = memberNodes(nodes).map((node) => ({
-    ...advanced(readObservations<Ledger>([node], LEDGER, 0)[0] ?? EMPTY, nowUs),
-    node,
-  }));
-  const all = ledgers.map(({ previous }) => previous).reduce(added, NONE);
+  const [unrouted = NONE, ...routed] = readClientLedgers(nodes).map((one) => advanced(one, nowUs).previous);
+  const ledgers = memberNodes(nodes).map((node) => {
+    const own = advanced(readObservations<Ledger>([node], LEDGER, 0)[0] ?? EMPTY, nowUs);
+    return { ...own, previous: routed[node.index] ?? own.previous, node };
+  });
+  const all = ledgers.map(({ previous }) => previous).reduce(added, unrouted);
   const room = Math.max(QUEUE_ROOM_MIN, ...ledgers.map(({ longestQueue }) => longestQueue));
   return {
     sent: all.sent,
@@ -180,7 +205,7 @@ export function readRequests(
 }
 
 function countsOfRun(nodes: readonly Node[]): Counts {
-  return readObservations<Ledger>(nodes, LEDGER, 0)
+  return [...readObservations<Ledger>(nodes, LEDGER, 0), ...readClientLedgers(nodes)]
     .flatMap(({ closed, current }) => [closed, current])
     .reduce(added, NONE);
 }

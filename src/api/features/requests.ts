@@ -43,6 +43,11 @@ const SYNONYMS = [
 const OVERLAPS = ["failedIncludesLate", "latencyIncludesFailed"] as const;
 const MS_PER_UNIT = new Map(Object.entries({ ms: 1, s: 1_000, us: 1e-3, µs: 1e-3, ns: 1e-6 }));
 
+/** Undefined for a unit that is no time. A latency without a unit is in ms. */
+export function msPerUnit(unit: string | undefined): number | undefined {
+  return MS_PER_UNIT.get(unit || "ms");
+}
+
 /** The feature with observers of its requests. Its other options must have been checked. */
 export function withRequestRoles(
   feature: PlatformFeature,
@@ -51,9 +56,9 @@ export function withRequestRoles(
 ): PlatformFeature {
   const where = `feature ${feature.id}: requests`;
   checkRoles(where, roles, declared);
-  const unit = declared.metrics?.[roles.latency]?.unit || "ms";
-  const msPerUnit = MS_PER_UNIT.get(unit);
-  if (msPerUnit === undefined)
+  const unit = declared.metrics?.[roles.latency]?.unit;
+  const unitMs = msPerUnit(unit);
+  if (unitMs === undefined)
     throw new Error(`${where}: the unit of ${roles.latency} must be ms, s, us or ns; got "${unit}"`);
   const service: OwnService = {
     metrics: METRIC_ROLES.flatMap((role) => roles[role] ?? []),
@@ -91,7 +96,7 @@ export function withRequestRoles(
     hooks: (setup) => [
       ...(feature.hooks?.(setup) ?? []),
       CLIENT_FIGURES.add(figures),
-      METRIC_OBSERVERS.add(observeRequests(roles, msPerUnit)),
+      METRIC_OBSERVERS.add(observeRequests(roles, unitMs)),
     ],
   };
 }

@@ -129,15 +129,19 @@ const readOutsideProcess = (key: Term): Term =>
     ? readEnvironment(key)
     : ownSettings().get(termKey(key))?.[1];
 
-function readInProcess(ctx: Context, key: Term): Term {
+function readInProcess(ctx: Context, key: Term, wanted: Term): Term {
   const host = isEnvironment(key) ? hostOf(ctx) : undefined;
+  host?.noteRead?.(ctx, (key as Tuple)[2], wanted);
   return withHostEntries(key, storedAt(ctx, NODE_STORE, key), host, host?.settings(ctx));
 }
 
-const read: Code = (key, otherwise) =>
+/** `wanted` is the entry of an environment that the caller is after. */
+const read: Code = (key, otherwise, wanted) =>
   MACHINE.context === undefined
     ? orElse(readOutsideProcess(key), otherwise)
-    : atRunTime("Application.get_all_env", key, [], () => orElse(readInProcess(context(), key), otherwise));
+    : atRunTime("Application.get_all_env", key, [], () =>
+        orElse(readInProcess(context(), key, wanted), otherwise),
+      );
 
 /** A native function that takes a key, and changes its setting in one step. */
 function updater(change: (current: Term, ...args: Term[]) => Term): Code {
@@ -168,7 +172,8 @@ export const SETTING_MODULES: readonly NativeModule[] = [
   {
     name: "elixir_process",
     blocking: {
-      "setting/2": read,
+      "setting/2": (key, otherwise) => read(key, otherwise, undefined),
+      "setting/3": read,
       "put_setting/2": updater((_, value) => value),
       "store_setting_entry/3": updater(withEntry),
     },

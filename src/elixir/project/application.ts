@@ -7,6 +7,7 @@
  * | it may define | meaning |
  * |---|---|
  * | `workload/0` | Runs in the process `:workload` on each node, once the application has started. After a crash or a failed call it starts again in 100 ms. An exception before any fault breaks `application_runs`. So does a second one on a node while `healthy_for?(2000)` holds. Repeated exits break it too, such as those of failed calls, unless they stop within 6 s of a fault. Neither rule applies after a console entry, or after a fault of a disk or a process other than a kill. |
+ * | `request/0` | Makes one request, if `platform_feature/0` has `per_second`. Otherwise it is an ordinary function. |
  * | `children/0` | Child specifications, which each node starts under the supervisor `:root`, after any application of `mix.exs`. |
  * | `invariant_NAME/0` | Holds if it returns `:ok`, `true` or `nil`. `{:error, message}`, `false` and an exception break it. |
  * | `invariant_NAME/1` | The same with a memory. It gets `nil` at first, and returns `{:ok, memory}` to change it. |
@@ -57,6 +58,11 @@ export interface Application {
   readonly actions: readonly ActionSpec[];
   /** What was left out, warned of or assumed, as sentences. */
   readonly notes: readonly string[];
+}
+
+/** The process that calls `request/0`, and sends `{:returned, id, ok?}` to the gateway of that name. */
+export function serveRequest({ simulation }: Application, gateway: string, id: number): Mfa {
+  return spawnable(externalFun(APPLICATION, "serve", 3), [simulation, gateway, id]);
 }
 
 /** Mix evaluates the top-level expressions of a project when it compiles, so they start nothing. */

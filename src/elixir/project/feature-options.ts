@@ -10,11 +10,20 @@ import { itemsOf } from "../terms/lists.ts";
 import { entriesOf } from "../terms/map-entries.ts";
 import { float, toNumber } from "../terms/numbers.ts";
 import type { CompiledProject } from "./compile-project.ts";
+import { definesAgents } from "./files.ts";
 import { observe } from "./observe.ts";
 import { describeCrash } from "./print-values.ts";
+import {
+  type Derived,
+  expandShortOptions,
+  OptionError,
+  type ProgramFacts,
+  SHORT_OPTIONS,
+} from "./short-options.ts";
 
 const FUNCTION = "platform_feature";
 const OPTIONS = [
+  ...SHORT_OPTIONS,
   "id",
   "title",
   "settings",
@@ -46,8 +55,11 @@ export interface FeatureOptions {
   readonly options: Fields;
   /** The value of a setting, or of a variable without one, of the same Elixir type as its initial one. */
   readonly termOf: (path: string, value: number | string | boolean) => Term;
-  /** Throws a `CompileError` at the function. */
+  readonly derived: Derived;
+  /** Throws a `CompileError` at the setting or metric that the message names, or else at the function. */
   readonly refuse: (message: string) => never;
+  /** The message, after the file and the line that has this word. */
+  readonly describe: (word: string, message: string) => string;
 }
 
 /** Undefined for anything but a map or a keyword list. */
@@ -121,53 +133,101 @@ export function valuesOf(pairs: readonly (readonly [string, Term])[]): Values {
   };
 }
 
-function convert(returned: Term): Omit<FeatureOptions, "refuse"> {
+type Converted = Pick<FeatureOptions, "options" | "termOf" | "derived">;
+
+function convert(returned: Term, facts: ProgramFacts): Converted {
   const given = new Map(pairsOf("its result", returned));
   const unknown = [...given.keys()].find((key) => !OPTIONS.includes(key));
   if (unknown !== undefined)
-    throw new Error(`there is no option ${unknown}; there are: ${OPTIONS.join(", ")}`);
-  const settings = valuesOf(pairsOf("settings", given.get("settings")));
+    throw new OptionError(unknown, `there is no option ${unknown}; there are: ${OPTIONS.join(", ")}`);
+  const tuned = given.has("tune") ? pairsIn(given.get("tune")) : [];
+  if (tuned === undefined)
+    throw new OptionError(
+      "tune",
+      'tune must be a keyword list, such as ["jobs.pool_size": [initial: 2, max: 32]]',
+    );
+  const settings = pairsOf("settings", given.get("settings"));
   const variables = (itemsOf(given.get("variables") ?? null) ?? []).map(
     (one) => [String(plain(new Map(pairsIn(one)).get("name") ?? null)), one] as const,
   );
-  const others = [...given].filter(([key]) => !["settings", "metrics", "objectives"].includes(key));
-  return {
-    options: {
-      ...Object.fromEntries(
-        others.map(([key, value]) => [key, key === "interests" ? interestsIn(value) : plain(value)]),
-      ),
-      settings: settings.options,
-      metrics: fedByEvents("metric", given.get("metrics")),
-      objectives: fedByEvents("objective", given.get("objectives")),
-    },
-    termOf: valuesOf([...variables, ...pairsOf("settings", given.get("settings"))]).termOf,
+  const others = [...given].filter(
+    ([key]) => ![...SHORT_OPTIONS, "settings", "metrics", "objectives"].includes(key),
+  );
+  const [perSecond, span, withinMs] = SHORT_OPTIONS.map((key) => plain(given.get(key) ?? null));
+  const long = {
+    ...Object.fromEntries(
+      others.map(([key, value]) => [key, key === "interests" ? interestsIn(value) : plain(value)]),
+    ),
+    settings: valuesOf(settings).options,
+    metrics: fedByEvents("metric", given.get("metrics")),
+    objectives: fedByEvents("objective", given.get("objectives")),
   };
+  const { options, derived } = expandShortOptions(
+    { perSecond, span, withinMs, tune: valuesOf(tuned).options },
+    long,
+    facts,
+  );
+  // The traffic factor of the short options is a float.
+  const implied = Object.keys(options["settings"] as Fields).map((path) => [path, float(1)] as const);
+  return { options, derived, termOf: valuesOf([...implied, ...variables, ...tuned, ...settings]).termOf };
 }
 
-/** The options of an application without `platform_feature/0`. */
-export const NO_FEATURE_OPTIONS = convert(undefined);
+const NO_FACTS: ProgramFacts = {
+  ...{ app: "app", hasRequest: false, hasWorkload: false, hasTeam: false, namesTraffic: false },
+  takenVariables: [],
+};
 
-/** Undefined if the module has no such function. Throws a `CompileError`. */
+/** The options of an application without `platform_feature/0`. */
+export const NO_FEATURE_OPTIONS = {
+  ...convert(undefined, NO_FACTS),
+  describe: (_: string, text: string) => text,
+};
+
+/** The line that has the word outside a comment: the first after `platform_feature`, or else before it, or else that function's. */
+function findLine(text: string, word: string | undefined): number {
+  const lines = text.split("\n").map((one) => one.replace(/(^|\s)#(?!\{).*/, ""));
+  const start = Math.max(
+    0,
+    lines.findIndex((one) => one.includes(`def ${FUNCTION}`)),
+  );
+  if (word === undefined) return start + 1;
+  const pattern = new RegExp(`(?<![\\w.:])${RegExp.escape(word)}${word.includes(" ") ? "\\b" : '"?(:| =>)'}`);
+  const after = lines.findIndex((one, at) => at >= start && pattern.test(one));
+  const before = word.includes(" ") ? lines.findLastIndex((one, at) => at < start && pattern.test(one)) : -1;
+  return 1 + ([after, before].find((at) => at >= 0) ?? start);
+}
+
+/** Undefined if the module has no such function. `takenVariables` are the platform's own. Throws a `CompileError`. */
 export function featureOptionsOf(
   { program, files: places }: CompiledProject,
   simulation: string,
   files: readonly SourceFile[],
+  takenVariables: readonly string[] = [],
 ): FeatureOptions | undefined {
-  if (program.modules.get(simulation)?.functions.get(`${FUNCTION}/0`)?.kind !== "def") return undefined;
+  const defines = (name: string): boolean =>
+    program.modules.get(simulation)?.functions.get(`${name}/0`)?.kind === "def";
+  if (!defines(FUNCTION)) return undefined;
   const { file = "", text = "" } = files.find((one) => one.file === places.get(simulation)) ?? {};
-  const line =
-    1 +
-    Math.max(
-      0,
-      text.split("\n").findIndex((one) => one.includes(`def ${FUNCTION}`)),
-    );
-  const refuse = (message: string): never => {
+  const refuse = (message: string, word = /\b[a-z]\w*\.[a-z][\w.]*\b/.exec(message)?.[0]): never => {
+    const line = findLine(text, word);
     throw new CompileError("ArgumentError", [{ file, line, message: `${FUNCTION}/0: ${message}` }]);
   };
+  const facts = {
+    app: (simulation.split(".")[1] ?? NO_FACTS.app).replace(/(?<=[a-z0-9])(?=[A-Z])/g, "_").toLowerCase(),
+    hasRequest: defines("request"),
+    hasWorkload: defines("workload"),
+    hasTeam: definesAgents(files),
+    namesTraffic: program.atoms.has("traffic"),
+    takenVariables,
+  };
   try {
-    return { ...convert(observe(simulation, FUNCTION, [], { program, callsMax: CALLS_MAX })), refuse };
+    return {
+      ...convert(observe(simulation, FUNCTION, [], { program, callsMax: CALLS_MAX }), facts),
+      refuse,
+      describe: (word, message) => `${file}:${findLine(text, word)}: ${message}`,
+    };
   } catch (thrown) {
     if (thrown instanceof Raise) return refuse(describeCrash(exitReason(traced(thrown))) ?? "it has crashed");
-    return refuse((thrown as Error).message);
+    return refuse((thrown as Error).message, thrown instanceof OptionError ? thrown.word : undefined);
   }
 }

@@ -1,6 +1,7 @@
 /** What observers read of a node that runs an application. Nothing here touches the node. */
 
 import {
+  type Context,
   formatTerm,
   type Node,
   type Pid,
@@ -12,7 +13,7 @@ import { callbackStateOf, serverModuleOf, serverStateOf, statemStateOf } from ".
 import { withHostEntries } from "../natives/settings.ts";
 import { allObjects, EtsTable, NAMES, ROW, type Stored, storeOf } from "../natives/tables/ets-store.ts";
 import { TELEMETRY_TABLE, type TelemetryRow } from "../natives/telemetry.ts";
-import { settingOn, settingRowOn } from "../runtime/dictionary.ts";
+import { NODE_STORE, settingOn, settingRowOn, storedAt } from "../runtime/dictionary.ts";
 import { hostOf } from "../runtime/execution.ts";
 import { describeUnsupported, UNSUPPORTED_SETTING, type UnsupportedUse } from "../runtime/unsupported.ts";
 import { textOf } from "../terms/binaries.ts";
@@ -57,8 +58,10 @@ interface OwnFault {
 }
 
 export function ownFaultsOn(node: Node): readonly OwnFault[] {
-  const rows = (itemsOf(settingOn(node, "faults")) ?? []) as [string, number, OwnFault["state"]][];
-  return rows.map(([name, inputSeq, state]) => ({ name, inputSeq, state }));
+  const rows = (itemsOf(settingOn(node, "faults")) ?? []) as [string, number, OwnFault["state"], Pid, Pid][];
+  return rows.flatMap(([name, inputSeq, state, , init]) =>
+    init === initOn(node) ? { name, inputSeq, state } : [],
+  );
 }
 
 /** Why a `fault_NAME/0` or its cure has failed on the node. */
@@ -66,6 +69,18 @@ export function ownFaultFailureOn(node: Node): { readonly name: string; readonly
   const row = settingOn(node, "fault_failure") as readonly [string, Binary] | undefined;
   return row && { name: row[0], text: textOf(row[1]) };
 }
+
+/** The first exception of `request/0` on the node, on one line. */
+export function requestFailureOn(node: Node): string | undefined {
+  const text = settingOn(node, "request_failure");
+  return text === undefined
+    ? undefined
+    : textOf(text as Binary)
+        .replace(/\s+/g, " ")
+        .trim();
+}
+
+export const hasStartedIn = (ctx: Context): boolean => storedAt(ctx, NODE_STORE, "started") === true;
 
 export function telemetryOn(node: Node): readonly TelemetryRow[] {
   return ((node.up ? node.tables.get(TELEMETRY_TABLE)?.get(0) : undefined) ?? []) as TelemetryRow[];

@@ -65,6 +65,8 @@ export interface Host {
   readonly settingsOn: (node: Node) => Term;
   /** The entries of an application's environment that these settings replace. */
   readonly environment: (settings: Term, app: Term) => readonly (readonly [key: string, value: Term])[];
+  /** Is told when a process reads an application's environment. `key` is undefined if it reads all of it. */
+  readonly noteRead?: (ctx: Context, app: Term, key: Term) => void;
   /** Gets each `:telemetry` event. True if that is all which should happen to it besides its handlers. */
   readonly takeTelemetry: (ctx: Context, event: string, numbers: ReadonlyMap<string, number>) => boolean;
 }

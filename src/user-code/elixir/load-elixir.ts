@@ -24,7 +24,8 @@ import { describeLeftOutFiles } from "../../host/attachments/left-out-files.ts";
 import { loadConsole } from "../../host/load-console.ts";
 import { isSessionFile, sourceFileName } from "../../host/session-file.ts";
 import type { UserCode } from "../../host/user-code.ts";
-import { adaptScenario } from "../../platform/cluster/index.ts";
+import { adaptScenario, MAX_LEARNING_RATE } from "../../platform/cluster/index.ts";
+import { TRAINING_VARIABLES } from "../../platform/tuning/model/index.ts";
 import type { AgentSolver } from "../../teaching/labs/loader/agent-session.ts";
 import type { Solver } from "../../teaching/labs/model/lab.ts";
 import { CodeError, needsItsLab } from "../code-error.ts";
@@ -93,7 +94,10 @@ function scenarioOfProject(
     return { ...elixirPolicyScenario(policy, fileName), ...read };
   }
   const application = applicationIn(project, fileName);
-  const feature = featureOptionsOf(project, application.simulation ?? "", files);
+  const feature = featureOptionsOf(project, application.simulation ?? "", files, [
+    ...TRAINING_VARIABLES,
+    MAX_LEARNING_RATE,
+  ]);
   if (team !== undefined) return withCode(teamBesideApplication(project, team, application, feature));
   if (feature === undefined) return applicationScenario(project, application, fileName);
   return withCode(platformScenario(project, application, feature));

@@ -5,7 +5,7 @@
 
 /**
  * With `platform_feature/0`, the application runs on every node of the platform. The function returns a
- * keyword list with these options of [`defineFeature`](docs/reference/api.md#definefeature). Field names are in snake
+ * keyword list with the short options, or with these long options of [`defineFeature`](docs/reference/api.md#definefeature). Field names are in snake
  * case, such as `at_most` and `settle_ms`.
  *
  * | option | meaning |
@@ -24,13 +24,21 @@
  * @format Elixir simulation module
  */
 
-import { defineFeature } from "../../api/define-feature.ts";
+import { defineFeature, type Feature } from "../../api/define-feature.ts";
 import { definePlatform } from "../../api/define-platform.ts";
 import { recordMetric, recordOutcome } from "../../api/events.ts";
 import type { MetricOption, Scalar, Service } from "../../api/feature-options.ts";
+import { msPerUnit } from "../../api/features/requests.ts";
 import { settingSpecs } from "../../api/features/values.ts";
 import { receiveWithin } from "../../api/otp.ts";
-import type { Application, CompiledProject, FeatureOptions, Host } from "../../elixir/index.ts";
+import {
+  type Application,
+  type CompiledProject,
+  type FeatureOptions,
+  type Host,
+  hasStartedIn,
+  serveRequest,
+} from "../../elixir/index.ts";
 import { PLATFORM_MODULES } from "../../elixir/platform/index.ts";
 import { become, type Context, type Module, REX, type Term } from "../../engine/kernel/index.ts";
 import { type ChildSpec, defineServer, started } from "../../engine/otp/index.ts";
@@ -43,7 +51,11 @@ import {
   type Settings,
 } from "../../platform/foundation/service/index.ts";
 import { messagesOf } from "./application-views.ts";
+import { reportSpanEnd } from "./clients/gateway.ts";
+import { GATEWAY } from "./clients/protocol.ts";
+import { withClients } from "./clients/with-clients.ts";
 import { processNamesOf } from "./process-names.ts";
+import { findUnusedOptions, recordUse } from "./unused-options.ts";
 
 const ENVIRONMENT = "application_env";
 /** The application's first process. When it ends, the application starts again. */
@@ -54,7 +66,7 @@ const LEFT_OVER = ["workload", "application_controller", REX];
 const RESTART_US = 100_000;
 
 type Definition = Parameters<typeof defineFeature>[0];
-type EventSource = { readonly event?: string; readonly measurement?: string };
+type EventSource = { readonly event?: string; readonly measurement?: string; readonly divideBy?: number };
 type TelemetryMetric = Omit<MetricOption, "field"> & EventSource;
 
 /** The values stay on the node, so the application keeps them while this server or the config server is down. */
@@ -89,7 +101,28 @@ function starterOf({ boot }: Application): Module {
   };
 }
 
-function hostOf({ options, termOf }: FeatureOptions): Host {
+/** What the run makes of a value of the metric that has the role `latency` or `failed`. */
+function createOutcomeRecorder({
+  options,
+  derived,
+}: FeatureOptions): (ctx: Context, id: string, value: number) => void {
+  const { requests, metrics } = options as Partial<Definition>;
+  return (ctx, id, value) => {
+    if (requests === undefined || (id !== requests.latency && (id !== requests.failed || value <= 0))) return;
+    const ms = id === requests.latency ? value * (msPerUnit(metrics?.[id]?.unit) ?? 1) : null;
+    if (derived.perSecond === undefined) {
+      if (derived.objective) recordOutcome(ctx, derived.objective, ms !== null && ms <= requests.withinMs);
+    } else if (hasSpan(options)) reportSpanEnd(ctx, ms);
+  };
+}
+
+/** Whether an event gives the requests' latency. */
+function hasSpan({ requests, metrics }: Partial<Definition>): boolean {
+  return metrics?.[requests?.latency ?? ""]?.event !== undefined;
+}
+
+function hostOf(given: FeatureOptions): Host {
+  const { options, termOf, derived } = given;
   const settings = settingSpecs("settings", (options as Partial<Definition>).settings).map(
     ({ path, initial }) => {
       const [app, key, deeper] = path.split(".");
@@ -106,10 +139,11 @@ function hostOf({ options, termOf }: FeatureOptions): Host {
       throw new Error(`the ${kind} ${id} needs the measurement that holds its value`);
   const objectives = Object.entries(options["objectives"] as Record<string, EventSource>);
   for (const [id, { measurement }] of objectives)
-    if (typeof measurement !== "string")
+    if (id !== derived.objective && typeof measurement !== "string")
       throw new Error(
         `the objective ${id} needs a measurement that is 1 for a good outcome and 0 for a bad one`,
       );
+  const recordRequestOutcome = createOutcomeRecorder(given);
   return {
     runsOn: ({ code, index }) => !isExtraNode({ code, node: index }),
     settings: (ctx) => keptOnNode(ctx, ENVIRONMENT),
@@ -120,11 +154,19 @@ function hostOf({ options, termOf }: FeatureOptions): Host {
         .filter(({ app }) => app === wanted)
         .map(({ path, key, initial }) => [key, termOf(path, (values?.[path] ?? initial) as Scalar)]);
     },
+    noteRead(ctx, app, key = "*") {
+      if (derived.tuned.length > 0 && typeof key === "string" && app !== "logger")
+        recordUse(ctx, hasStartedIn(ctx) ? "setting" : "early", `${String(app)}.${key}`);
+    },
     takeTelemetry(ctx, name, numbers) {
+      if (derived.span !== undefined) recordUse(ctx, "event", name);
+      if (name === `${derived.span}.stop` && numbers.has("duration")) recordUse(ctx, "duration", name);
       const fed = metrics.filter(([, { event }]) => event === name);
-      for (const [id, { measurement }] of fed) {
+      for (const [id, { measurement, divideBy = 1 }] of fed) {
         const value = measurement === undefined ? 1 : numbers.get(measurement);
-        if (value !== undefined) recordMetric(ctx, id, value);
+        if (value === undefined) continue;
+        recordMetric(ctx, id, value / divideBy);
+        recordRequestOutcome(ctx, id, value / divideBy);
       }
       const judged = objectives.filter(([, { event }]) => event === name);
       for (const [id, { measurement = "" }] of judged) {
@@ -136,11 +178,36 @@ function hostOf({ options, termOf }: FeatureOptions): Host {
   };
 }
 
+/** The feature with the outside clients of `per_second`, if it has that option. */
+function addClients(
+  feature: Feature,
+  application: Application,
+  { options, derived }: FeatureOptions,
+): Feature {
+  const { requests, metrics, settings } = options as Partial<Definition>;
+  if (derived.perSecond === undefined || requests === undefined) return feature;
+  const { sent, latency, failed, withinMs, traffic } = requests;
+  const normal = settingSpecs("settings", settings).find(({ path }) => path === traffic)?.initial;
+  return withClients(feature, {
+    ...{ perSecond: derived.perSecond, withinMs, objective: derived.objective, hasSpan: hasSpan(options) },
+    metrics: { ...(metrics?.[sent]?.event === undefined && { sent }), latency, ...(failed && { failed }) },
+    serve: (id) => serveRequest(application, GATEWAY, id),
+    hasStarted: hasStartedIn,
+    readTrafficFactor(ctx) {
+      const value = (keptOnNode(ctx, ENVIRONMENT) as Settings | undefined)?.[traffic ?? ""];
+      return value === undefined ? null : Number(value) / Number(normal);
+    },
+  });
+}
+
 /** The host feeds metrics and objectives from their events, so the feature is not told of those. */
 function withoutEvents<Option>(options: Readonly<Record<string, Option>> = {}): Record<string, Option> {
   return Object.fromEntries(
     Object.entries(options as Record<string, EventSource>).map(
-      ([id, { event: _event, measurement: _measurement, ...option }]) => [id, option as Option],
+      ([id, { event: _event, measurement: _measurement, divideBy: _divisor, ...option }]) => [
+        id,
+        option as Option,
+      ],
     ),
   );
 }
@@ -202,7 +269,11 @@ function build(
   const title = `Platform with ${options.title ?? "your Elixir application"}`;
   const { laterProcesses = [], ...names } = processNamesOf(project);
   return adaptScenario(
-    definePlatform({ ...(edition !== undefined && { edition }), title, features: [feature] }),
+    definePlatform({
+      ...(edition !== undefined && { edition }),
+      title,
+      features: [addClients(feature, application, given)],
+    }),
     (platform) => ({
       ...platform,
       ...names,
@@ -215,6 +286,7 @@ function build(
           typeof some === "function" ? some(...run) : some,
         ),
       ...besideElixir(platform, project, application.code({ host })),
+      mistakes: (nodes) => findUnusedOptions(given, nodes),
       loadNotes: application.notes,
       missingPackages: project.missingPackages,
     }),

@@ -60,6 +60,12 @@ defmodule Application do
 
   def get_all_env(app) when is_atom(app), do: :elixir_process.setting({Application, :env, app}, [])
 
+  # The same, but it tells the platform which key is wanted.
+  defp env_with(:logger, _key),
+    do: Keyword.merge(:elixir_logger.default_env(), :elixir_process.setting({Application, :env, :logger}, []))
+
+  defp env_with(app, key), do: :elixir_process.setting({Application, :env, app}, [], key)
+
   def get_env(app, key, default \\ nil) when is_atom(app) do
     case fetch_env(app, key) do
       {:ok, value} -> value
@@ -68,7 +74,7 @@ defmodule Application do
   end
 
   def fetch_env(app, key) when is_atom(app) do
-    case List.keyfind(get_all_env(app), key, 0) do
+    case List.keyfind(env_with(app, key), key, 0) do
       {_, :"$run_time_value"} ->
         raise "the simulator can read #{inspect(key)} of #{inspect(app)} in a module's body only if its value is a literal"
 

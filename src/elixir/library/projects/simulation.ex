@@ -34,7 +34,8 @@ defmodule :elixir_application do
     workload = if exports?(simulation, :workload, 0), do: simulation
     options = if simulation, do: Keyword.validate!(simulation.__simulation__(), [:nodes, :env]), else: []
     apps = for({app, _} <- apps, do: app) ++ Keyword.keys(made)
-    plan = if given? or made != [] or workload != nil, do: {apps, made, workload, script?}
+    serves? = exports?(simulation, :request, 0) and exports?(simulation, :platform_feature, 0)
+    plan = if given? or made != [] or workload != nil or serves?, do: {apps, made, workload, script?}
     {plan, simulation, options[:nodes], guessed, variables_of(options[:env])}
   end
 
@@ -76,7 +77,6 @@ defmodule :elixir_application do
     Process.set_label("init")
     Process.flag(:trap_exit, true)
     :elixir_process.put_setting(:init, self())
-    :elixir_faults.forget()
     {:ok, rex} = :elixir_node.start_link()
     GenServer.start_link(:application_controller, {}, name: :application_controller)
     init = self()
@@ -191,6 +191,22 @@ defmodule :elixir_application do
       exit({reason, __STACKTRACE__})
   end
 
+  # One request of the outside clients. Only a node's first exception is logged, because a fault may cause thousands.
+  def serve(simulation, gateway, id) do
+    Process.set_label("request")
+    result = simulation.request()
+    send(gateway, {:returned, id, result != :error and not match?({:error, _}, result)})
+  catch
+    kind, reason ->
+      if kind != :exit and :elixir_process.setting(:request_failure, nil) == nil do
+        text = :elixir_process.format_failure(kind, reason, __STACKTRACE__)
+        :elixir_process.put_setting(:request_failure, text)
+        logged("request/0 failed: " <> text)
+      end
+
+      send(gateway, {:returned, id, false})
+  end
+
   # The invariant `application_runs` reads the setting.
   defp fail(text), do: :elixir_process.put_setting(:failure, text |> String.trim_trailing() |> plainly())
 
@@ -233,32 +249,27 @@ defmodule :elixir_application do
   end
 end
 
-# Calls `fault_NAME/0` and `cure_NAME/0` for the node's first process. The setting `:faults` lists `{name, input, state, pid}`.
+# Calls `fault_NAME/0` and `cure_NAME/0` for the node's first process. The setting `:faults` lists `{name, input, state, pid, init}`.
+# An application that starts again on a running node has another `init`, and so gets the lasting faults again.
 defmodule :elixir_faults do
   # A function that has not returned by then counts as done. A refusal waits longer, so that a success on any node comes first.
   @done_ms 20
   @refusal_ms 50
 
-  # An application that starts again on a running node gets the lasting faults again.
-  def forget do
-    for {_, _, _, pid} <- faults(), do: Process.exit(pid, :kill)
-    if faults() != [], do: :elixir_process.put_setting(:faults, [])
-  end
-
   def handle(:fault, {simulation, name, state}, input) do
-    unless match?({_, ^input, _, _}, List.keyfind(faults(), name, 0)) do
+    unless match?({_, ^input, _, _, init} when init == self(), List.keyfind(faults(), name, 0)) do
       if state == :lasting, do: stop(name)
       init = self()
-      put({name, input, state, spawn(fn -> begin(simulation, name, input, init) end)})
+      put({name, input, state, spawn(fn -> begin(simulation, name, input, init) end), init})
     end
   end
 
   def handle(:fault_failed, name, input) do
-    with {_, ^input, _, pid} <- List.keyfind(faults(), name, 0), do: put({name, input, :failed, pid})
+    with {_, ^input, _, _, _} = row <- List.keyfind(faults(), name, 0), do: put(put_elem(row, 2, :failed))
   end
 
   def handle(:cure, {simulation, name}, _input) do
-    with {_, _, :lasting, _} <- stop(name), do: spawn(fn -> call(simulation, "cure", name) end)
+    with {_, _, :lasting, _, _} <- stop(name), do: spawn(fn -> call(simulation, "cure", name) end)
     :elixir_process.put_setting(:faults, List.keydelete(faults(), name, 0))
   end
 
@@ -266,7 +277,7 @@ defmodule :elixir_faults do
   defp put(row), do: :elixir_process.put_setting(:faults, List.keystore(faults(), elem(row, 0), 0, row))
 
   defp stop(name) do
-    with {_, _, _, pid} = row <- List.keyfind(faults(), name, 0), true <- Process.exit(pid, :kill), do: row
+    with {_, _, _, pid, _} = row <- List.keyfind(faults(), name, 0), true <- Process.exit(pid, :kill), do: row
   end
 
   defp begin(simulation, name, input, init) do

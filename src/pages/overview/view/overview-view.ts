@@ -68,7 +68,10 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
         ? {
             ...(team && { teamSize: sizeOf(team) }),
             isTuned: focus.variable !== undefined || health.word === "Starting",
-            warnings: scenario.features?.find(({ service }) => service)?.warnings?.(nodes, parameters) ?? [],
+            warnings: [
+              ...(scenario.mistakes?.(nodes) ?? []),
+              ...(scenario.features?.find(({ service }) => service)?.warnings?.(nodes, parameters) ?? []),
+            ],
           }
         : null,
     debt: flagsOff === 0 ? null : { stage, flagsOff },

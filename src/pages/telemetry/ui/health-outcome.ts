@@ -59,7 +59,7 @@ export function healthOutcome({
     const isOutage = causeKind === "quorum" || causeKind === "nodes" || causeKind === "leader";
     const why = hang && !isOutage ? hang : plainWords(cause);
     return {
-      tone: word === "Critical" ? "bad" : "warning",
+      tone: word === "Degraded" ? "warning" : "bad",
       text: `${word}: ${why}. ${count}.${hang ? search : ""}${effect}`,
     };
   }

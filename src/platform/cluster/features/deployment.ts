@@ -41,9 +41,15 @@ export interface OutsideClient {
   readonly balancer: string;
   /** For observers: the valid requests that have failed so far. */
   readFailed(nodes: readonly Node[]): number;
+  readonly isOfOwnService?: true;
 }
 
 export const OUTSIDE_CLIENTS = defineHook<OutsideClient>("outside_clients");
+
+/** Whether the clients of a user's service run outside the cluster. */
+export function hasOwnOutsideClients(where: Where): boolean {
+  return OUTSIDE_CLIENTS.valuesIn(where).some(({ isOfOwnService }) => isOfOwnService);
+}
 
 /** Nodes that never get requests from outside, such as devices on a battery. */
 export const NODES_WITHOUT_TRAFFIC = defineHook<number>("nodes_without_traffic");

@@ -5,6 +5,7 @@ import type { Action } from "../../../engine/world/input.ts";
 import type { World } from "../../../engine/world/world.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import type { LiveStudy } from "../../tuning/model/index.ts";
+import { hasOwnOutsideClients } from "../features/deployment.ts";
 
 /** The requests that were sent, and those that ended, in one whole second. */
 export interface ClientSecond {
@@ -114,6 +115,11 @@ export function readClientFigures([node]: readonly Node[]): ClientFigures | unde
 /** The pages of a run that has one are about that service, and leave out the agents' training. */
 export function readOwnService(nodes: readonly Node[]): OwnService | undefined {
   return readClientFigures(nodes)?.service;
+}
+
+/** Whether the clients of a user's service run on its nodes, and so stop with them. */
+export function hasClientsOnNodes(nodes: readonly Node[]): boolean {
+  return nodes[0] !== undefined && readOwnService(nodes) !== undefined && !hasOwnOutsideClients(nodes[0]);
 }
 
 /** The clients' figures that belong to a study. Undefined unless the study's objective stands for the latency of clients. */

@@ -17,7 +17,7 @@ import { readHealth, readServices, SEARCH_STALLED, type ServiceRow } from "../fo
 import { objectivesIn } from "../slo/objective.ts";
 import { readObjectives, readTroubles, type Trouble } from "../slo/read-objectives.ts";
 import { ROLLED_BACK } from "../tuning/node/server.ts";
-import { readClientFigures } from "./client-figures.ts";
+import { hasClientsOnNodes, readClientFigures, readOwnService } from "./client-figures.ts";
 import { readCurrentGoals } from "./goal-levels.ts";
 import { breachText } from "./goal-wording.ts";
 import { readPlacement } from "./placement.ts";
@@ -41,9 +41,9 @@ type CauseKind =
   | "constraint";
 
 export interface ClusterStatus {
-  /** `Critical`: there is no quorum, or at most half of the service instances are healthy. */
-  readonly word: "Starting" | "Healthy" | "Degraded" | "Critical";
-  /** 1 when `Healthy` and only then; above 0.5 when `Degraded`; at most 0.5 when `Critical`. */
+  /** `Critical`: there is no quorum, or at most half of the service instances are healthy. `Down`: no node runs a user's service. */
+  readonly word: "Starting" | "Healthy" | "Degraded" | "Critical" | "Down";
+  /** 1 when `Healthy` and only then; above 0.5 when `Degraded`; at most 0.5 when `Critical`; 0 when `Down`. */
   readonly score: number;
   /** The main cause, such as "n3 and n4 are cut off"; null while it is healthy or starting. */
   readonly cause: string | null;
@@ -65,6 +65,7 @@ const SCORE_RANGES = {
   Healthy: [1, 1],
   Degraded: [0.51, 0.99],
   Critical: [0, 0.5],
+  Down: [0, 0],
 } as const;
 
 const COST_OF_MISSED_OBJECTIVE = 0.2;
@@ -126,6 +127,12 @@ function statusOf(
   });
   const ailing = services.filter(({ status }) => status !== "healthy");
   const counts = { nodes, services, healthyServices: services.length - ailing.length };
+  if (readOwnService(world.nodes) && nodes.every((state) => state === "down" || state === "paused")) {
+    const cause = hasClientsOnNodes(world.nodes)
+      ? "nothing is served, and failures are not counted"
+      : "no node runs your service";
+    return { word: "Down", cause, causeKind: "quorum", ...counts };
+  }
   const { waiting } = readPlacement(world.nodes);
   const ofNodes = nodesText(nodes);
   const hasQuorum = quorum !== undefined && quorum.state !== "lost";
