@@ -27,14 +27,15 @@ defmodule Autoscaler do
   def handle_message({:decided, _outcome}, state, _agent), do: state
 end
 
-# The service of request-service.ex. Beside the Autoscaler, the built-in agents leave its workers alone.
+# The service of request-service.ex, with clients, a queue and retries on every node.
 defmodule App do
   # Change these lines to describe your service.
-  def requests_per_second, do: 75
+  def requests_per_second, do: 15
+  def surge_factor, do: 5
   def workers, do: [initial: 3, min: 2, max: 64]
   def queue_limit, do: 30
   def retry, do: %{attempts: 2, after_ms: 100}
-  def within_ms, do: 400
+  def objective, do: %{within_ms: 400, target: 0.95}
   # Workers compete, so each one slows the others.
   def work_ms(workers), do: 50 + 4 * workers
 end
@@ -52,7 +53,7 @@ defmodule App.Backend do
   def handle_call(:request, from, {busy, queue} = state) do
     if busy < workers() or length(queue) < App.queue_limit(),
       do: {:noreply, start_work(busy, queue ++ [from])},
-      else: {:reply, {:error, :refused}, state}
+      else: {:reply, :refused, state}
   end
 
   @impl true
@@ -73,19 +74,28 @@ defmodule App.Backend do
   end
 end
 
-# A client tries again when the backend refuses its request.
 defmodule App.Client do
-  def request(attempts \\ App.retry().attempts) do
-    with {:error, _reason} when attempts > 1 <- call() do
+  def request do
+    :telemetry.execute([:app, :sent], %{})
+    sent = System.monotonic_time(:millisecond)
+    result = attempt(App.retry().attempts)
+    ms = System.monotonic_time(:millisecond) - sent
+    good = if ms <= App.objective().within_ms, do: 1, else: 0
+    measurements = if result == :ok, do: %{ms: ms, good: good}, else: %{failed: 1, good: 0}
+    :telemetry.execute([:app, :done], measurements)
+  end
+
+  defp attempt(left) do
+    with :refused when left > 1 <- call() do
       Process.sleep(App.retry().after_ms)
-      request(attempts - 1)
+      attempt(left - 1)
     end
   end
 
   defp call do
     GenServer.call(App.Backend, :request)
   catch
-    :exit, reason -> {:error, reason}
+    :exit, _reason -> :refused
   end
 end
 
@@ -93,21 +103,47 @@ defmodule App.Simulation do
   use MABEAM.Simulation, nodes: 5
 
   def children, do: [App.Backend]
-  def request, do: App.Client.request()
+
+  # The traffic button sets the factor :traffic.
+  def workload do
+    per_second = App.requests_per_second() * Application.get_env(:app, :traffic)
+    Process.sleep(round(2000 * :rand.uniform() / per_second))
+    spawn(&App.Client.request/0)
+    workload()
+  end
 
   def platform_feature do
+    %{within_ms: within_ms, target: target} = App.objective()
+
     [
       id: :app,
       title: "your service",
-      per_second: App.requests_per_second(),
-      within_ms: App.within_ms(),
-      tune: ["app.workers": App.workers()],
-      # These two gauges add the queues and the capacity to the dashboard.
+      settings: [
+        "app.workers": [title: "Workers"] ++ App.workers(),
+        "app.traffic": [title: "Traffic factor", initial: 1.0, min: 0.1, max: max(2, App.surge_factor())]
+      ],
       metrics: [
+        "app.sent": [kind: :counter, title: "Requests sent", event: [:app, :sent]],
+        "app.latency_ms": [kind: :histogram, title: "Response time", unit: "ms", event: [:app, :done], measurement: :ms],
+        "app.failed": [kind: :counter, title: "Failures", event: [:app, :done], measurement: :failed],
         "app.queue": [kind: :gauge, title: "Requests waiting", event: [:app, :backend], measurement: :waiting],
         "app.capacity": [kind: :gauge, title: "Capacity", event: [:app, :backend], measurement: :capacity]
       ],
-      requests: [waiting: "app.queue", capacity: "app.capacity"]
+      # These roles put the service on the dashboard.
+      requests: [
+        sent: "app.sent",
+        latency: "app.latency_ms",
+        within_ms: within_ms,
+        failed: "app.failed",
+        waiting: "app.queue",
+        capacity: "app.capacity",
+        traffic: "app.traffic"
+      ],
+      objectives: [
+        in_time: [title: "Answers within #{within_ms} ms", target: target, event: [:app, :done], measurement: :good]
+      ],
+      # Without an objective there are no built-in trials, and the Autoscaler changes the variable.
+      variables: [[name: :workers, setting: "app.workers", scale: :log]]
     ]
   end
 end

@@ -22,5 +22,4 @@ export const EXAMPLE_REFERENCES: readonly string[] = [
   "request-service.ex@ee42e006ac10e6a8b2e6a79885a22a16",
   "request-service.ts@6ee75acdca350274b2a8bf54d48cc98e",
   "request-service.ex@df36c572c64678e666e58ac2bc1fae92",
-  "autoscaler.ex@45f40e47b10de6745bd7c3a98f9762de",
 ];
