@@ -55,20 +55,34 @@ test("Why? shows the overload, and not the later second in which the queues drai
   );
 });
 
-test("in Elixir, the agents cure a surge in the code, and Why? explains it", async () => {
-  const { fileName, text } = example("request-service.ex");
-  const surging = text
-    .replace("def workload do", "def workload(start \\\\ System.monotonic_time(:second)) do")
-    .replace("    workload()", "    workload(start)")
-    .replace(
-      "Application.get_env(:app, :traffic)",
-      "if(System.monotonic_time(:second) - start >= 15, do: 5, else: 1)",
-    );
-  const { run, goTo, show } = await open(await scenarioOfElixir({ fileName, text: surging }));
+/** The example as 0.7.0 had it, with the long options and its clients on the nodes. Its code raises the traffic by itself. */
+const SURGING = readFileSync(
+  "src/host/examples/former/request-service.ex@ee42e006ac10e6a8b2e6a79885a22a16.txt",
+  "utf8",
+)
+  .replace("def workload do", "def workload(start \\\\ System.monotonic_time(:second)) do")
+  .replace("    workload()", "    workload(start)")
+  .replace(
+    "Application.get_env(:app, :traffic)",
+    "if(System.monotonic_time(:second) - start >= 15, do: 5, else: 1)",
+  );
+
+test.each([
+  ["in the code", SURGING, [], "rose"],
+  [
+    "of the outside clients",
+    example("request-service.ex").text,
+    ["at 15 s: configure app.traffic = 5"],
+    "went to 5",
+  ],
+])("in Elixir, the agents cure a surge %s, and Why? explains it", async (_, text, plan, opening) => {
+  const { run, goTo, show } = await open(await scenarioOfElixir({ fileName: "service.ex", text }), plan);
   goTo(26);
   const incident = readIncidents(run).at(-1);
   expect(incidentText(incident)).toMatch(
-    /^Traffic rose .* could answer only \d+ requests a second\. .* for workers\..* Fixed in/,
+    new RegExp(
+      `^Traffic ${opening} .* could answer only \\d+ requests a second\\. .* for workers\\..* Fixed in`,
+    ),
   );
   const { data } = show("coordination");
   expect(outcomeOf(data).text).toMatch(/^The service missed an objective\. .* raised the workers to \d+\.$/);

@@ -279,8 +279,17 @@ test("the autoscaler's rivals are the example service with and without its built
     ];
     return JSON.parse((await runCommand(process.cwd(), words)).stdout);
   };
+  const folder = mkdtempSync(join(tmpdir(), "team-credit-"));
+  const example = readFileSync("examples/agents/autoscaler.ex", "utf8");
+  const objective =
+    'load: "app.sent", metric: "mean response time (ms)", objective: [metric: "app.latency_ms"]';
+  writeFileSync(
+    join(folder, "service.ex"),
+    example.slice(example.indexOf("defmodule App do")).replace("scale: :log", `$&, ${objective}`),
+  );
   const { lateOrFailed } = await compare("examples/agents/autoscaler.ex");
-  const { comparison } = await compare("examples/request-service.ex");
+  // The same service with the same clients, and with the built-in agents.
+  const { comparison } = await compare(join(folder, "service.ex"));
   const { tuned, untuned } = comparison.find(({ id }) => id === "in_time");
   expect(lateOrFailed).toMatchObject({ builtIn: tuned.bad, untuned: untuned.bad });
   expect(lateOrFailed.team).toBeLessThan(tuned.bad);

@@ -31,7 +31,9 @@ export function summaryLines(summary: unknown): string[] {
 export function compactLines(name: string, section: unknown, keys?: PlatformFeature["keyResults"]): string[] {
   const labels = keys?.map((key) => (typeof key === "string" ? ([key, key] as const) : key));
   const chosen = (record: Fields): Fields =>
-    labels ? Object.fromEntries(labels.map(([key, label]) => [label, record[key]])) : record;
+    labels
+      ? Object.fromEntries(labels.map(([key, label, scale = 1]) => [label, scaled(record[key], scale)]))
+      : record;
   if (isInline(section)) return entryLines(name, section);
   if (Array.isArray(section)) {
     const cut = section.length > COMPACT.rows ? `, the last ${COMPACT.rows} of ${section.length}` : "";
@@ -48,6 +50,12 @@ export function compactLines(name: string, section: unknown, keys?: PlatformFeat
     ...wrappedLines(labelOf(name), fields.length === 0 ? ["none"] : plain),
     ...nested.map((line) => INDENT + line),
   ];
+}
+
+function scaled(value: unknown, factor: number): unknown {
+  if (typeof value === "number") return value * factor;
+  if (factor === 1 || !isRecord(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, scaled(field, factor)]));
 }
 
 /** "title: a, b, c", continued on indented lines. */

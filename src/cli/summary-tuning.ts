@@ -1,6 +1,7 @@
 /** Shortens the platform's `trials`, `rollbacks` and ballots to tables that fit a terminal. */
 
 import type { BallotRow, InterestRow, RollbackRow, TrialRow } from "../platform/cluster/index.ts";
+import { readableUnit } from "../platform/tuning/model/index.ts";
 
 const TRIALS_SHOWN = 12;
 const VALUE_LENGTH_MAX = 40;
@@ -36,8 +37,12 @@ function resultOf(
 /** A trial's metric with the old and with the new values. Undefined if it has measured nothing. */
 export function effectText(trial: TrialRow, interests: readonly InterestRow[]): string | undefined {
   const { metric, current, candidate } = resultOf(trial, interests);
-  const [from, to] = [current, candidate].map((value) => value && Number(value.toPrecision(3)));
-  return from === null ? undefined : `${metric} ${from} → ${to}`;
+  const interest = interests.find((one) => one.metric === metric);
+  const recorded = interest?.unit ?? /\((\S+)\)$/.exec(metric)?.[1] ?? "";
+  const { unit, scale } = readableUnit(recorded);
+  const name = scale === 1 ? metric : `${metric.replace(` (${recorded})`, "")} (${unit})`;
+  const [from, to] = [current, candidate].map((value) => value && Number((value * scale).toPrecision(3)));
+  return from === null ? undefined : `${name} ${from} → ${to}`;
 }
 
 function trialRow(trial: TrialRow, interests: readonly InterestRow[]): Fields {

@@ -2,7 +2,7 @@
 
 import { ENGINE_VERSION } from "../../engine/world/engine.ts";
 import { mergeResultSpecs, resultValue } from "../../engine/world/run-result.ts";
-import { ownTeamOf } from "../../platform/cluster/index.ts";
+import { hidesModel } from "../../platform/cluster/index.ts";
 import { resultsIn } from "../run/results.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";
@@ -20,7 +20,7 @@ export function writeSamplesCsv(run: Run): string {
     "messages_sent",
     "messages_lost",
     "commit_index",
-    ...(ownTeamOf(run.world.nodes[0]) ? [] : ["accuracy_mean", "accuracy_low", "accuracy_high"]),
+    ...(hidesModel(run.world.nodes) ? [] : ["accuracy_mean", "accuracy_low", "accuracy_high"]),
   ];
   const results = run.samples.map((sample) => resultsIn(run.world, sample));
   const specs = mergeResultSpecs(results.toReversed());
@@ -78,7 +78,7 @@ export function writeTelemetryJson(run: Run): string {
         ...sample
       }) => ({
         ...sample,
-        ...(ownTeamOf(world.nodes[0])
+        ...(hidesModel(world.nodes)
           ? { custom: { ...(sample.custom as object), accuracy: undefined, baseline: undefined } }
           : { accuracy: accuracy ?? null }),
       }),

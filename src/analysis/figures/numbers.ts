@@ -11,6 +11,8 @@ const DECIMALS_MAX = 6;
 export function formatNumber(value: number | null, unit = ""): string {
   if (value === null || Number.isNaN(value)) return MISSING;
   if (!Number.isFinite(value)) return value > 0 ? "∞" : "−∞";
+  if (unit === "us" || (unit === "ns" && Math.abs(value) >= 999.5))
+    return formatNumber(unit === "us" ? value : value / 1_000, "µs");
   // A time takes the next larger unit, never a prefix.
   if (Math.abs(value) >= 999.5 && (unit === "µs" || unit === "ms"))
     return formatNumber(value / 1_000, unit === "ms" ? "s" : "ms");

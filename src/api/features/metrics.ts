@@ -11,6 +11,7 @@ import {
   quantilesOf,
   readMetrics,
 } from "../../platform/foundation/telemetry/index.ts";
+import { readableUnit } from "../../platform/tuning/model/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { MetricOption } from "../feature-options.ts";
 import { DOTTED_NAME, entriesOf, requireTypes } from "./options.ts";
@@ -76,10 +77,11 @@ export function summarizeMetrics(metrics: readonly MetricDefinition[], nodes: re
 /** What the short summary calls each metric. A title that two metrics share would name neither. */
 export function summaryLabels(
   metrics: readonly MetricDefinition[],
-): readonly (readonly [id: string, label: string])[] {
-  return metrics.map(({ id, title, kind, unit }) => {
+): readonly (readonly [id: string, label: string, scale: number])[] {
+  return metrics.map(({ id, title, kind, unit: recorded }) => {
+    const { unit, scale } = readableUnit(recorded);
     const name = metrics.some((other) => other.id !== id && other.title === title) ? id : title;
     const notes = [unit, kind === "histogram" ? "whole run" : ""].filter(Boolean);
-    return [id, notes.length === 0 ? name : `${name} (${notes.join(", ")})`];
+    return [id, notes.length === 0 ? name : `${name} (${notes.join(", ")})`, scale];
   });
 }

@@ -11,6 +11,7 @@ import {
 } from "../../platform/cluster/index.ts";
 import { METRIC_OBSERVERS } from "../../platform/foundation/telemetry/index.ts";
 import type { VariableDefinition } from "../../platform/mabeam/variable-definition/index.ts";
+import { readableUnit } from "../../platform/tuning/model/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { PartOptions, RequestRoles } from "../feature-options.ts";
 import { requireTypes } from "./options.ts";
@@ -41,11 +42,12 @@ const SYNONYMS = [
   ["traffic", /^(load|rate|surge)$/],
 ] as const;
 const OVERLAPS = ["failedIncludesLate", "latencyIncludesFailed"] as const;
-const MS_PER_UNIT = new Map(Object.entries({ ms: 1, s: 1_000, us: 1e-3, µs: 1e-3, ns: 1e-6 }));
 
 /** Undefined for a unit that is no time. A latency without a unit is in ms. */
 export function msPerUnit(unit: string | undefined): number | undefined {
-  return MS_PER_UNIT.get(unit || "ms");
+  if (unit === "s") return 1_000;
+  const readable = readableUnit(unit || "ms");
+  return readable.unit === "ms" ? readable.scale : undefined;
 }
 
 /** The feature with observers of its requests. Its other options must have been checked. */

@@ -93,10 +93,9 @@ describe("the contract net", () => {
 
 it("the guide's scaler empties the example service's queues in a surge", async () => {
   const guide = readFileSync("docs/agents.md", "utf8").split("## Tune a service")[1] ?? "";
-  const [variables, scaler] = [...guide.matchAll(/```elixir\n(.*?)```/gs)].map(([, code]) => code);
+  const [scaler] = [...guide.matchAll(/```elixir\n(.*?)```/gs)].map(([, code]) => code);
   const service = readFileSync("examples/request-service.ex", "utf8");
-  const text = service.replace(/variables: \[.*\n {6}\]\n/s, variables) + scaler;
-  const team = await playTeam(text, { plan: "at 2 s: configure app.traffic = 5" });
+  const team = await playTeam(service + scaler, { plan: "at 2 s: configure app.traffic = 5" });
   expect(sumOf(valuesOf(team.agentsAt(10), "queue"))).toBeLessThan(30);
   expect(team.violation()).toBeUndefined();
 });
@@ -104,11 +103,11 @@ it("the guide's scaler empties the example service's queues in a surge", async (
 describe("the autoscaler", () => {
   const text = readFileSync("examples/agents/autoscaler.ex", "utf8");
 
-  it("has the service of request-service.ex, with which it is compared", () => {
+  it("has the backend of request-service.ex", () => {
     const serviceOf = (source: string): string =>
       source
-        .slice(source.indexOf("defmodule App do"), source.indexOf("      variables: ["))
-        .replace(/^ *(#|defaults:).*\n/gm, "");
+        .slice(source.indexOf("defmodule App.Backend do"), source.indexOf("{busy + length(begun), waiting}"))
+        .replace("{:error, :refused}", ":refused");
     expect(serviceOf(text)).toBe(serviceOf(readFileSync("examples/request-service.ex", "utf8")));
   });
 

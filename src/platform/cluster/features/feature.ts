@@ -180,8 +180,8 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
   readonly measure?: (world: World, previous: unknown) => unknown;
   /** Its section of `run --summary`, in front of the platform's fields. `given.measured` is its own measurement. */
   readonly summarize?: (nodes: readonly Node[], given: SummaryInput) => object;
-  /** The fields of that section which the short text of `--summary` shows, each as its name or `[name, label]`. By default it shows all. */
-  readonly keyResults?: readonly (string | readonly [name: string, label: string])[];
+  /** The fields of that section which the short text of `--summary` shows, each as its name or `[name, label]`, with a factor for its numbers. By default it shows all. */
+  readonly keyResults?: readonly (string | readonly [name: string, label: string, scale?: number])[];
   /** The model that exports write, where it is not the best agent's. The last feature that has one wins. */
   readonly trainedModel?: ReadTrainedModel;
 }

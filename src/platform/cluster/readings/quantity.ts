@@ -18,6 +18,6 @@ export function quantityOf(nodes: readonly Node[], goal: Goal, named = goal.key)
   const { name, unit } = goalText(goal);
   const isUnnamed = [goal.key, goal.metric.id].includes(named);
   const usual = goal.statistic === "ratio" && unit !== "%" ? withRatioTitle(nodes, goal, goal.key) : name;
-  const own = isUnnamed ? usual : named.replace(` (${unit})`, "");
+  const own = isUnnamed ? usual : named.replace(` (${unit})`, "").replace(` (${goal.metric.unit})`, "");
   return { name: own, unit, isMaximized: goal.isMaximized, isLog: isLogarithmic(goal) };
 }

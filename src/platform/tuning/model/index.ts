@@ -35,7 +35,7 @@ export {
   SAMPLES,
   variablesOfFeatures,
 } from "./feature-variable.ts";
-export { decisiveGoal, goalText } from "./goal-text.ts";
+export { decisiveGoal, goalText, readableUnit } from "./goal-text.ts";
 export {
   type Effect,
   type Effects,
