@@ -28,17 +28,15 @@ const tenthsOf = (us: number | null): number | null => (us === null ? null : Mat
 function resultOf(
   trial: TrialRow,
   interests: readonly InterestRow[],
-): Pick<TrialRow, "metric" | "current" | "candidate"> {
+): Pick<TrialRow, "metric" | "unit" | "current" | "candidate"> {
   const interest = interests.find(({ id }) => id === trial.interest);
   const effect = interest && trial.effects?.[interest.id];
-  return interest && effect ? { metric: interest.metric, ...effect } : trial;
+  return interest && effect ? { metric: interest.metric, unit: interest.unit, ...effect } : trial;
 }
 
 /** A trial's metric with the old and with the new values. Undefined if it has measured nothing. */
 export function effectText(trial: TrialRow, interests: readonly InterestRow[]): string | undefined {
-  const { metric, current, candidate } = resultOf(trial, interests);
-  const interest = interests.find((one) => one.metric === metric);
-  const recorded = interest?.unit ?? /\((\S+)\)$/.exec(metric)?.[1] ?? "";
+  const { metric, unit: recorded = "", current, candidate } = resultOf(trial, interests);
   const { unit, scale } = readableUnit(recorded);
   const name = scale === 1 ? metric : `${metric.replace(` (${recorded})`, "")} (${unit})`;
   const [from, to] = [current, candidate].map((value) => value && Number((value * scale).toPrecision(3)));

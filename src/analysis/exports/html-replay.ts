@@ -65,14 +65,14 @@ in MABEAM Live with “Open a journal file”, or replay it with the CLI, and th
 <p><code>${escapeText(replayCommand(data))}</code></p>
 <details><summary>Seed, parameters and hash</summary>${figures(data, run.world.events)}</details>
 </main>
-<script type="application/json" id="run">${jsonForScript(data)}</script>
+<script type="application/json" id="run">${jsonForScript({ ...data, unlisted: [] })}</script>
 <script>${REPLAY_SCRIPT}</script>
 </body>
 </html>
 `;
 }
 
-function figures({ journal }: ReplayData, events: number): string {
+function figures({ journal, unlisted }: ReplayData, events: number): string {
   const facts = [
     ["scenario", journal.scenario],
     ["seed", String(journal.seed)],
@@ -82,7 +82,9 @@ function figures({ journal }: ReplayData, events: number): string {
     ["engine", ENGINE_VERSION],
     ["hash", journal.hash],
   ];
-  const settings = Object.entries(journal.parameters).map(([name, value]) => [name, String(value)]);
+  const settings = Object.entries(journal.parameters)
+    .filter(([name]) => !unlisted.includes(name))
+    .map(([name, value]) => [name, String(value)]);
   const items = [...facts, ...settings].map(
     ([name, value]) =>
       `<li><span>${escapeText(name ?? "")}</span> <code>${escapeText(value ?? "")}</code></li>`,

@@ -3,6 +3,7 @@
  * with all labels, as a collector would scrape them.
  */
 
+import { hidesModel, isHiddenMetric } from "../../platform/cluster/index.ts";
 import {
   type MetricReading,
   mergeMetrics,
@@ -10,6 +11,7 @@ import {
   readMetrics,
 } from "../../platform/foundation/telemetry/index.ts";
 import type { Run } from "../run/run.ts";
+import type { Sample } from "../run/samples.ts";
 import { readExportedId } from "./exported-ids.ts";
 
 export interface MetricRow extends MetricReading {
@@ -17,15 +19,29 @@ export interface MetricRow extends MetricReading {
   readonly node: string;
 }
 
+function withoutHidden(
+  { world }: Pick<Run, "world">,
+  readings: readonly MetricReading[],
+): readonly MetricReading[] {
+  return readings.filter(({ id }) => !isHiddenMetric(world.nodes, id));
+}
+
+/** The run's samples, without the accuracy of a model that it leaves out. */
+export function listSamples({ world, samples }: Run): readonly Sample[] {
+  return hidesModel(world.nodes) ? samples.map((sample) => ({ ...sample, accuracy: undefined })) : samples;
+}
+
 /** All nodes together, one row per metric. */
 export function metricsTogether(run: Run): readonly MetricRow[] {
-  return run.metrics().map((reading) => ({ ...reading, node: "all" }));
+  return withoutHidden(run, run.metrics()).map((reading) => ({ ...reading, node: "all" }));
 }
 
 /** Every series of every node that is up. */
 export function metricsByNode({ world }: Run): readonly MetricRow[] {
   return world.nodes.flatMap((node) =>
-    node.up ? readMetrics(node).map((reading) => ({ ...reading, node: node.name })) : [],
+    node.up
+      ? withoutHidden({ world }, readMetrics(node)).map((reading) => ({ ...reading, node: node.name }))
+      : [],
   );
 }
 
@@ -33,7 +49,7 @@ export function metricsByNode({ world }: Run): readonly MetricRow[] {
 export function uniqueSeriesByNode({ world }: Pick<Run, "world">): readonly MetricRow[] {
   return world.nodes.flatMap((node) =>
     node.up
-      ? mergeMetrics([readMetrics(node)]).map((reading) => ({
+      ? mergeMetrics([withoutHidden({ world }, readMetrics(node))]).map((reading) => ({
           ...reading,
           id: readExportedId(world, reading.id),
           node: node.name,

@@ -11,7 +11,7 @@ import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";
 import type { WorldGauge } from "./exported-ids.ts";
 import { bucketsOf } from "./histogram-buckets.ts";
-import { type MetricRow, uniqueSeriesByNode } from "./metric-rows.ts";
+import { listSamples, type MetricRow, uniqueSeriesByNode } from "./metric-rows.ts";
 import { attribute, nanosText, resourceOf } from "./otlp-time.ts";
 import { toUcum } from "./ucum.ts";
 
@@ -36,7 +36,7 @@ export function writeOtlpMetrics(run: Run): string {
   }));
   const whole = {
     resource: resourceOf(run, "world"),
-    scopeMetrics: [{ scope, metrics: samplesOf(run.samples) }],
+    scopeMetrics: [{ scope, metrics: samplesOf(listSamples(run)) }],
   };
   return `${JSON.stringify({ resourceMetrics: [whole, ...perNode] })}\n`;
 }

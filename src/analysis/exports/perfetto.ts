@@ -18,6 +18,7 @@ import { KIND_NAMES } from "../narration/describe-record.ts";
 import { eventIdText } from "../narration/why.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";
+import { listSamples } from "./metric-rows.ts";
 import { eventName } from "./event-name.ts";
 import { chooseDescription, type DescribeRecord } from "./private-values.ts";
 import { eventKey, type ProcessNames, processNames, readWindow } from "./trace-window.ts";
@@ -38,7 +39,7 @@ export function writePerfetto(run: Run, hidesValues = false): string {
     ...nodeNames(run, worldPid),
     ...threadNames(records, names),
     ...inputMarks(run, worldPid),
-    ...run.samples.flatMap((sample) => (sample.atUs < fromUs ? [] : counters(sample, worldPid))),
+    ...listSamples(run).flatMap((sample) => (sample.atUs < fromUs ? [] : counters(sample, worldPid))),
     ...recordEvents(run, records, names, chooseDescription(hidesValues)),
   ];
   const otherData = {

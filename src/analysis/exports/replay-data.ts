@@ -6,12 +6,14 @@ import { describeExpectedFailure } from "../../engine/world/checks.ts";
 import { tryReading } from "../../engine/world/console-errors.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import { type Journal, journalOf } from "../../engine/world/journal.ts";
+import { hidesModel, isModelVariable, ownTeamOf, TRAINING_ONLY } from "../../platform/cluster/index.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { narrate } from "../narration/narrate.ts";
 import { eventIdText } from "../narration/why.ts";
 import { isScripted } from "../run/input-note.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
+import { listSamples } from "./metric-rows.ts";
 import { nodePhases, type PhaseStart } from "./node-phases.ts";
 import { processNames } from "./trace-window.ts";
 
@@ -44,6 +46,8 @@ export interface ReplayData {
   readonly curves: readonly ReplayCurve[];
   /** Omits invariants that had nothing to check. */
   readonly invariants: readonly { readonly title: string; readonly broken: string | null }[];
+  /** The names of the parameters that are not listed, because they belong to a model that the run leaves out. */
+  readonly unlisted: readonly string[];
   /** It embeds no file. */
   readonly journal: Journal;
 }
@@ -76,6 +80,7 @@ export function replayData(run: Run, hidesValues = false): ReplayData {
         const broken = expectedFailure ? describeExpectedFailure(expectedFailure) : (violation?.text ?? null);
         return { title: name, broken: hidesValues && broken !== null ? WITHHELD : broken };
       }),
+    unlisted: hidesModel(world.nodes) && !ownTeamOf(world.nodes[0]) ? TRAINING_ONLY : [],
     // A project is named as it was given, because only a journal that embeds it can supply the part that was read.
     journal: { ...journal, parameters: world.parameters },
   };
@@ -120,6 +125,7 @@ function momentsOf(run: Run, nameOf: (pid: Pid) => string, hidesValues: boolean)
   for (const event of run.archive?.events ?? run.domain.since(0)) {
     const told = narrate(event, nameOf, "operator", world);
     if (told === undefined || told.importance < 2) continue;
+    if (hidesModel(world.nodes) && namesModelVariable(run, event.data)) continue;
     const { importance } = told;
     const text = hidesValues ? `${nodeName(event.node)}: ${event.name}` : told.text;
     moments.push({
@@ -144,7 +150,17 @@ function momentsOf(run: Run, nameOf: (pid: Pid) => string, hidesValues: boolean)
   return moments.sort((a, b) => a.atUs - b.atUs);
 }
 
-function curvesOf({ samples, world }: Run): ReplayCurve[] {
+/** Whether an event's data names a variable of the agents' model, as a key or as a value. */
+function namesModelVariable(run: Run, data: unknown, depth = 3): boolean {
+  if (typeof data === "string") return isModelVariable(run.world.nodes, data);
+  if (typeof data !== "object" || data === null || depth === 0) return false;
+  return Object.entries(data)
+    .flat()
+    .some((part) => namesModelVariable(run, part, depth - 1));
+}
+
+function curvesOf(run: Run): ReplayCurve[] {
+  const [{ world }, samples] = [run, listSamples(run)];
   const values = (read: (sample: (typeof samples)[number]) => number | undefined): (number | null)[] =>
     samples.map((sample) => read(sample) ?? null);
   const score = world.scenario.baselines?.(world.nodes)?.metric === "r2" ? "R²" : "accuracy";

@@ -210,6 +210,18 @@ function countsOfRun(nodes: readonly Node[]): Counts {
     .reduce(added, NONE);
 }
 
+/** What outside clients have counted in the whole run, by metric. A node's own metrics begin again when it restarts, and miss an outage. */
+export function summarizeClients(roles: RequestRoles, msPerUnit: number, nodes: readonly Node[]): object {
+  if (readClientLedgers(nodes).length === 0) return {};
+  const counts = countsOfRun(nodes);
+  const quantiles = [50, 90, 99].map((p) => [`p${p}`, (quantileMs(counts, p / 100) ?? 0) / msPerUnit]);
+  return {
+    [roles.sent]: counts.sent,
+    [roles.latency]: counts.latencyMs.count === 0 ? {} : Object.fromEntries(quantiles),
+    ...(roles.failed && { [roles.failed]: counts.failed }),
+  };
+}
+
 export function readLateOrFailed(roles: RequestRoles, nodes: readonly Node[]): number {
   const { late, failed } = outcomesOf(roles, countsOfRun(nodes));
   return late + failed;

@@ -21,6 +21,7 @@ import {
   observeRequests,
   readLateOrFailed,
   readRequests,
+  summarizeClients,
 } from "./request-ledger.ts";
 import { settingSpecs } from "./values.ts";
 
@@ -93,6 +94,11 @@ export function withRequestRoles(
       return service.metrics.includes(chart.id) ? { ...chart, hasNoResults: true } : chart;
     }),
     exclusive: ["whose requests the dashboard shows"],
+    summarize(nodes, given) {
+      const totals = summarizeClients(roles, unitMs, given.nodes ?? nodes);
+      const sections = Object.entries(feature.summarize?.(nodes, given) ?? {});
+      return Object.fromEntries(sections.map(([name, section]) => [name, { ...section, ...totals }]));
+    },
     sampleTelemetry: figures.readNow,
     warnings: (nodes) => doubleCountWarnings(roles, nodes),
     hooks: (setup) => [

@@ -191,7 +191,9 @@ function findLine(text: string, word: string | undefined): number {
     lines.findIndex((one) => one.includes(`def ${FUNCTION}`)),
   );
   if (word === undefined) return start + 1;
-  const pattern = new RegExp(`(?<![\\w.:])${RegExp.escape(word)}${word.includes(" ") ? "\\b" : '"?(:| =>)'}`);
+  const pattern = new RegExp(
+    `(?<![\\w.:])${word.replace(/[^\w ]/g, ".")}${word.includes(" ") ? "\\b" : '"?(:| =>)'}`,
+  );
   const after = lines.findIndex((one, at) => at >= start && pattern.test(one));
   const before = word.includes(" ") ? lines.findLastIndex((one, at) => at < start && pattern.test(one)) : -1;
   return 1 + ([after, before].find((at) => at >= 0) ?? start);

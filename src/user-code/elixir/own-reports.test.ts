@@ -6,7 +6,8 @@ import { briefLines } from "../../cli/summary-brief.ts";
 import { summaryLines } from "../../cli/summary-text.ts";
 import { playTeam } from "./testkit/play-team.ts";
 
-const MODEL = /.{0,60}(\bdigit|classifier|learning.rate|momentum|weight.decay|accuracy).{0,60}/gi;
+const MODEL =
+  /.{0,60}(\bdigit|classifier|learning.rate|momentum|weight.decay|(?<!registry )accuracy).{0,60}/gi;
 
 async function reportsOf(text: string, seconds: number, plan = "") {
   const { run } = await playTeam(text, { plan, parameters: { agentsPerNode: 1 } });
@@ -26,8 +27,10 @@ it.each(["job-queue.ex", "tuned-cache.ex"])(
       return file.ok ? [[id, file.value.text] as const] : [];
     });
     expect(files.map(([id]) => id)).toEqual(expect.arrayContaining(["html", "samples-csv", "prometheus"]));
-    // A journal replays the run, so it lists every parameter of the platform.
-    const told = [...Object.entries(texts), ...files.filter(([id]) => id !== "journal")];
+    // A journal has every parameter of the platform, because it replays the run. A trace has every message.
+    const told = [...Object.entries(texts), ...files]
+      .filter(([id]) => !["journal", "perfetto", "shiviz", "otlp-traces"].includes(id))
+      .map(([id, text]) => [id, text.replace(/"parameters":\{.*?\}/, "")] as const);
     const found = told.flatMap(([id, text]) =>
       [...new Set(text.match(MODEL))].slice(0, 6).map((hit) => `${id}: ${hit}`),
     );

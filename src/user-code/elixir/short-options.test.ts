@@ -145,6 +145,9 @@ describe("clients outside the cluster", () => {
     expect(open).toBeLessThan(12);
     expect(readOutcomeTotals(run.world.nodes)["in_time"]?.bad).toBeGreaterThanOrEqual(failed);
     expect(mistakes()).toEqual([]);
+    expect(run.world.scenario.summarize?.(run.world.nodes, run.world)).toMatchObject({
+      application: { "jobs.failed": failed },
+    });
   });
 
   it("lose only a crashed node's open requests, and follow the traffic setting", async () => {

@@ -5,6 +5,7 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import { findProposal } from "../../mabeam/variables/index.ts";
 import {
   criteriaOf,
+  goalText,
   holdsLease,
   type Loop,
   type LoopView,
@@ -105,6 +106,8 @@ export interface TrialRow {
    */
   readonly verdict: Verdict | "running";
   readonly metric: string;
+  /** Present if the metric is a time in `ns` or `us`. */
+  readonly unit?: string;
   /** The pooled metric with the old and with the new values. */
   readonly current: number | null;
   readonly candidate: number | null;
@@ -126,6 +129,11 @@ export interface RollbackRow {
   readonly reason: string;
 }
 
+function smallUnitOf(loop: Loop, { source, changes }: Trial): Pick<TrialRow, "unit"> {
+  const goal = source === "live" ? criteriaOf(loop, changes).study?.objective : undefined;
+  return goal && goalText(goal).unit === "ms" && goal.metric.unit !== "ms" ? { unit: goal.metric.unit } : {};
+}
+
 /** The newest hundred, oldest first. */
 export function readTrials(nodes: readonly Node[]): readonly TrialRow[] {
   const team = readTeam(nodes);
@@ -142,6 +150,7 @@ export function readTrials(nodes: readonly Node[]): readonly TrialRow[] {
     endedAtUs: trial.endedUs,
     verdict: trial.verdict ?? "running",
     metric: trial.metric.name,
+    ...smallUnitOf(loopOn(nodes) as Loop, trial),
     current: trial.pooled?.current ?? null,
     candidate: trial.pooled?.candidate ?? null,
     ...(trial.interest !== undefined && { interest: trial.interest }),

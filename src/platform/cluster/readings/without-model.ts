@@ -1,7 +1,7 @@
 /** Leaves the agents' own model, the digit classifier, out of what a run about a user's system reports. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
-import { isTraining } from "../features/training-need.ts";
+import { isTraining, TRAINING_METRICS } from "../features/training-need.ts";
 import { MAX_LEARNING_RATE } from "../model/hyperparameters.ts";
 import { ownTeamOf } from "../own-agents/team.ts";
 import { TRAINING_OBJECTIVES } from "../slo/training.ts";
@@ -11,6 +11,11 @@ import { readSource } from "./trials.ts";
 /** Whether summaries and exports leave the model out, because the run has no use for it. */
 export function hidesModel(nodes: readonly Node[]): boolean {
   return !isTraining(nodes[0]);
+}
+
+/** Whether the metric is one of the model's, in a run that leaves the model out. */
+export function isHiddenMetric(nodes: readonly Node[], id: string): boolean {
+  return TRAINING_METRICS.includes(id) && hidesModel(nodes);
 }
 
 export function isModelVariable(nodes: readonly Node[], name: string): boolean {
