@@ -80,7 +80,10 @@ export function replayData(run: Run, hidesValues = false): ReplayData {
         const broken = expectedFailure ? describeExpectedFailure(expectedFailure) : (violation?.text ?? null);
         return { title: name, broken: hidesValues && broken !== null ? WITHHELD : broken };
       }),
-    unlisted: hidesModel(world.nodes) && !ownTeamOf(world.nodes[0]) ? TRAINING_ONLY : [],
+    unlisted:
+      hidesModel(world.nodes) && !ownTeamOf(world.nodes[0])
+        ? TRAINING_ONLY.filter((name) => name !== "tuning")
+        : [],
     // A project is named as it was given, because only a journal that embeds it can supply the part that was read.
     journal: { ...journal, parameters: world.parameters },
   };
