@@ -40,7 +40,7 @@ import {
   UNFINISHED_TESTS,
   withProjectHere,
 } from "./run-plan.ts";
-import { runText } from "./run-text.ts";
+import { type RunText, runText } from "./run-text.ts";
 import { offerSearch, writeSearchCommand } from "./search-offer.ts";
 import { runName } from "./settings.ts";
 import { briefLines, incidentLines } from "./summary-brief.ts";
@@ -196,9 +196,14 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
     notes,
   );
   if (violation !== undefined || text.isHashWrong) return 1;
-  const unfinished = [...text.mistakes, ...(text.isUnfinished ? [UNFINISHED_TESTS] : [])];
-  if (flags.has("json")) for (const reason of unfinished) note(reason);
-  return unfinished.length > 0 ? 2 : 0;
+  return reportUnfinished(text, flags.has("json"));
+}
+
+/** The exit code of a run without a violation. JSON has no verdict, so the reasons then go to standard error. */
+function reportUnfinished({ mistakes = [], isUnfinished }: RunText, isJson: boolean): number {
+  const reasons = [...mistakes, ...(isUnfinished ? [UNFINISHED_TESTS] : [])];
+  if (isJson) for (const reason of reasons) note(reason);
+  return reasons.length > 0 ? 2 : 0;
 }
 
 function comparisonFields({ costs, goals, lateOrFailed, counters, bestFixed }: UntunedComparison): object {

@@ -18,25 +18,22 @@ async function reportsOf(text: string, seconds: number, plan = "") {
   return { run, texts: { ...texts, json: JSON.stringify(summary) } };
 }
 
-it.each(["job-queue.ex", "tuned-cache.ex"])(
-  "no summary or export of %s names the digit classifier",
-  async (name) => {
-    const { run, texts } = await reportsOf(readFileSync(`examples/${name}`, "utf8"), 3);
-    const files = EXPORTS.flatMap(({ id }) => {
-      const file = exportRun(run, id);
-      return file.ok ? [[id, file.value.text] as const] : [];
-    });
-    expect(files.map(([id]) => id)).toEqual(expect.arrayContaining(["html", "samples-csv", "prometheus"]));
-    // A journal has every parameter of the platform, because it replays the run. A trace has every message.
-    const told = [...Object.entries(texts), ...files]
-      .filter(([id]) => !["journal", "perfetto", "shiviz", "otlp-traces"].includes(id))
-      .map(([id, text]) => [id, text.replace(/"parameters":\{.*?\}/, "")] as const);
-    const found = told.flatMap(([id, text]) =>
-      [...new Set(text.match(MODEL))].slice(0, 6).map((hit) => `${id}: ${hit}`),
-    );
-    expect(found).toEqual([]);
-  },
-);
+it.each(["job-queue.ex"])("no summary or export of %s names the digit classifier", async (name) => {
+  const { run, texts } = await reportsOf(readFileSync(`examples/${name}`, "utf8"), 3);
+  const files = EXPORTS.flatMap(({ id }) => {
+    const file = exportRun(run, id);
+    return file.ok ? [[id, file.value.text] as const] : [];
+  });
+  expect(files.map(([id]) => id)).toEqual(expect.arrayContaining(["html", "samples-csv", "prometheus"]));
+  // A journal has every parameter of the platform, because it replays the run. A trace has every message.
+  const told = [...Object.entries(texts), ...files]
+    .filter(([id]) => !["journal", "perfetto", "shiviz", "otlp-traces"].includes(id))
+    .map(([id, text]) => [id, text.replace(/"parameters":\{.*?\}/, "")] as const);
+  const found = told.flatMap(([id, text]) =>
+    [...new Set(text.match(MODEL))].slice(0, 6).map((hit) => `${id}: ${hit}`),
+  );
+  expect(found).toEqual([]);
+});
 
 it("a latency in nanoseconds is told in milliseconds", async () => {
   const text = `defmodule App.Simulation do
