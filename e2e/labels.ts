@@ -200,8 +200,8 @@ async function findFaults(scope: Element, mayBeCut: readonly string[]): Promise<
       getComputedStyle(one).overflow === "hidden" && Math.max(one.clientWidth, one.clientHeight) <= 1;
     if (containers.some(isHidden) || element.matches("details:not([open])") || isLeftOut(element)) continue;
     const name = `"${node.data.trim().slice(0, 60)}" (${describe(element)})`;
-    // CSS cannot shorten text in SVG, so a picture does that itself.
-    const shortenedBy = element instanceof SVGElement && node.data.includes("…") ? "its picture" : undefined;
+    // CSS cannot shorten text in SVG, so a picture does that itself. An ellipsis alone stands for a log's older entries.
+    const shortenedBy = element instanceof SVGElement && /.…|…./.test(node.data) ? "its picture" : undefined;
     for (const ink of measureInk(node, element).filter(hasArea)) {
       const { cutBy = shortenedBy, ...line } = clip(ink, containers);
       if (cutBy && !mayBeCut.some((selector) => element.closest(selector)))

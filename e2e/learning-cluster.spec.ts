@@ -31,7 +31,7 @@ test("every page opens by its digit, and a selection stays while pages change", 
     ["4", "Tuning", "Tuning"],
     ["5", "Telemetry", "Telemetry"],
     ["6", "Events", "Events"],
-    ["1", "Cluster", "Topology"],
+    ["1", "Agents", "Topology"],
   ] as const) {
     await page.keyboard.press(digit);
     await expect(page.getByRole("main", { name: `${opened} page` })).toBeVisible();
@@ -67,7 +67,9 @@ test("a person's proposal is measured, voted on and decided", async ({ page }) =
   await inPage(page, 'session.act({ kind: "propose", target: "learning_rate", value: 0.03 })');
   const { outcome } = await seek(page, 3);
   expect(outcome?.text).toMatch(/You proposed .* accepted it\. The vote was [1-9]\d* for, \d+ against/);
-  expect(outcome?.pending).toBe(false);
+  // The new value is watched for a while before the story ends.
+  expect(outcome?.pending).toBe(true);
+  expect((await seek(page, 10)).outcome?.pending).toBe(false);
 });
 
 test("learning-cluster, seed 42: the page shows at 60 s the hash that the headless runtime prints", async ({
