@@ -171,13 +171,18 @@ function totalLines({ objectives = [] }: Summary): string[] {
   );
 }
 
-/** The newest alert of each rule, with its times. An objective's alert has the objective's title. A user's team may elect a leader of its own. */
+/**
+ * For each rule, the alerts that still fire, or else those that were resolved last, with the time of the oldest.
+ * An objective's alert has the objective's title. A user's team may elect a leader of its own.
+ */
 function alertLines({ alerts, objectives = [] }: Summary, hasOwnTeam: boolean): string[] {
   const inOrder = alerts.toSorted(
     (a, b) => (a.resolvedAtUs ?? Number.MAX_VALUE) - (b.resolvedAtUs ?? Number.MAX_VALUE),
   );
   const [firing, resolved]: [string[], string[]] = [[], []];
-  for (const [rule, { firedAtUs, resolvedAtUs }] of new Map(inOrder.map((one) => [one.rule, one]))) {
+  for (const [rule, { resolvedAtUs }] of new Map(inOrder.map((one) => [one.rule, one]))) {
+    const together = alerts.filter((one) => one.rule === rule && one.resolvedAtUs === resolvedAtUs);
+    const firedAtUs = Math.min(...together.map((one) => one.firedAtUs));
     const name = hasOwnTeam && rule === "no_leader" ? "no_leader in Raft" : rule;
     const title = objectives.find(({ id }) => id === rule)?.title ?? name;
     const from = formatSeconds(firedAtUs / 1e6);

@@ -2,7 +2,8 @@
 
 import { type DomainEvent, eventsNamed } from "../../engine/world/domain-log.ts";
 import { textOf } from "../narration/facts.ts";
-import { observedSpec } from "../run/action-role.ts";
+import { observedSpec, roleOf } from "../run/action-role.ts";
+import type { InputNote } from "../run/input-note.ts";
 import { type Cause, lastOf, type Past, type Rule, type Rules, since } from "./past.ts";
 
 /** An objective's alert, and the loop, notice a change within this time. */
@@ -10,23 +11,23 @@ const NOTICED_US = 5_000_000;
 /** For so long the agents' trials on training are a reaction to new data. */
 const DRIFT_US = 12_000_000;
 
-/** The user's newest change of the load or of the data, if it is recent. */
-function retuning(
+/** The user's recent changes of the load or of the data, oldest first. */
+function listRetunings(
   source: string,
   withinUs: number,
   { atUs }: DomainEvent,
   { run }: Past,
-): number | undefined {
-  return run.notes.findLast(
+): readonly InputNote[] {
+  return run.notes.filter(
     ({ record }) =>
       record.atUs <= atUs &&
       atUs - record.atUs < withinUs &&
       observedSpec(run.world, record.action)?.retunes === source,
-  )?.number;
+  );
 }
 
 export function driftBehind(event: DomainEvent, past: Past): number | undefined {
-  return retuning("training", DRIFT_US, event, past);
+  return listRetunings("training", DRIFT_US, event, past).at(-1)?.number;
 }
 
 /** A trial's event names its values as "a = 1 with b = 2", and a proposal's its variables as "a, b". */
@@ -50,15 +51,21 @@ export function evidenceFor(proposal: DomainEvent, { events }: Past): DomainEven
   );
 }
 
+/**
+ * The change of the load or the data that an alert follows from. An alert comes late, so the fault may have been cured meanwhile.
+ * The end of a surge is no cause, but data that change back are new to the models again.
+ */
+function retuningBehind(alert: DomainEvent<"alerts.raised">, past: Past): number | undefined {
+  const isOfData = textOf(alert, "rule").endsWith("accuracy");
+  const changes = listRetunings(isOfData ? "training" : "live", NOTICED_US, alert, past);
+  const fault = changes.findLast(({ record }) => roleOf(past.run.world, record.action) === "fault");
+  return (fault ?? (isOfData ? changes.at(-1) : undefined))?.number;
+}
+
 /** A missed objective follows from a recent change of a variable, or else of the load or the data. */
 export const objectiveMissed: Rule<"alerts.raised"> = (event, past) => {
   const activated = since(event.atUs - NOTICED_US, lastOf(past, "variables.activated"));
-  const input = retuning(
-    textOf(event, "rule").endsWith("accuracy") ? "training" : "live",
-    NOTICED_US,
-    event,
-    past,
-  );
+  const input = retuningBehind(event, past);
   const newest = past.run.notes.findLast(
     ({ record }) =>
       record.atUs <= event.atUs && observedSpec(past.run.world, record.action)?.family !== "load",
@@ -114,7 +121,8 @@ function conditionsBehind(event: DomainEvent, past: Past): Cause {
       /_(limit|interest)$/.test(action.kind) &&
       "interest" in action,
   );
-  return Math.max(order?.number ?? 0, retuning("live", NOTICED_US, event, past) ?? 0) || "conditions";
+  const load = listRetunings("live", NOTICED_US, event, past).at(-1);
+  return Math.max(order?.number ?? 0, load?.number ?? 0) || "conditions";
 }
 
 export const TUNING_RULES: Rules = {

@@ -97,12 +97,7 @@ export function nameRows({ world }: Run, fault: TakenAction): Pick<TimelineBar, 
     };
   if (isCut(record))
     return {
-      title:
-        lostNodes.length > 0
-          ? `${nodesText(lostNodes)} cut off`
-          : effect === "partition"
-            ? record.label
-            : "Links cut",
+      title: lostNodes.length > 0 ? `${nodesText(lostNodes)} cut off` : record.label,
       family: "Nodes and links",
     };
   if (effect === "kill" || effect === "hang") {

@@ -59,13 +59,23 @@ function listMembers({ actions }: History): readonly Member[] {
   });
 }
 
+/** Whether a new fault has ended an old one, as a crash ends a pause. Nothing is back to normal then. */
+function replaces({ action }: Member, { action: old, cure }: Member): boolean {
+  return (
+    action.role === "fault" && cure === undefined && old.atUs < old.endedUs && old.endedUs === action.atUs
+  );
+}
+
 /** Commands that do no harm are told one by one, however quickly they follow each other. */
 function joins(
   { clients }: History,
   { members, fromUs, overUs, isOverlap }: Episode,
   member: Member,
 ): boolean {
-  const { atUs } = member.action;
+  const { atUs, note } = member.action;
+  // A single fault whose strength is changed, such as a surge that grows, gets new cards.
+  const isOtherFault = isOverlap || members[0].action.note.record.action.kind !== note.record.action.kind;
+  if (isOtherFault && members.some((old) => replaces(member, old))) return true;
   if (atUs >= overUs) return false;
   const isFault = ({ action }: Member): boolean =>
     action.role === "fault" || action.note.record.action.kind === "force" || action.dip?.fell != null;

@@ -65,11 +65,13 @@ function followLiar(
   const votedIn = eventsNamed(events, "variables.vote_cast").flatMap(({ data }) =>
     data.agent === action.target ? data.proposal : [],
   );
+  // An agent ignores or holds back the request to vote, so it still votes as usual on a proposal that it already has.
+  const spoilsOpenVote = !("behaviour" in action && /^(silent|delayed)$/.test(action.behaviour));
   const [next] = proposals
     .filter(
       ({ proposal, openedUs, decidedUs = Infinity }) =>
         proposal.electorate.some(({ agent }) => agent === action.target) &&
-        (openedUs > atUs || votedIn.includes(proposal.id)) &&
+        (openedUs > atUs || (spoilsOpenVote && votedIn.includes(proposal.id))) &&
         decidedUs < endedUs,
     )
     .toSorted((a, b) => (a.decidedUs ?? 0) - (b.decidedUs ?? 0));

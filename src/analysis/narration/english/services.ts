@@ -68,12 +68,13 @@ export const SERVICES_MESSAGES: DeclaredMessages = {
     novice: {
       by: "when",
       cases: {
-        below: "An alert is firing ({rule}). {title}: {value} {unit}, below the threshold of {threshold}.",
+        below: "An alert is firing ({rule}). {title}: {value}[ {unit}], below the threshold of {threshold}.",
       },
-      otherwise: "An alert is firing ({rule}). {title}: {value} {unit}, above the threshold of {threshold}.",
+      otherwise:
+        "An alert is firing ({rule}). {title}: {value}[ {unit}], above the threshold of {threshold}.",
     },
     operator:
-      "Alert {rule} on {subject}: {title} at {value} {unit}, threshold {threshold} {unit}[, for {lastedUs}].",
+      "Alert {rule} on {subject}: {title} at {value}[ {unit}], threshold {threshold}[ {unit}][, for {lastedUs}].",
   },
   "alerts.resolved": {
     novice: "The alert ({rule}) has cleared after {lastedUs}.",

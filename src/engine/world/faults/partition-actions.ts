@@ -44,6 +44,7 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     fault: ({ target }, world) => ({
       ...declareCut(world, () => waysOf(world, target)),
       mark: "cut",
+      still: `the link ${target} is still cut`,
       effect: "cut",
     }),
     phrases: [{ words: "cut {target}" }],
@@ -72,6 +73,7 @@ export const PARTITION_ACTIONS: readonly ActionSpec[] = [
     fault: ({ links }, world) => ({
       ...declareCut(world, () => waysOf(world, links)),
       mark: "links cut",
+      still: "links are still cut",
       effect: "cut",
       links,
     }),

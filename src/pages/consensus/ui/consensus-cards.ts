@@ -26,8 +26,8 @@ export const entriesText = ({ count, mayBeMore }: StaleEntries): string =>
 export const violatesRaft = ({ invariants }: RunAssigns): boolean =>
   Object.entries(invariants).some(([id, { violation }]) => id.startsWith("raft_") && violation !== null);
 
-function faultText({ effect, nodes, lostLeader }: LogStory, { quorum }: DecisionLog): string {
-  if (effect === "cut") return "Links were cut";
+function faultText({ effect, nodes, linkCount, lostLeader }: LogStory, { quorum }: DecisionLog): string {
+  if (effect === "cut") return linkCount === 1 ? "A link was cut" : "Links were cut";
   if (effect === "flap") return "A link kept failing";
   if (effect === "kill" || effect === "hang")
     return `The leader's Raft process ${effect === "hang" ? "hung" : "was killed"}`;

@@ -201,6 +201,14 @@ test("overlapping faults are told with every election since the first, and with 
   expect(told(run)).toMatch(/^n\d crashed. The leader stayed./);
 });
 
+test("one cut link is told as one", SLOW, () => {
+  const run = openRun("consensus-five", 3, { checks: false });
+  pass(run, 2);
+  run.world.take({ kind: "cut_link", target: "n1-n2" });
+  pass(run, 1);
+  expect(told(run)).toMatch(/^A link was cut\./);
+});
+
 test("a leader is not said to have stayed once another has taken over after the fault", SLOW, () => {
   const run = openRun("consensus-five", 3, { checks: false });
   pass(run, 2);

@@ -78,6 +78,7 @@ export interface LogStory {
   readonly atUs: number;
   readonly effect: Fault["effect"];
   readonly nodes: readonly string[];
+  readonly linkCount: number;
   readonly isOver: boolean;
   /** The leader at that time, if the fault has cost it its majority. */
   readonly lostLeader: string | null;

@@ -1,6 +1,6 @@
 /** What the latest faults did to the Raft log: who was elected, which vote went on, and which entries were overwritten. */
 
-import { joinFaults, nameNodes } from "../../../analysis/faults/fault.ts";
+import { type Fault, joinFaults, nameNodes } from "../../../analysis/faults/fault.ts";
 import { ELECTION_US, findElection, type LeaderFault } from "../../../analysis/faults/repairs.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import { nodeName } from "../../../engine/base/index.ts";
@@ -8,13 +8,13 @@ import type { Context } from "../../../host/raft-log/context.ts";
 import type { Lane } from "../../../host/raft-log/reading.ts";
 import { OPEN_MAX } from "../../../platform/foundation/consensus/index.ts";
 import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
-import type { InterruptedVote, LogOverlap, LogServer, LogStory } from "./consensus-assigns.ts";
+import type { InterruptedVote, LogServer, LogStory } from "./consensus-assigns.ts";
 import { termAt } from "./consensus-columns.ts";
 
 /** A kill stops its whole node within this time if it hits the root supervisor, or escalates to it. */
 const HALT_US = 2_000_000;
 
-export type LogFault = LeaderFault & LogOverlap["faults"][number];
+export type LogFault = LeaderFault & Pick<Fault, "label" | "fromUs" | "links">;
 
 /** The faults of nodes, links and the leader's Raft process, oldest first. */
 function listLogFaults({ run: { world, notes, faults } }: Context): readonly LogFault[] {
@@ -84,6 +84,7 @@ export function storyOf(
     atUs,
     effect,
     nodes,
+    linkCount: fault.links.length,
     isOver: toUs !== null && effect !== "kill",
     lostLeader: isLost && note.leaderNode !== undefined ? nodeName(note.leaderNode) : null,
     overlap:

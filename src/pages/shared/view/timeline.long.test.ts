@@ -5,18 +5,20 @@ import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
 import { differenceOf } from "../../../analysis/compare/difference.ts";
 import { explain } from "../../../analysis/explanation/explain.ts";
 import { incidentCards, incidentText } from "../../../analysis/incident/cards.ts";
-import { readIncident } from "../../../analysis/incident/read-incident.ts";
+import { readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { listTimeline } from "../../../analysis/incident/timeline-text.ts";
+import { tellEvent } from "../../../analysis/narration/narrate.ts";
 import { eventsOfNames } from "../../../analysis/run/event-index.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
-import { incidentLines } from "../../../cli/summary-brief.ts";
+import { SUMMARIES } from "../../../catalog/summaries.ts";
+import { briefLines, incidentLines } from "../../../cli/summary-brief.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { checkRandomPresses } from "../../../features/dashboard/testkit/second-run.ts";
-import { readVariableValues } from "../../../platform/cluster/index.ts";
+import { readVariableValues, summarizePlatform } from "../../../platform/cluster/index.ts";
 import { listDatedCards } from "../../../web/parts/incident-cards.tsx";
 import { arrangeRows } from "../../../web/parts/timeline-layout.ts";
 import { createRegistryView } from "../../registry/view/registry-view.ts";
@@ -37,12 +39,12 @@ test.each(testSeeds([5, 6]))("twenty random presses in Learning together fit fou
 });
 
 /** Plays the landing page with presses, which are given with their times in seconds. */
-function play(presses: Readonly<Record<number, string>>) {
+function play(presses: Readonly<Record<number, string>>, seed = 42) {
   const plan = Object.entries(presses)
     .toSorted(([a], [b]) => a - b)
     .map(([atS, words]) => `at ${(Number(atS) + 1e-6).toFixed(6)} s: ${words}`);
   const inputs = scriptOf(plan.join("\n"), ALL_ACTIONS.specs);
-  const run = new Run({ ...optionsFor("platform", 42, DEFAULT_SCENARIO.preset), checks: false, inputs });
+  const run = new Run({ ...optionsFor("platform", seed, DEFAULT_SCENARIO.preset), checks: false, inputs });
   return (atS: number) => {
     run.advance(atS * 1e6 + 1, Number.POSITIVE_INFINITY);
     const incident = readIncident(run);
@@ -185,6 +187,44 @@ function blameAlert(run: Run, rule: string): readonly unknown[] {
   const { causes } = explain(run, alert, ({ node, seq }) => run.world.nodes[node]?.trace.read(seq));
   return causes.filter((cause) => typeof cause === "number");
 }
+
+test("Why? blames the surge and not its end for an alert that comes after both", () => {
+  const { run } = play({ 1.5: SURGE, 3.6: "generate 100 inference requests per second" })(5);
+  expect(["request_errors", "request_latency"].map((rule) => blameAlert(run, rule))).toEqual([[1], [1]]);
+});
+
+test.each(["at 1.7 s: pause n3", "at 1.7 s: pause n3\nat 2.2 s: kill n1:agent_01"])(
+  "without clients too, nothing is back to normal when a crash ends a pause (%#)",
+  (plan) => {
+    const inputs = scriptOf(`${plan}\nat 3.1 s: crash n3`, ALL_ACTIONS.specs);
+    const { id, preset } = SUMMARIES.find((one) => one.id === "tune-together");
+    const run = new Run({ ...optionsFor(id, 27, preset), checks: false, inputs });
+    run.advance(3_300_000, Number.POSITIVE_INFINITY);
+    expect(readIncidents(run)).toMatchObject([{ inputs: inputs.map((_, at) => at + 1), endUs: null }]);
+  },
+);
+
+test("the summary dates a firing rule from its oldest alert, and one cut link is told as one", () => {
+  const { run, incident, text } = play({ 1.2: "crash n5", 3.1: "crash n4", 3.2: "cut n1>n3" })(7);
+  const raised = eventsOfNames(run.domain, "alerts.raised").filter(
+    ({ data }) => data.rule === "service_unhealthy",
+  );
+  const [first, second] = ["n5", "n4"].map((node) => raised.find(({ data }) => data.subject === node).atUs);
+  expect(second - first).toBeGreaterThan(500_000);
+  const summary = briefLines(run, summarizePlatform(run.world.nodes)).join(" ").replaceAll("\u00a0", " ");
+  expect(summary).toContain(`service_unhealthy (since ${(first / 1e6).toFixed(1)} s)`);
+  expect(tellEvent(raised[0], String, "novice")).toContain(": 1, above the threshold");
+  expect(incident.timeline.bars.at(-1).title).toBe("link n1>n3 cut");
+  expect(text).toContain("The link n1>n3 is still cut.");
+});
+
+test("the ballot that a silent agent had been asked for before is not told as its misbehaviour", () => {
+  const { run, incident } = play({ 1.7: "make agent_03 silent" }, 61)(3.5);
+  const { atUs } = eventsOfNames(run.domain, "variables.proposal_opened")[0];
+  const ballots = eventsOfNames(run.domain, "variables.vote_cast").map(({ data }) => data.agent);
+  expect([atUs < 1.7e6, ballots.includes("agent_03")], `${atUs} ${ballots}`).toEqual([true, true]);
+  expect(incident.responses).toEqual([{ kind: "false_vote", atUs: null, ballot: "missing" }]);
+});
 
 test("Why? finds a cut that ended while its alert waited, and blames no surge beside slow machines", () => {
   const healed = play({ 2.3: "cut n2>n4", 5.3: "heal n2>n4" })(7);

@@ -29,7 +29,7 @@ declare module "../../../engine/world/faults/action.ts" {
 }
 
 const MISBEHAVIOURS: Readonly<Record<Exclude<Behaviour, "correct">, string>> = {
-  silent: "stopped voting",
+  silent: "began to ignore new proposals",
   equivocating: "began to vote both ways",
   delayed: "began to vote late",
   forging: "began to forge its measurements",
