@@ -40,9 +40,10 @@ const customAction = v.strictObject({
   kind: text,
   title: text,
   what: text,
-  target: v.picklist(["node", "agent"]),
+  target: v.picklist(["node", "agent", "world"]),
+  cure: v.optional(text),
   fields: v.array(field),
-  phrases: v.tuple([v.strictObject({ words: text })]),
+  phrases: v.pipe(v.array(v.strictObject({ words: text })), v.minLength(1)),
 });
 
 const missingPackages = v.optional(v.array(text));
