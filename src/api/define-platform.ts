@@ -1,5 +1,6 @@
 /** Public API: the built-in multi-agent platform with the user's features and voting policy. */
 
+import { createServiceSystem } from "../analysis/application/own-offers.ts";
 import { TEAM_READER } from "../analysis/incident/team-series.ts";
 import { platformPreset } from "../catalog/builders/platform.ts";
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
@@ -17,6 +18,7 @@ import { refuseUnknown } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";
 import type { Feature } from "./define-feature.ts";
 import type { Scenario } from "./define-scenario.ts";
+import { SERVICE_NAMES } from "./features/services.ts";
 import type { Term } from "./processes.ts";
 
 // Declared here, so that the package's declarations do not take in those of the whole platform.
@@ -90,6 +92,9 @@ export function definePlatform(definition: PlatformDefinition): Scenario {
     ...(own.some((one: PlatformFeature) => one.service) && {
       summary:
         "Your service runs on simulated machines, where agents try better settings and vote on each change.",
+    }),
+    ...(own.some((one: PlatformFeature) => one.service || one.hasServices) && {
+      ownSystem: createServiceSystem(SERVICE_NAMES),
     }),
     ...(hasOwnTeam && {
       teamReader: TEAM_READER,

@@ -11,6 +11,7 @@ export interface RunOutline {
         readonly id: string;
         readonly ownTeam?: unknown;
         readonly isOwn?: unknown;
+        readonly isSystem?: unknown;
         readonly hasVariables?: unknown;
         readonly hasServices?: unknown;
         readonly isBesideService?: unknown;

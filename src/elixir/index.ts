@@ -29,6 +29,7 @@ export { hasStartedIn, hasStartedOn, requestFailureOn, telemetryOn } from "./pro
 export { type Policy, policyOf } from "./project/policy.ts";
 export { printValue } from "./project/print-values.ts";
 export { solutionOf } from "./project/solution.ts";
+export { STATE_READER } from "./project/state-fields.ts";
 export { describeWait, isStartUnderWay } from "./project/stuck-start.ts";
 export { mayBeOfDependency } from "./runtime/elixir-modules.ts";
 export type { Host } from "./runtime/execution.ts";

@@ -3,7 +3,7 @@
 import { SECOND_US } from "../../engine/base/index.ts";
 import type { ScenarioChart } from "../../engine/world/scenario.ts";
 import type { World } from "../../engine/world/world.ts";
-import { type CurvePoint, readOwnService } from "../../platform/cluster/index.ts";
+import { type CurvePoint, isAboutOwnSystem, readOwnService } from "../../platform/cluster/index.ts";
 import type { Run } from "../run/run.ts";
 
 export interface CounterSeries {
@@ -13,9 +13,9 @@ export interface CounterSeries {
   readonly points: readonly CurvePoint[];
 }
 
-/** Empty unless a user's own team runs beside such a service. */
+/** Empty unless the run is about such a service. */
 export function listCounters({ scenario, nodes }: World): readonly ScenarioChart[] {
-  if (!scenario.hasTeamBesideService || readOwnService(nodes)) return [];
+  if (!(scenario.hasTeamBesideService || isAboutOwnSystem(nodes)) || readOwnService(nodes)) return [];
   return (scenario.features ?? []).flatMap(({ charts = [] }) =>
     charts.filter(({ kind }) => kind === "count"),
   );

@@ -7,10 +7,10 @@ import type { World } from "../../engine/world/world.ts";
 import {
   type AgentReading,
   extraNodeIndex,
+  isAboutOwnSystem,
   readAgents,
   readCensus,
   readMetric,
-  readOwnService,
   readStatus,
 } from "../../platform/cluster/index.ts";
 import {
@@ -150,7 +150,7 @@ function agentOf(
     status,
     node,
     home,
-    score: accuracy === null || readOwnService(world.nodes) ? null : Math.round(100 * accuracy) / 100,
+    score: accuracy === null || isAboutOwnSystem(world.nodes) ? null : Math.round(100 * accuracy) / 100,
     movedFrom: from,
     staleCopies,
     isHung: hung[node]?.includes(agent) === true,

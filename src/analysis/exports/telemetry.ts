@@ -75,6 +75,7 @@ export function writeTelemetryJson(run: Run): string {
         eventTotals: _totals,
         results: _results,
         losses: _losses,
+        states: _states,
         ...sample
       }) => ({
         ...sample,

@@ -21,7 +21,7 @@ export function incidentCards(incident: Incident): readonly IncidentCard[] {
     cure !== undefined ||
     findResponse(incident, "damage") !== undefined ||
     (impact?.isMeasured === true && (responses.length > 0 || impact.isOverloaded));
-  const hasResponse = hasResult || responses.length > 0 || dip?.fell != null;
+  const hasResponse = hasResult || responses.length > 0 || dip?.fell != null || incident.states !== undefined;
   const cards = [
     problemCard(incident),
     ...(hasResponse ? [responseCard(incident)] : []),
@@ -118,9 +118,15 @@ function responseCard(incident: Incident): IncidentCard {
   const responses = incident.responses.filter(({ kind }) => kind !== "damage");
   const told = responses.map((one) => responseSentences(one, incident));
   const whole = [...training, ...told.flat()];
+  const states = incident.states?.sentences ?? [];
+  // Nothing on the platform answers a fault in a user's code, so its new states come first.
+  const isOwnFault = incident.cause.kind === "action" && incident.cause.effect === "impair";
+  if (states.length > 0 && (isOwnFault || whole.length === 0))
+    return card("response", [], [...states, ...told.map(([first]) => first)]);
   if (whole.length === 0)
     return card("neutral", [!findResponse(incident, "damage") && idleSentence(incident)]);
-  if (countWords(whole) <= CARD_WORDS_MAX || told.length === 1) return card("response", [], whole);
+  if (countWords(whole) <= CARD_WORDS_MAX || told.length === 1)
+    return card("response", [], [...whole, ...states]);
   return card("response", [...training, ...told.map(([first]) => first)]);
 }
 

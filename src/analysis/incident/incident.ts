@@ -13,6 +13,7 @@ import type { FaultEffect } from "../../engine/world/faults/fault-declaration.ts
 import type { Action } from "../../engine/world/input.ts";
 import type { TelemetrySample } from "../../platform/cluster/index.ts";
 import type { Priority } from "../../platform/mabeam/variables/index.ts";
+import type { StateChange } from "../application/states.ts";
 import type { FailedRestart } from "../crash/failed-restart.ts";
 import type { VariableWords } from "../tuning/variable-wording.ts";
 
@@ -53,6 +54,8 @@ export interface Incident {
     /** Whether its repairs are done, and the clients' figures have shown its effect. */
     readonly isSettled: boolean;
   };
+  /** Present if processes of a user's application have new states since its first action. That does not prove it their cause. */
+  readonly states?: { readonly changes: readonly StateChange[]; readonly sentences: readonly string[] };
   /** The values that its cards name and that are no longer in force. `to` is the present value. */
   readonly replaced?: readonly Change[];
   /** Present if faults overlap. The other fields then cover all of them, and the timeline takes the cards' place. */

@@ -89,7 +89,11 @@ export function readIncident(run: Run): Incident | null {
 }
 
 function readEpisode(history: History, episode: Episode): Incident {
-  return episode.isOverlap ? readOverlap(history, episode) : readActionIncident(history, episode.members[0]);
+  const { run } = history;
+  const incident = episode.isOverlap
+    ? readOverlap(history, episode)
+    : readActionIncident(history, episode.members[0]);
+  return run.world.scenario.ownSystem?.application?.addStates(run, incident) ?? incident;
 }
 
 /** Adds what is still wrong, and what has become of the values that the cards name. */

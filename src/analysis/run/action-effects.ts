@@ -12,6 +12,7 @@ import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
 import type { Messages } from "../../engine/world/messages.ts";
 import type { World } from "../../engine/world/world.ts";
 import type { TelemetrySample } from "../../platform/cluster/index.ts";
+import type { ApplicationStates } from "../application/states.ts";
 import type { Dip } from "../incident/incident.ts";
 import type { InputNote } from "./input-note.ts";
 import type { Scoreboard } from "./scoreboard.ts";
@@ -29,6 +30,8 @@ export interface ActionEffects {
   readonly steps: ActionSpec["steps"];
   /** The state of each node just before it. */
   readonly nodesBefore: TelemetrySample["nodes"];
+  /** The processes of a user's application just before it. */
+  readonly statesBefore?: ApplicationStates;
   /** The events up to the next action, also those that answer an earlier one. */
   readonly events: readonly DomainEvent[];
   /** Present for an action that may lower the score, such as a change of the data, and null until an agent has been validated. */
@@ -71,9 +74,17 @@ export function withAction(
   const mayLowerScore = spec.retunes === "training" || spec.whyScoreFalls !== undefined || setsTraining;
   const dip = mayLowerScore && { dip: startDip(scoreboard, note.record.atUs) };
   const sample = tryReading(world, () => scenario.sampleTelemetry?.(world) as TelemetrySample | undefined);
+  const statesBefore = tryReading(world, () => scenario.ownSystem?.application?.sample(world));
   return [
     ...all.slice(1 - INCIDENT_ACTIONS_MAX),
-    { note, steps: spec.steps, nodesBefore: sample?.nodes ?? [], events: [], ...dip },
+    {
+      note,
+      steps: spec.steps,
+      nodesBefore: sample?.nodes ?? [],
+      events: [],
+      ...dip,
+      ...(statesBefore && { statesBefore }),
+    },
   ];
 }
 

@@ -5,6 +5,7 @@ import type { EventTotalsByNode } from "../../engine/world/telemetry-totals.ts";
 import type { World } from "../../engine/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import { METRICS_TABLE, readMetrics, totalsOf } from "../../platform/foundation/telemetry/index.ts";
+import type { ApplicationStates } from "../application/states.ts";
 import type { Scrape } from "../exports/scrape.ts";
 import type { Accuracy } from "./scoreboard.ts";
 
@@ -50,6 +51,8 @@ export interface Sample {
   /** What `Scenario.results` returned. */
   readonly results?: readonly RunResult[];
   readonly losses?: Losses;
+  /** The processes of a user's application. No export holds them. */
+  readonly states?: ApplicationStates;
 }
 
 export function takeSample(world: World, accuracy: Accuracy | undefined): Sample {
@@ -68,6 +71,7 @@ export function takeSample(world: World, accuracy: Accuracy | undefined): Sample
     (world.scenario.charts ?? []).map(({ id, read }) => [id, read(world.nodes)]),
   );
   const losses = world.scenario.losses?.(world);
+  const states = world.scenario.ownSystem?.application?.sample(world);
   return {
     atUs,
     events,
@@ -81,6 +85,7 @@ export function takeSample(world: World, accuracy: Accuracy | undefined): Sample
     custom: world.scenario.sample?.(world.nodes, world),
     charts,
     ...(losses && { losses }),
+    ...(states && { states }),
     ...(world.scenario.results && { results: world.scenario.results(world) }),
     ...(world.scenario.sampleTelemetry && { telemetry: world.scenario.sampleTelemetry(world) }),
     ...(world.scenario.eventTotals && { eventTotals: world.scenario.eventTotals(world) }),

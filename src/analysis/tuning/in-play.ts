@@ -1,8 +1,8 @@
 /** Which variable the pages show by themselves, with the trial or the decision that is under way on it. */
 
 import {
+  isAboutOwnSystem,
   listTeamVariables,
-  readOwnService,
   readSource,
   readTeam,
   readTuning,
@@ -178,14 +178,14 @@ function cueOf({ notes, world }: Run, episodes: readonly Episode[]): Cue | undef
 /** Whether a variable belongs to the agents' own model, in a run about a user's service. */
 export function isTrainingBesideService(nodes: Run["world"]["nodes"], variable: string): boolean {
   return (
-    readOwnService(nodes) !== undefined &&
+    isAboutOwnSystem(nodes) &&
     (readSource(nodes, variable) === "training" || variable === "max_learning_rate")
   );
 }
 
 /** Whether an objective judges the agents' own model, in a run about a user's service. */
 export function isTrainingObjectiveBesideService(nodes: Run["world"]["nodes"], id: string): boolean {
-  return readOwnService(nodes) !== undefined && TRAINING_OBJECTIVES.some((one) => one.id === id);
+  return isAboutOwnSystem(nodes) && TRAINING_OBJECTIVES.some((one) => one.id === id);
 }
 
 /** Beside a user's service, the objectives of the agents' training are listed only while they are not met. */

@@ -85,7 +85,8 @@ export function partsOf(
   return {
     parameters,
     needs: [...(hasProcesses ? [RUNTIME] : []), ...teamNeeds, ...needs],
-    ...(ownTeam && { ownTeam, hasServices: services.length > 0 }),
+    ...(ownTeam && { ownTeam }),
+    hasServices: services.length > 0,
     checkers,
     actions: [...services.flatMap(({ actions }) => actions), ...agentActions],
     messages: eventMessages(at("events"), options.events),

@@ -150,6 +150,8 @@ export interface SupervisionRow extends ProgramFacts {
   readonly backlog?: number;
   /** It belongs to the node itself, or is a short task of a supervised process. The picture draws it only where it matters. */
   readonly isIncidental?: boolean;
+  /** It belongs to a user's service or application on the platform. */
+  readonly isOwn?: true;
   /** A supervisor whose children are added at run time. */
   readonly isDynamic?: boolean;
   readonly childCount: number;

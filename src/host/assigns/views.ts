@@ -143,7 +143,9 @@ export interface ActiveFeature extends FeatureSummary {
   readonly isFixed: boolean;
   /** Present if a user's own agents replace the learning ones. */
   readonly ownTeam?: true;
-  /** Of such a team's feature: whether it declares variables, and services. */
+  /** Present in a user's feature if the run is about the user's service or application. */
+  readonly isSystem?: true;
+  /** Of these two kinds of feature: whether it declares variables, and services. */
   readonly hasVariables?: boolean;
   readonly hasServices?: boolean;
   /** Present if that team runs beside a service. The run then has the Overview too. */

@@ -3,7 +3,7 @@
 import { formatTerm, type Process } from "../../engine/kernel/index.ts";
 import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
 import type { World } from "../../engine/world/world.ts";
-import { readOwnService } from "../../platform/cluster/index.ts";
+import { isAboutOwnSystem } from "../../platform/cluster/index.ts";
 import { FOUNDATION_PURPOSES } from "../../platform/foundation/purposes.ts";
 import { AGENT_LAYER_PURPOSES } from "../../platform/mabeam/purposes.ts";
 
@@ -25,7 +25,7 @@ export function purposeOf({ scenario, nodes }: World, process: Process): string 
   const module = server ?? process.loop?.name ?? process.initialCall[0];
   const described = [
     scenario.messages?.purposes ?? {},
-    readOwnService(nodes) ? BESIDE_SERVICE : {},
+    isAboutOwnSystem(nodes) ? BESIDE_SERVICE : {},
     AGENT_LAYER_PURPOSES,
     FOUNDATION_PURPOSES,
     PURPOSES,

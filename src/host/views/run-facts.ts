@@ -34,6 +34,11 @@ export function runFacts(run: Run, driving: Driving): Omit<RunAssigns, Told> {
             exclusive,
             isFixed,
             ...(isOwn && { isOwn }),
+            ...(isOwn &&
+              world.scenario.ownSystem?.isSubject(world.nodes) && {
+                isSystem: true as const,
+                hasVariables: variables.length > 0,
+              }),
             ...(ownTeam && { ownTeam: true as const, hasVariables: variables.length > 0, hasServices }),
             ...(ownTeam && world.scenario.hasTeamBesideService && { isBesideService: true as const }),
           };

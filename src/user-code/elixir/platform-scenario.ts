@@ -24,6 +24,7 @@
  * @format Elixir simulation module
  */
 
+import { createApplicationSystem } from "../../analysis/application/application-system.ts";
 import { defineFeature, type Feature } from "../../api/define-feature.ts";
 import { definePlatform } from "../../api/define-platform.ts";
 import { recordMetric, recordOutcome } from "../../api/events.ts";
@@ -37,6 +38,7 @@ import {
   type FeatureOptions,
   type Host,
   hasStartedIn,
+  STATE_READER,
   serveRequest,
 } from "../../elixir/index.ts";
 import { PLATFORM_MODULES } from "../../elixir/platform/index.ts";
@@ -287,6 +289,7 @@ function build(
         ),
       ...besideElixir(platform, project, application.code({ host })),
       mistakes: (nodes) => findUnusedOptions(given, nodes),
+      ownSystem: createApplicationSystem(STATE_READER),
       loadNotes: application.notes,
       missingPackages: project.missingPackages,
     }),

@@ -14,7 +14,7 @@ export interface NavigationPage {
   readonly pageIds: readonly PageId[];
   /** Not a page that a feature adds. */
   readonly isStandard: boolean;
-  /** A page that the user's own team does not use. It is behind More, unless it is open. */
+  /** A page that the user's own team or system does not use. It is behind More, unless it is open. */
   readonly isFolded?: boolean;
 }
 
@@ -40,10 +40,13 @@ function playgroundNavigation(
   }));
 }
 
-/** The titles of the platform's pages on which a user's own team has nothing of its own. */
+/** The titles of the platform's pages on which a user's own team or system has nothing of its own. */
 function listUnusedPages({ features }: RunOutline): readonly string[] {
   const team = features?.find(({ ownTeam }) => ownTeam);
-  if (team === undefined) return [];
+  const own = features?.filter(({ isSystem }) => isSystem) ?? [];
+  if (team === undefined && own.length === 0) return [];
+  if (team === undefined)
+    return ["Roadmap", "Agents", ...(own.some((one) => one.hasVariables) ? [] : ["Tuning", "Decisions"])];
   return [
     "Cluster",
     ...(team.hasVariables ? [] : ["Tuning", "Decisions", "Consensus"]),

@@ -18,7 +18,15 @@ interface ButtonOffer {
 function listOffers({ assigns: { overview } }: RunState): readonly (ButtonOffer | null)[] {
   const offers = overview?.data?.offers;
   return offers
-    ? [offers.traffic, offers.handwriting, offers.kill, offers.crash, ...offers.cures, ...offers.faults]
+    ? [
+        offers.own ?? null,
+        offers.traffic,
+        offers.handwriting,
+        offers.kill,
+        offers.crash,
+        ...offers.cures,
+        ...offers.faults,
+      ]
     : [];
 }
 

@@ -9,6 +9,7 @@ import type { TeamData } from "../../../host/assigns/agents.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
   type AgentReading,
+  isAboutOwnSystem,
   type PlatformParameters,
   readAgentStates,
   readAgentSteps,
@@ -16,7 +17,6 @@ import {
   readClasses,
   readInterests,
   readMetric,
-  readOwnService,
   readStatus,
   readTeam,
   readVotes,
@@ -75,7 +75,7 @@ function readAgentsPage(run: Run, params: ViewParams): AgentsData {
   const { nodes, nowUs, parameters } = run.world;
   const agents = readAgents(nodes);
   const chosen = agents.find(({ agent }) => agent === textParam(params, "agent")) ?? agents[0];
-  const showsModel = readOwnService(nodes) === undefined;
+  const showsModel = !isAboutOwnSystem(nodes);
   const steps = readAgentSteps(nodes, agents);
   const exchanges = showsModel ? exchangesIn(steps, nowUs) : [];
   const recent = exchanges.filter(({ atUs }) => wholeSecondUs(nowUs) - atUs <= RECENT_US);

@@ -12,11 +12,11 @@ import { textParam, type ViewExtension } from "../../../host/live-view.ts";
 import { inspectProcess } from "../../../host/views/inspect-process.ts";
 import {
   type AgentReading,
+  isAboutOwnSystem,
   ownTeamOf,
   readAgents,
   readInterests,
   readMetric,
-  readOwnService,
 } from "../../../platform/cluster/index.ts";
 import { inspectError } from "../../shared/view/errors.ts";
 import { inspectMechanism } from "../../shared/view/mechanism.ts";
@@ -60,7 +60,7 @@ export function createInspectorExtension(): ViewExtension<"inspector"> {
         ...(process?.facts.filter(({ isDetail }) => !isDetail) ?? []),
         ...factsOf(
           agent,
-          readOwnService(nodes) || ownTeamOf(nodes[0]) ? undefined : readMetric(nodes),
+          isAboutOwnSystem(nodes) || ownTeamOf(nodes[0]) ? undefined : readMetric(nodes),
           readInterests(nodes).find(({ agents }) => agents.includes(agent.agent))?.title,
         ),
       ],

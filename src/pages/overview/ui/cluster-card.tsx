@@ -4,6 +4,7 @@ import { type CSSProperties, type ReactNode, useCallback, useMemo } from "react"
 import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { nodesText } from "../../../analysis/incident/words.ts";
+import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";
 import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
 import { CutLayer } from "../../../web/picture/cluster/cut-layer.tsx";
@@ -23,9 +24,13 @@ interface ClusterCardProps extends PageProps<"overview"> {
   readonly slowMotion?: SlowMotionControls;
 }
 
+const ApplicationView = lazyComponent(async () => (await import("./application-view.tsx")).ApplicationView, {
+  subject: "The picture",
+});
+
 export function ClusterCard(props: ClusterCardProps): ReactNode {
   const { data, assigns, act, select, selection, playing, drawTimeUs, slowMotion } = props;
-  const { picture, loop } = data;
+  const { picture, loop, application } = data;
   const { requests } = assigns;
   const variable = data.variable?.words.name;
   const marks = useMemo(() => marksOf(picture, loop, variable), [picture, loop, variable]);
@@ -40,16 +45,29 @@ export function ClusterCard(props: ClusterCardProps): ReactNode {
   );
   const { cuts } = picture;
   const ground = useCallback((layout: RowLayout) => <CutLayer {...{ layout, cuts, act }} />, [cuts, act]);
+  const cluster = (
+    <ClusterPicture
+      data={picture}
+      onNode={select}
+      isBrief
+      {...{ requests, marks, onAgent, selection, playing, drawTimeUs, speed, ground }}
+    />
+  );
   return (
     <section className="part-card cluster-card" aria-label="Cluster">
       <Health {...{ data, assigns }} />
       <div className="cluster-container" style={{ "--rows": picture.nodes.length } as CSSProperties}>
-        <ClusterPicture
-          data={picture}
-          onNode={select}
-          isBrief
-          {...{ requests, marks, onAgent, selection, playing, drawTimeUs, speed, ground }}
-        />
+        {application?.rows.length ? (
+          <ApplicationView
+            cluster={picture}
+            onSelect={select}
+            {...{ application, requests, marks, selection, playing, drawTimeUs }}
+          >
+            {cluster}
+          </ApplicationView>
+        ) : (
+          cluster
+        )}
       </div>
       {slowMotion && <SlowMotionBar skip={slowMotion.skip} />}
       <CutHint {...{ picture, act }} />

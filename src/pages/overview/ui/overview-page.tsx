@@ -64,7 +64,9 @@ function Overview(props: PageProps<"overview"> & { readonly data: OverviewData }
           )}
         </PageIntro>
         <IncidentCards
-          suggestion={(offers.lead ?? offers.traffic ?? offers.handwriting ?? offers.crash).title}
+          suggestion={
+            (offers.lead ?? offers.own ?? offers.traffic ?? offers.handwriting ?? offers.crash).title
+          }
           onReplay={slowMotion.replay}
         />
         <ClusterCard {...props} slowMotion={slowMotion} />

@@ -1,4 +1,4 @@
-/** The overview's pictures as figures. The parameter `picture` chooses: the cluster, `tuning` (the cluster with trials and votes) or `search`. */
+/** The overview's pictures as figures. The parameter `picture` chooses: the cluster or a user's application, `tuning` (the cluster with trials and votes) or `search`. */
 
 import { cardText } from "../../../analysis/incident/card.ts";
 import {
@@ -9,13 +9,20 @@ import {
 } from "../../../analysis/incident/cards.ts";
 import { findResponse, type Incident } from "../../../analysis/incident/incident.ts";
 import { responseSentences } from "../../../analysis/incident/response-text.ts";
+import { pluralize } from "../../../engine/base/index.ts";
+import { ApplicationPicture } from "../../../web/picture/application/application-picture.tsx";
 import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
 import type { StoryStep, TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
 import { SearchPlot } from "../../../web/picture/search/search-plot.tsx";
 import type { OverviewData } from "../view/assigns.ts";
 import { marksOf } from "./story/tuning-marks.ts";
 
-function outcomeAtRest({ picture: { nodes, leader }, figures }: OverviewData): TopicOutcome {
+function outcomeAtRest({ picture: { nodes, leader }, figures, application }: OverviewData): TopicOutcome {
+  if (application?.rows.length) {
+    const running = nodes.filter((_, node) => application.rows.some(({ cells }) => cells[node]));
+    const text = `${application.name ?? "The application"} runs on ${pluralize(running.length, "node")}.`;
+    return { tone: "neutral", text };
+  }
   const name = nodes[leader ?? -1]?.name;
   if (name === undefined) return { tone: "pending", text: "The nodes have no leader yet." };
   return {
@@ -70,11 +77,12 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
   const hasMarks =
     showsTuning ||
     incident?.responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind));
-  const { lead, crash, traffic, handwriting } = data.offers;
+  const { lead, own, crash, traffic, handwriting } = data.offers;
   const chosen = new Map(Object.entries({ crash, traffic, handwriting })).get(String(params["action"]));
-  const offer = chosen ?? (showsTuning ? (traffic ?? handwriting) : lead) ?? crash;
+  const offer = chosen ?? (showsTuning ? (traffic ?? handwriting) : (lead ?? own)) ?? crash;
   const { title: label, action } = offer;
-  const marks = hasMarks ? marksOf(data.picture, data.loop) : undefined;
+  const application = !showsTuning && data.application?.rows.length ? data.application : undefined;
+  const marks = hasMarks || application ? marksOf(data.picture, data.loop) : undefined;
   const speed = run.slowMotion ?? run.speed;
   return {
     outcome:
@@ -86,6 +94,11 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
     picture:
       params["picture"] === "search" && tuning !== null ? (
         <SearchPlot search={tuning.search} />
+      ) : application ? (
+        <ApplicationPicture
+          cluster={data.picture}
+          {...{ application, requests, marks, playing, drawTimeUs }}
+        />
       ) : (
         <ClusterPicture data={data.picture} {...{ requests, marks, playing, drawTimeUs, speed }} />
       ),

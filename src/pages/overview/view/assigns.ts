@@ -1,5 +1,6 @@
 /** The assigns of the Overview. Accuracies are from 0 to 1, except in charts, where they are percent. */
 
+import type { ApplicationPictureData } from "../../../analysis/application/states.ts";
 import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import type { Change } from "../../../analysis/incident/incident.ts";
 import type { OverviewAdditions } from "../../../host/assigns/overview.ts";
@@ -23,10 +24,14 @@ export interface OverviewAssigns extends PageAssigns<OverviewData>, OverviewAddi
 export interface OverviewData {
   /** Null unless the run is about a user's service. `teamSize` is present if the agents are the user's own. */
   readonly service: {
+    /** Of an Elixir application with a tree. */
+    readonly name?: string;
     readonly isTuned: boolean;
     readonly warnings: readonly string[];
     readonly teamSize?: number;
   } | null;
+  /** Present once a user's Elixir application has started. */
+  readonly application?: ApplicationPictureData;
   /** Null where the run does not offer "Tune it yourself". */
   readonly challenge: Challenge | null;
   readonly figures: Figures;

@@ -11,6 +11,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
 import {
   clientFiguresOf,
+  isAboutOwnSystem,
   listTeamVariables,
   type PlatformParameters,
   readClientFigures,
@@ -58,7 +59,8 @@ export function readFocus(run: Run, chosen: string): Focus {
   const changed = run.scoreboard.activations.findLast(
     ({ variable, version }) => version > 1 && training.includes(variable),
   );
-  const ofModel = changed?.variable ?? training[0];
+  const ofModel =
+    isAboutOwnSystem(nodes) && spec?.retunes !== "training" ? undefined : (changed?.variable ?? training[0]);
   // A user who brings a table first wants to know how well it is learned.
   const isAboutTable =
     !hasService &&

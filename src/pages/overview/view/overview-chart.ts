@@ -6,6 +6,7 @@ import type { Clients } from "../../../analysis/incident/harm.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import {
+  isAboutOwnSystem,
   listTeamVariables,
   type ObjectiveSeries,
   ownTeamOf,
@@ -19,7 +20,7 @@ import { readHistory } from "./history.ts";
 
 export type ChartSubject =
   | { readonly kind: "traffic" }
-  /** Of a service without `requests`, beside a user's own team. */
+  /** Of a service without `requests`, if no objective judges its variable. */
   | { readonly kind: "counters"; readonly counters: readonly CounterSeries[] }
   | { readonly kind: "objective"; readonly objective: ObjectiveSeries }
   /** The single learner beside the run knows nothing of a change of the data. */
@@ -76,7 +77,8 @@ function subjectOf(run: Run, { variable, isTraffic }: Focus): ChartSubject {
   if (isTraffic) return { kind: "traffic" };
   const { nodes, actions } = run.world;
   const isTeams = variable === undefined || listTeamVariables(run.world.scenario).includes(variable);
-  if (isTeams && ownTeamOf(nodes[0])) return { kind: "counters", counters: readCounterSeries(run) };
+  if (isTeams && (ownTeamOf(nodes[0]) || isAboutOwnSystem(nodes)))
+    return { kind: "counters", counters: readCounterSeries(run) };
   const objective = variable === undefined ? undefined : readObjectiveSeries(nodes, variable);
   if (objective !== undefined) return { kind: "objective", objective };
   const hasDrifted = run.notes.some(({ record }) => actions.find(record.action.kind)?.retunes === "training");

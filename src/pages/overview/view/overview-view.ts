@@ -8,12 +8,12 @@ import { type LiveView, textParam, type ViewParams } from "../../../host/live-vi
 import {
   type AgentReading,
   type ClusterStatus,
+  isAboutOwnSystem,
   ownTeamOf,
   readAccuracy,
   readAgents,
   readClientFigures,
   readMetric,
-  readOwnService,
   readPlacement,
   readRestarts,
   readStage,
@@ -62,10 +62,13 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
   const focus = readFocus(run, textParam(params, "variable"));
   const team = ownTeamOf(nodes[0]);
   const harmfulTrial = readHarmfulTrial(run);
+  const application = scenario.ownSystem?.application?.readPicture(run);
   return {
+    ...(application && { application }),
     service:
-      readOwnService(nodes) || team
+      isAboutOwnSystem(nodes) || team
         ? {
+            ...(application?.name && application.rows.length > 0 && { name: application.name }),
             ...(team && { teamSize: sizeOf(team) }),
             isTuned: focus.variable !== undefined || health.word === "Starting",
             warnings: [

@@ -5,9 +5,9 @@ import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
 import { type VariableWords, variableWords } from "../../../analysis/tuning/variable-wording.ts";
 import {
   type GoalLevel,
+  isAboutOwnSystem,
   readCurrentGoals,
   readFeatureVariable,
-  readOwnService,
   readTeam,
   readTuning,
 } from "../../../platform/cluster/index.ts";
@@ -61,7 +61,7 @@ export function readVariableTrack(run: Run, { variable: name, actionUs }: Focus)
       ({ value }, at, all) => value !== current.value && all.findIndex((one) => one.value === value) === at,
     );
   const names = new Set([
-    ...readSearchedVariables(run)[readOwnService(nodes) ? "subject" : "searched"],
+    ...readSearchedVariables(run)[isAboutOwnSystem(nodes) ? "subject" : "searched"],
     name,
   ]);
   return {

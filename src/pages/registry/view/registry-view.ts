@@ -303,7 +303,6 @@ function chosenOf(name: RecordedName, all: readonly RecordedName[], run: Run): C
 
 /** Names that match by their registry, holder or metadata alone come last. */
 function search(names: readonly RecordedName[], filter: string, run: Run): readonly RecordedName[] {
-  if (filter === "") return names;
   const words = filter.toLowerCase().split(/\s+/);
   const isNamed = ({ label }: RecordedName): boolean =>
     words.some((word) => label.toLowerCase().includes(word));
@@ -323,6 +322,17 @@ function isOfRuntime({ kind, key, label }: RecordedName): boolean {
   );
 }
 
+/** The names of a user's system, if the run has any. The platform's are then listed only when they are searched for. */
+function preferOwn(names: readonly RecordedName[], wanted: string, { world }: Run): readonly RecordedName[] {
+  const pids = new Set(
+    world.nodes.flatMap((node) => world.scenario.ownSystem?.listProcesses(node) ?? []).map(({ pid }) => pid),
+  );
+  const isOwn = ({ key, holdings }: RecordedName): boolean =>
+    (typeof key === "string" && key.startsWith("Elixir.")) || holdings.some(({ pid }) => pids.has(pid));
+  if (world.scenario.ownSystem === undefined || !names.some(isOwn)) return names;
+  return names.filter((name) => isOwn(name) || name.id === wanted || name.label === wanted);
+}
+
 export function createRegistryView(): LiveView<"ownership"> {
   return {
     name: "ownership",
@@ -330,7 +340,7 @@ export function createRegistryView(): LiveView<"ownership"> {
       const { world } = run;
       const names = recordedNames(run);
       const [wanted, filter] = [textParam(params, "name"), textParam(params, "filter").trim()];
-      const matching = search(names, filter, run).filter(
+      const matching = (filter === "" ? preferOwn(names, wanted, run) : search(names, filter, run)).filter(
         (name) => filter !== "" || name.id === wanted || name.label === wanted || !isOfRuntime(name),
       );
       const asked = matching.filter(({ id, label }) => id === wanted || label === wanted);
@@ -350,7 +360,7 @@ export function createRegistryView(): LiveView<"ownership"> {
         matchCount: matching.length,
         canShowMore: shown.length < matching.length && count < LANES.max,
         reachedLimit: run.owners.capture().length >= NAMES_MAX ? NAMES_MAX : null,
-        chosen: chosen === undefined ? null : chosenOf(chosen, names, run),
+        chosen: chosen === undefined ? null : chosenOf(chosen, preferOwn(names, chosen.id, run), run),
         backend: home === undefined ? null : backendOn(home, world),
         hasCut: nodes.some(({ index }) => unreachableFrom(index, world) > 0),
       });

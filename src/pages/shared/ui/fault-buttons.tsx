@@ -32,7 +32,7 @@ export const FaultButtons = memo(function FaultButtons({
   lead = offers.lead,
   slowMotion,
 }: FaultButtonsProps): ReactNode {
-  const { traffic, handwriting, kill, crash, isStarting } = offers;
+  const { own, traffic, handwriting, kill, crash, isStarting } = offers;
   const change = lead ?? traffic ?? handwriting;
   const toggles = [traffic, handwriting, lead ? crash : null].filter((one) => one !== null);
   const second = toggles.filter((one) => one !== change);
@@ -42,13 +42,14 @@ export const FaultButtons = memo(function FaultButtons({
   // Users look for a cure where they began the fault, so the menu has them all.
   const repairs = [
     ...offers.cures,
-    ...[traffic, handwriting, crash].flatMap((one) => (one?.isReverse ? one : [])),
+    ...[own, traffic, handwriting, crash].flatMap((one) => (one?.isReverse ? one : [])),
   ];
   const faults = [...second.filter(({ isReverse }) => !isReverse), ...offers.faults];
-  const primary = lead ?? cure ?? (crash.isReverse ? crash : (change ?? crash));
+  const reverse = [own, crash, own && traffic].find((one) => one?.isReverse);
+  const primary = lead ?? cure ?? reverse ?? own ?? change ?? crash;
   return (
     <div className="cluster-buttons">
-      {Object.entries({ cure, change, kill, crash: lead ? undefined : crash }).map(
+      {Object.entries({ cure, own, change, kill, crash: lead ? undefined : crash }).map(
         ([place, offer]) =>
           offer && <OfferButton key={place} isPrimary={offer === primary} {...{ offer, act, isStarting }} />,
       )}

@@ -8,14 +8,14 @@
  * Invariants: reading changes nothing in the run; each row keeps its newest `LIVES_MAX` lives and counts all of them.
  */
 
+import type { Family } from "../../../analysis/application/family.ts";
+import { isDynamicSupervisor } from "../../../analysis/application/process-contents.ts";
 import { isOwnExit } from "../../../analysis/crash/own-exit.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { EVENT_KIND, formatTerm, Pid, type Term } from "../../../engine/kernel/index.ts";
-import { serverModuleOf } from "../../../engine/otp/index.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
 import type { TreeRow } from "../../../engine/world/read-tree.ts";
-import type { Family } from "./family.ts";
 
 export interface Life {
   readonly pid: Pid;
@@ -90,7 +90,7 @@ export class Lives {
       const { process, path } = row;
       if (process === undefined) continue;
       if (family.parentOf(row) === undefined) this.#roots.set(process.pid.toString(), path);
-      if (findsByPid(row)) this.#ofMany.add(process.pid.toString());
+      if (isDynamicSupervisor(row)) this.#ofMany.add(process.pid.toString());
     }
   }
 
@@ -209,12 +209,6 @@ export class Lives {
     this.#numbered.set(key, number);
     return `${formatTerm(id, 40)} ${number}`;
   }
-}
-
-/** The server's module gives the kind, since the supervisor's view names the callback module of an Elixir project. */
-function findsByPid({ process, supervisor }: TreeRow): boolean {
-  if (process === undefined || supervisor === undefined) return false;
-  return supervisor.strategy === "simple_one_for_one" || serverModuleOf(process) !== "supervisor";
 }
 
 const SEARCHED = 4_000;

@@ -1,5 +1,6 @@
 /** What the Supervisors page draws beside the trees: unsupervised processes, backlogs, and one process's links and monitors. */
 
+import { backlogOf, partitionOf } from "../../../analysis/application/process-contents.ts";
 import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
 import { isConsoleProcess, type Node, Pid, type Process } from "../../../engine/kernel/index.ts";
 import { isRuntimeProcess, processName } from "../../../engine/world/process-name.ts";
@@ -13,20 +14,11 @@ import type {
 } from "../../../host/assigns/supervision.ts";
 import { kindOf } from "../../../host/views/process-facts.ts";
 import { rowsByPid } from "./supervision-crash.ts";
-import { partitionOf } from "./supervision-program.ts";
 
 /** Dynamic children of one supervisor, or unsupervised processes of one node, that are listed. The rest are counted. */
 export const LISTED_MAX = 200;
-/** Fewer messages are a backlog only once the oldest has waited this long, so that ordinary traffic does not flicker. */
-const BACKLOG = { messages: 10, waitUs: SECOND_US / 4 } as const;
 const SHORT_TASK_US = 2 * SECOND_US;
 const RELATIONS_MAX = 40;
-
-export function backlogOf(process: Process | undefined, nowUs: number): number {
-  const mailbox = process?.mailbox;
-  if (mailbox === undefined || mailbox.length === 0) return 0;
-  return mailbox.length >= BACKLOG.messages || nowUs - mailbox.atUs(0) >= BACKLOG.waitUs ? mailbox.length : 0;
-}
 
 /** Whether a process is listed after `count` of its siblings. */
 export type IsListed = (process: Process | undefined, count: number) => boolean;

@@ -3,6 +3,8 @@
  * preview and history.
  */
 
+import { Family } from "../../../analysis/application/family.ts";
+import { backlogOf } from "../../../analysis/application/process-contents.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { labelNode, SECOND_US } from "../../../engine/base/index.ts";
 import type { Node, Process } from "../../../engine/kernel/index.ts";
@@ -17,20 +19,12 @@ import { lanesFor } from "../../../host/views/name-lanes.ts";
 import { namesOf } from "../../../host/views/names.ts";
 import { kindOf, restartsOf } from "../../../host/views/process-facts.ts";
 import { purposeOf } from "../../../host/views/process-purpose.ts";
-import { Family } from "./family.ts";
 import { readCrash } from "./supervision-crash.ts";
 import { createDelayedExits } from "./supervision-delayed.ts";
 import { readFailover } from "./supervision-failover.ts";
 import { focusOf } from "./supervision-focus.ts";
 import { formatChildId, Lives } from "./supervision-lives.ts";
-import {
-  backlogOf,
-  type IsListed,
-  LISTED_MAX,
-  listing,
-  looseRows,
-  relationsOf,
-} from "./supervision-loose.ts";
+import { type IsListed, LISTED_MAX, listing, looseRows, relationsOf } from "./supervision-loose.ts";
 import { createPreviews } from "./supervision-preview.ts";
 import { latestEntryUs, programFacts } from "./supervision-program.ts";
 
@@ -152,11 +146,16 @@ function readForest(run: Run, known: Known, selected: Process | undefined): Fore
     const branch = { node, family, rows: tree.rows, ids: idsOf(tree.rows, family, lives, isListed) };
     const top = nodeRow(branch, labelNode(node.index, run.world.scenario.outsideNode));
     const factsOf = programFacts(run, node);
+    const own = new Set(run.world.scenario.ownSystem?.listProcesses(node));
     order.push(node.name);
     rows[node.name] = top;
     for (const [row, id] of branch.ids) {
       order.push(id);
-      rows[id] = { ...rowOf(run, lives, branch, row), ...(row.process && factsOf(row.process)) };
+      rows[id] = {
+        ...rowOf(run, lives, branch, row),
+        ...(row.process && factsOf(row.process)),
+        ...(row.process && own.has(row.process) && { isOwn: true }),
+      };
     }
     const outside = looseRows({ node, tree, nodeRow: top, factsOf }, nowUs, isListed);
     unlisted[node.name] = outside.unlisted;

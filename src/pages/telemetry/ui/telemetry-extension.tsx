@@ -52,7 +52,7 @@ const TelemetryBoard = memo(function TelemetryBoard({
       {...{ board, params, setParams }}
       intro="The cluster's metrics, second by second."
       actions={offers && <FaultButtons {...{ offers, act }} />}
-      cards={<IncidentCards suggestion={offers && (offers.traffic ?? offers.crash).title} />}
+      cards={<IncidentCards suggestion={offers && (offers.own ?? offers.traffic ?? offers.crash).title} />}
       Details={DetailCards}
     />
   );

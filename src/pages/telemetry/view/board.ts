@@ -12,6 +12,7 @@ import { linesOf, renderRow, sampledMoments } from "../../../host/board/read-row
 import type { ViewExtension, ViewParams } from "../../../host/live-view.ts";
 import type { Moment, TelemetryDeclaration } from "../../../host/telemetry-rows.ts";
 import {
+  isAboutOwnSystem,
   ownTeamOf,
   readAccuracy,
   readOwnService,
@@ -140,6 +141,7 @@ function openingIds(run: Run, declared: readonly TelemetryDeclaration[]): readon
   const { world, notes } = run;
   const { charts = [], features = [] } = world.scenario;
   const [service, rows] = [readOwnService(world.nodes), declared.flatMap((one) => one.rows)];
+  const isOwn = isAboutOwnSystem(world.nodes);
   const metrics = charts.filter(({ id }) => !service?.metrics.includes(id));
   const own = (
     service
@@ -162,8 +164,8 @@ function openingIds(run: Run, declared: readonly TelemetryDeclaration[]): readon
   ];
   return [
     ...own,
-    ...[teamRow(run).id, "agents", "commits"].slice(0, Math.max(0, 3 - own.length)),
+    ...[...(isOwn ? [] : [teamRow(run).id]), "agents", "commits"].slice(0, Math.max(0, 3 - own.length)),
     ...(actions.some(({ spec }) => spec?.retunes === "training") ? ["accuracy"] : []),
-    ...(variables.length > 0 || service ? variables : ["learning_rate"]).map(variableRowId),
+    ...(variables.length > 0 || isOwn ? variables : ["learning_rate"]).map(variableRowId),
   ];
 }

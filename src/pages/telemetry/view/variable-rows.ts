@@ -8,8 +8,8 @@ import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Happening, Row } from "../../../host/assigns/board.ts";
 import type { Moment, RowHeading } from "../../../host/telemetry-rows.ts";
 import {
+  isAboutOwnSystem,
   listTeamVariables,
-  readOwnService,
   readSource,
   readTeam,
   type TelemetrySample,
@@ -107,7 +107,7 @@ export function decisionsOf(
   const sources = all.filter(({ id }) => shownIds.includes(id)).map(sourceOf);
   const isRelated = (one: VariableRowSpec): boolean =>
     needsVote(one.variable.spec) &&
-    ((sources.length === 0 && !readOwnService(run.world.nodes)) || sources.includes(sourceOf(one)));
+    ((sources.length === 0 && !isAboutOwnSystem(run.world.nodes)) || sources.includes(sourceOf(one)));
   return all
     .filter((one) => shownIds.includes(one.id) || isRelated(one))
     .flatMap(({ variable, title }) => {

@@ -111,7 +111,7 @@ export interface PlatformFeature<P = Parameters> extends FeatureSummary {
 
   /** Present if a user's own agents replace the learning ones. It throws if the parameters give an impossible team. */
   readonly ownTeam?: OwnTeamIn;
-  /** Beside such a team: whether the user's code also has services, which the Registry page lists. */
+  /** Whether a user's code has services, which the Registry page lists. */
   readonly hasServices?: boolean;
   /** The same feature without its team, and with an objective for the variables that the team changes. */
   readonly withBuiltInTuner?: () => PlatformFeature;

@@ -29,16 +29,28 @@ export function isTraining(where: Pick<Context, "code"> | undefined): boolean {
   return where === undefined || TRAINING_OFF.valuesIn(where).length === 0;
 }
 
-export function needsTraining(run: {
+interface TrainingUse {
   readonly features: readonly PlatformFeature[];
   readonly parameters: PlatformParameters;
   readonly variables: readonly FeatureVariable[];
   readonly interests: readonly DeclaredInterests[];
   /** Whether a feature adds callbacks to the agents, which follow their tasks. */
   readonly hasRole: boolean;
-}): boolean {
-  const { features, parameters, variables, interests, hasRole } = run;
-  if (hasRole || !features.some(({ service }) => service)) return true;
+}
+
+export function needsTraining(run: TrainingUse): boolean {
+  return !run.features.some(({ service }) => service) || usesModel(run);
+}
+
+export const OWN_SYSTEM = defineHook<true>("own_system");
+
+/** Whether a run is about a user's service or application. Its pages then leave out the agents' own model, even if they train it. */
+export function isAboutOwnSystem([node]: readonly Pick<Context, "code">[]): boolean {
+  return node !== undefined && OWN_SYSTEM.valuesIn(node).length > 0;
+}
+
+export function usesModel({ features, parameters, variables, interests, hasRole }: TrainingUse): boolean {
+  if (hasRole) return true;
   const helpers = features.flatMap(({ needs = [] }) => needs.map(({ id }) => id));
   const goals: readonly LiveMetric[] = [
     ...variables.flatMap(({ definition: { objective, constraints = [], load } }) => [

@@ -91,6 +91,7 @@ function wantedRows(
   const own = isSelected && focus?.row === subject ? focus : null;
   // On a page, a crash elsewhere is folded once the user has turned to another process.
   const told = isCompact || !isSelected || crash?.exited.some(({ id }) => id === subject) ? crash : undefined;
+  const isOwnSubject = rows[subject ?? ""]?.isOwn;
   const poolsWithDead = new Set(
     entries.flatMap(({ parent, state }) =>
       state === undefined && rows[parent ?? ""]?.isDynamic ? parent : [],
@@ -101,7 +102,9 @@ function wantedRows(
     topDown(entries.filter(({ isNew, isIncidental }) => isNew && !isIncidental && !crash?.isLatest)).map(
       ({ id }) => id,
     ),
-    where(({ kind }) => kind === "agent" && (isCompact || !isSelected)).slice(0, 4),
+    isOwnSubject
+      ? topDown(entries.filter(({ isOwn, isPartition }) => isOwn && !isPartition)).map(({ id }) => id)
+      : where(({ kind }) => kind === "agent" && (isCompact || !isSelected)).slice(0, 4),
     where(({ backlog }) => backlog),
     where(({ parent }) => isSelected && parent === subject),
     Object.keys(own?.exit?.marks ?? {}),

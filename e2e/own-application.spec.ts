@@ -1,0 +1,106 @@
+/** A user's Elixir application stays in front: on the Overview, in the fault buttons and on the other pages. */
+
+import { readFileSync } from "node:fs";
+import { expect, type Locator, type Page } from "playwright/test";
+import { openCodeEditor } from "./frame.ts";
+import { expectWholeLabels } from "./labels.ts";
+import { goTo, inPage, waitForRun, withoutTypeChecker } from "./page.ts";
+import { test } from "./test.ts";
+import { advance, openPaused, seek } from "./virtual-time.ts";
+
+const LAPTOP = { width: 1366, height: 650 };
+const SIZES = [{ width: 1920, height: 1080 }, { width: 390, height: 844 }, LAPTOP];
+
+test.use({ viewport: LAPTOP });
+
+async function runApplication(page: Page, text: string): Promise<void> {
+  await withoutTypeChecker(page);
+  await openPaused(page, "#/run/supervision-basics?v=7&t=0.1");
+  await openCodeEditor(page);
+  const editor = page.getByRole("complementary", { name: "Code editor" });
+  await editor
+    .locator("input[type=file]")
+    .setInputFiles({ name: "app.ex", mimeType: "text/plain", buffer: Buffer.from(text) });
+  await expect(page.getByRole("textbox", { name: "Code of app.ex" })).toBeVisible();
+  await page.getByRole("button", { name: "Run", exact: true }).click();
+  await waitForRun(page, (run) => run.scenario === "platform" && run.events > 0);
+  await editor.getByRole("button", { name: "Close the editor" }).click();
+}
+
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole("button", { name });
+
+async function checkLabels(page: Page, place: string): Promise<void> {
+  for (const size of SIZES) {
+    await page.setViewportSize(size);
+    await expectWholeLabels(page, place);
+  }
+}
+
+test("the Overview draws a job queue and marks what its fault has changed, also after a rewind and a reload", async ({
+  page,
+}) => {
+  await runApplication(page, readFileSync("examples/job-queue.ex", "utf8"));
+  await seek(page, 4);
+  const picture = page.getByRole("figure", { name: "Jobs on each node" });
+  const cards = page.getByRole("list", { name: "What happened" });
+  const mailers = picture.locator('[data-cell="Jobs.Mailer"][data-changed]');
+  await expect(picture.locator("[data-row]")).toContainText(["Jobs.Supervisor", "Jobs.Breaker", "Jobs.Pool"]);
+  await expect(page.locator(".cluster-buttons > button")).toHaveText([
+    ...["Mail provider down", /× traffic/, "Kill a Jobs.Worker", "Crash n1", /Other faults/],
+  ]);
+  await expect(page.getByRole("main")).not.toContainText(/digit|handwriting/i);
+  await checkLabels(page, "a job queue at rest");
+
+  await button(page, /^Mail provider down$/).click();
+  await advance(page, 2.5);
+  const expectFault = async (): Promise<void> => {
+    await expect(cards).toContainText(/Mail provider down.*Jobs\.Breaker went from :closed to :open/);
+    await expect(mailers.locator("text")).toHaveText([":down", ":down", ":down"]);
+    await expect(button(page, "End: mail provider down")).toHaveClass(/primary/);
+  };
+  await expectFault();
+  await checkLabels(page, "a job queue in its fault");
+  await seek(page, 3);
+  await expect(mailers).toHaveCount(0);
+  await seek(page, 6.5);
+  await expectFault();
+  await expect(page).toHaveURL(/t=6\.5/);
+  await page.reload();
+  await waitForRun(page, (run) => run.hashAtUs === 6_500_000);
+  await expectFault();
+
+  await button(page, /^Jobs\.Breaker on n2/).press("Enter");
+  await expect(page.getByRole("complementary", { name: "Inspector" })).toContainText("Jobs.Breaker");
+  await button(page, "Show the platform").press("Enter");
+  await expect(page.getByRole("figure", { name: "Nodes and agents" })).toBeVisible();
+  await button(page, "Back to Jobs").click();
+  await expect(picture).toBeVisible();
+
+  await expect(page.getByRole("navigation")).not.toContainText(/Roadmap|Agents/);
+  await goTo(page, "Supervisors");
+  await expect(page.getByRole("tree")).toContainText(/Jobs\.Mailer.*Jobs\.Breaker/);
+  await goTo(page, "Registry");
+  await expect(page.getByRole("main")).toContainText("Jobs.Breaker");
+  await expect(page.getByRole("main")).not.toContainText("agent_01");
+});
+
+test("a deep tree on many nodes shows its trouble, and unfolds the rest", async ({ page }) => {
+  const text = readFileSync("src/analysis/application/fixtures/gateway.ex", "utf8");
+  await runApplication(page, text.replace("use MABEAM.Simulation", "$&, nodes: 8"));
+  await seek(page, 3);
+  await button(page, /^Quota backend unreachable$/).click();
+  await advance(page, 1);
+  await inPage(page, 'session.act({ kind: "crash_node", target: "n7" })');
+  await advance(page, 1);
+  const picture = page.getByRole("figure", { name: "Acme on each node" });
+  await expect(picture.locator('[data-node="n7"]')).toContainText("crashed");
+  await expect(picture.locator('[data-node="n1"] [data-changed] text')).toContainText([":unreachable"]);
+  await checkLabels(page, "a deep tree");
+  const usage = picture.locator('[data-row="Acme.Gateway.Usage"]');
+  await expect(usage).toHaveCount(0);
+  await button(page, /more below Acme\.Gateway\.Reporting$/).click();
+  await expect(usage).toBeVisible();
+  await expect(picture.locator('[data-node="n8"]')).toHaveCount(0);
+  await button(page, /^Show the next of \d+ more nodes$/).click();
+  await expect(picture.locator('[data-node="n8"]')).toBeVisible();
+});

@@ -1,0 +1,34 @@
+/** What observers know of a user's own system on the platform. The scenario supplies the code, so that other runs do not load it. */
+
+import type { Node, Process } from "../../engine/kernel/index.ts";
+import type { World } from "../../engine/world/world.ts";
+import type { Offers } from "../cluster/offers.ts";
+import type { ClusterPictureData } from "../cluster/picture-data.ts";
+import type { Incident } from "../incident/incident.ts";
+import type { Run } from "../run/run.ts";
+import type { ApplicationPictureData, ApplicationStates } from "./states.ts";
+
+export interface OwnSystem {
+  /** Whether the run is about it, and not about the agents' model beside it. */
+  readonly isSubject: (nodes: readonly Node[]) => boolean;
+  /** Turns the platform's fault buttons on the user's system. */
+  readonly aimOffers: (run: Run, picture: ClusterPictureData, offers: Offers) => Offers;
+  /** Its living processes on a node. */
+  readonly listProcesses: (node: Node) => readonly Process[];
+  /** Present if it is an Elixir application. */
+  readonly application?: {
+    /** Its processes now, to be kept. */
+    readonly sample: (world: World) => ApplicationStates;
+    /** Adds the states that have changed since the incident's first action. */
+    readonly addStates: (run: Run, incident: Incident) => Incident;
+    /** Undefined until it has started. */
+    readonly readPicture: (run: Run) => ApplicationPictureData | undefined;
+  };
+}
+
+declare module "../../engine/world/scenario.ts" {
+  interface Scenario {
+    /** Present if the platform runs a user's service or application. */
+    readonly ownSystem?: OwnSystem;
+  }
+}

@@ -1,0 +1,33 @@
+/** Tells the processes of a user's application from those of the platform and the runtime beside them. */
+
+import type { Node, Process } from "../../engine/kernel/index.ts";
+import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
+import { isRuntimeProcess } from "../../engine/world/process-name.ts";
+import { readTree } from "../../engine/world/read-tree.ts";
+
+/** The platform's tree, and the processes that start the application and stand for its clients. */
+const HOST_NAMES: ReadonlySet<string | undefined> = new Set(["root", "application_init", "workload"]);
+
+/** For a process that has no supervisor. Any other belongs where its root does. */
+export function isOfApplication(process: Process): boolean {
+  if (HOST_NAMES.has(process.name) || isRuntimeProcess(process)) return false;
+  return (
+    isSupervisor(process) ||
+    process.entry.module === "elixir" ||
+    String(callbackStateOf(process)?.module).startsWith("Elixir.")
+  );
+}
+
+/** Those of its trees, and those that have a name but no supervisor. */
+export function listApplicationProcesses(node: Node): readonly Process[] {
+  const { rows, slots } = readTree(node);
+  let isOwnTree = false;
+  const supervised = rows.flatMap(({ depth, process }) => {
+    if (depth === 1) isOwnTree = process !== undefined && isOfApplication(process);
+    return (isOwnTree && process) || [];
+  });
+  const loose = node.slots.flatMap((process) =>
+    process?.name !== undefined && !slots[process.pid.slot] && isOfApplication(process) ? process : [],
+  );
+  return [...supervised, ...loose];
+}
