@@ -322,15 +322,19 @@ function isOfRuntime({ kind, key, label }: RecordedName): boolean {
   );
 }
 
+const isAlias = (key: unknown): boolean => typeof key === "string" && key.startsWith("Elixir.");
+
 /** The names of a user's system, if the run has any. The platform's are then listed only when they are searched for. */
 function preferOwn(names: readonly RecordedName[], wanted: string, { world }: Run): readonly RecordedName[] {
   const pids = new Set(
     world.nodes.flatMap((node) => world.scenario.ownSystem?.listProcesses(node) ?? []).map(({ pid }) => pid),
   );
   const isOwn = ({ key, holdings }: RecordedName): boolean =>
-    (typeof key === "string" && key.startsWith("Elixir.")) || holdings.some(({ pid }) => pids.has(pid));
+    isAlias(key) || holdings.some(({ pid }) => pids.has(pid));
   if (world.scenario.ownSystem === undefined || !names.some(isOwn)) return names;
-  return names.filter((name) => isOwn(name) || name.id === wanted || name.label === wanted);
+  return names
+    .filter((name) => isOwn(name) || name.id === wanted || name.label === wanted)
+    .sort((a, b) => Number(isAlias(b.key)) - Number(isAlias(a.key)));
 }
 
 export function createRegistryView(): LiveView<"ownership"> {

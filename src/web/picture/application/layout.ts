@@ -49,7 +49,7 @@ export const LABEL_PADDING = 22;
 const HEAD_HEIGHT = 44;
 const GAP = 8;
 const ROW_HEIGHT = {
-  beside: { min: 24, max: 60 },
+  beside: { min: 24, max: 84 },
   stacked: { min: 46, max: 60 },
 } as const;
 const COLUMN_WIDTH = { min: 92, easy: 150, max: 300 } as const;

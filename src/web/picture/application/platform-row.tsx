@@ -20,7 +20,7 @@ interface PlatformRowProps {
   readonly onPlatform?: (() => void) | undefined;
 }
 
-const PARTS = "agents, Raft, telemetry";
+const PARTS = ["agents, Raft, telemetry", "agents, Raft"];
 const AGENT_RADIUS = { min: 5, max: 13 } as const;
 
 export function PlatformRow({ cluster, marks, layout, onPlatform }: PlatformRowProps): ReactNode {
@@ -28,7 +28,7 @@ export function PlatformRow({ cluster, marks, layout, onPlatform }: PlatformRowP
   const { top, height } = platform;
   const [x, y] = [onPlatform ? 28 : 12, isStacked ? 14 : height / 2];
   const partsX = x + measureText("Platform", true) + 10;
-  const hasRoom = isStacked || partsX + measureText(PARTS) < (columns[0]?.x ?? 0);
+  const parts = PARTS.find((text) => isStacked || partsX + measureText(text) < (columns[0]?.x ?? 0));
   const row = (
     <>
       <Box at={{ x: 1, y: top }} width={width - 2} height={height} radius={10} tone="quiet">
@@ -36,9 +36,9 @@ export function PlatformRow({ cluster, marks, layout, onPlatform }: PlatformRowP
         <Label at={{ x, y }} anchor="start" isBold>
           Platform
         </Label>
-        {hasRoom && (
+        {parts && (
           <Label at={{ x: partsX, y }} anchor="start" tone="neutral">
-            {PARTS}
+            {parts}
           </Label>
         )}
       </Box>

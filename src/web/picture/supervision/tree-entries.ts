@@ -84,10 +84,13 @@ export function entriesOf(
   const isTree = ({ kind, parent }: Entry): boolean => kind === "supervisor" && parent === node;
   const isHidden = ({ id, isIncidental, isPartition }: Entry): boolean =>
     Boolean(isCompact && (isIncidental || isPartition)) && id !== subject;
+  // Beside a user's tree, a nameless process that has ended was a client's request or a fault function.
+  const isHelper = ({ parent, label }: Entry): boolean =>
+    rows[subject ?? ""]?.isOwn === true && parent === node && label.startsWith("#PID");
   const all: Entry[] = [
     ...gone.filter(isTree),
     ...[...order, ...loose].flatMap((id) => rows[id] ?? []),
-    ...gone.filter((entry) => !isTree(entry)),
+    ...gone.filter((entry) => !isTree(entry) && !isHelper(entry)),
   ].filter((entry) => entry.id.startsWith(`${node}/`) && !isHidden(entry));
   const workers = new Map(
     all.flatMap(({ id, pid, kind, isIncidental }) =>

@@ -81,6 +81,12 @@ function listTroubled({ crash }: SupervisionAssigns, entries: readonly Entry[]):
     .map(({ id }) => id);
 }
 
+/** The children of a user's root supervisor. Beside one of them, all are drawn even if the tree then has to be scrolled. */
+function listOwnChildren({ rows }: SupervisionAssigns, entries: readonly Entry[], subject = ""): string[] {
+  const children = entries.filter(({ isOwn, depth }) => isOwn && depth === 2);
+  return rows[subject]?.isOwn ? children.slice(0, WANTED_MAX).map(({ id }) => id) : [];
+}
+
 /** The rows that matter now, the most important first. */
 function wantedRows(
   { crash, focus, rows }: SupervisionAssigns,
@@ -281,6 +287,7 @@ export function foldTree(assigns: SupervisionAssigns, options: FoldOptions): rea
   };
   for (const id of [subject, route?.row, route?.restarter ?? undefined]) draw(id, true);
   for (const id of listTroubled(assigns, entries)) draw(id, true);
+  for (const id of listOwnChildren(assigns, entries, subject)) draw(id, true);
   for (const id of wantedRows(assigns, entries, options)) draw(id, false);
   const isFilled = isCompact || isSmall || subject === undefined;
   for (const { id } of isFilled ? topDown(ofProgram).slice(0, rowsMax) : listContext(ofProgram, drawn))

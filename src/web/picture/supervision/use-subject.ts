@@ -32,7 +32,7 @@ function suggestedOn({ order, loose = [], rows }: SupervisionAssigns, node: stri
     return isWorker(row) && row.restart === "permanent" && strategy === "one_for_one" && depth > 1;
   };
   const service = own.some(({ kind }) => kind === "agent") ? own.find(isInPlainBranch) : undefined;
-  const ofUser = own.findLast((row) => row.isOwn && isWorker(row) && !rows[row.parent ?? ""]?.isDynamic);
+  const ofUser = own.find((row) => row.isOwn && isWorker(row) && !rows[row.parent ?? ""]?.isDynamic);
   return (ofUser ?? own.find(({ isOwn }) => isOwn) ?? service ?? own.find(isWorker) ?? own[0] ?? running[0])
     ?.id;
 }
