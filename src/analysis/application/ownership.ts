@@ -4,9 +4,15 @@ import type { Node, Process } from "../../engine/kernel/index.ts";
 import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
 import { isRuntimeProcess } from "../../engine/world/process-name.ts";
 import { readTree } from "../../engine/world/read-tree.ts";
+import { isExtraNode } from "../../platform/cluster/index.ts";
 
 /** The platform's tree, and the processes that start the application and stand for its clients. */
 const HOST_NAMES: ReadonlySet<string | undefined> = new Set(["root", "application_init", "workload"]);
+
+/** False for the clients' node, and any other that a feature adds. */
+export function runsApplication({ code, index }: Node): boolean {
+  return !isExtraNode({ code, node: index });
+}
 
 /** For a process that has no supervisor. Any other belongs where its root does. */
 export function isOfApplication(process: Process): boolean {
@@ -20,6 +26,7 @@ export function isOfApplication(process: Process): boolean {
 
 /** Those of its trees, and those that have a name but no supervisor. */
 export function listApplicationProcesses(node: Node): readonly Process[] {
+  if (!runsApplication(node)) return [];
   const { rows, slots } = readTree(node);
   let isOwnTree = false;
   const supervised = rows.flatMap(({ depth, process }) => {

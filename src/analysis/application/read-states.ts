@@ -8,7 +8,7 @@ import { readTree, type Tree, type TreeRow } from "../../engine/world/read-tree.
 import type { StateField, StateReader } from "../../engine/world/state-field.ts";
 import type { World } from "../../engine/world/world.ts";
 import { Family } from "./family.ts";
-import { isOfApplication } from "./ownership.ts";
+import { isOfApplication, runsApplication } from "./ownership.ts";
 import {
   backlogOf,
   createContentsReader,
@@ -36,7 +36,7 @@ const NO_PROCESS = { pid: null, target: null, status: "running", startedUs: 0, i
 
 export function readStates({ nodes, nowUs }: World, reader: StateReader): ApplicationStates {
   return nodes.map((node) => {
-    if (!node.up) return null;
+    if (!node.up || !runsApplication(node)) return null;
     const tree = readTree(node);
     const readContents = createContentsReader(node, TABLE_ROWS_MAX);
     const source = { node, nowUs, reader, family: new Family(tree), readContents };

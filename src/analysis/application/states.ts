@@ -38,7 +38,7 @@ export interface NodeStates {
   readonly processes: readonly ProcessState[];
 }
 
-/** By node. It is null for a node that is down. */
+/** By node. It is null for a node that is down, and for the clients' node. */
 export type ApplicationStates = readonly (NodeStates | null)[];
 
 /** The ids of the fields that are no part of a process's own state. */

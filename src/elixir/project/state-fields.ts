@@ -1,4 +1,4 @@
-/** Reduces any Elixir value to a few fields: atoms, short strings, numbers and the sizes of collections. Pids, references and functions are left out. */
+/** Reduces any Elixir value to a few fields: atoms, short strings, numbers and the sizes of collections. Pids, references, functions and times are left out. */
 
 import { isTagged, type Node, type Term } from "../../engine/kernel/index.ts";
 import type { StateField, StateReader } from "../../engine/world/state-field.ts";
@@ -27,6 +27,8 @@ const DEPTH_MAX = 3;
 /** A longer tuple or keyword list is a collection. */
 const PARTS_MAX = 8;
 const SHORT_TEXT = /^[^\p{Cc}]{1,24}$/u;
+/** A larger number is a reading of a clock, or an id. */
+const TIME_MIN = 1e9;
 const TIMES = /^Elixir\.(Date|Time|DateTime|NaiveDateTime)$/;
 
 type Place = Pick<StateField, "id" | "name">;
@@ -64,7 +66,8 @@ function listParts(term: Term): readonly Part[] | undefined {
 
 function collect(term: Term, place: Place, depth: number): readonly StateField[] {
   if (isAtom(term)) return [{ ...place, kind: "atom", value: writeAtom(term) }];
-  if (typeof term === "number") return [{ ...place, kind: "number", value: term }];
+  if (typeof term === "number")
+    return Math.abs(term) < TIME_MIN ? [{ ...place, kind: "number", value: term }] : [];
   if (isFloat(term)) {
     const { size, isNegative } = term as WholeFloat;
     return [{ ...place, kind: "number", value: isNegative ? -size : size }];

@@ -12,7 +12,7 @@ import { Control } from "../control.tsx";
 import { Box, type Fill, Label } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
 import type { Column, Layout, PlacedRow } from "./layout.ts";
-import { chooseText, listCellTexts, measureText } from "./wording.ts";
+import { chooseText, fitText, listCellTexts, measureText } from "./wording.ts";
 
 export interface ColumnProps {
   readonly cluster: ClusterPictureData;
@@ -161,8 +161,10 @@ function Cell({ cell, row, layout, column, trialTone, isSelected }: CellProps): 
   const [first] = cell.fields;
   const count = first?.id === FIELD.members && cell.status === "running" ? Number(first.value) : undefined;
   const countTone = isBold ? tone : trialTone;
-  const text =
-    count === undefined ? chooseText(listCellTexts(cell), width - 2 * padding + 2, isBold) : `${count}`;
+  const { text, size } =
+    count === undefined
+      ? fitText(listCellTexts(cell), width - 2 * padding + 2, isBold)
+      : { text: `${count}`, size: 13 };
   const room = width - 2 * padding - measureText(text, true) - 4;
   const saysRestart = count !== undefined && cell.isRestarted && measureText("restarted", true) <= room;
   return (
@@ -177,6 +179,7 @@ function Cell({ cell, row, layout, column, trialTone, isSelected }: CellProps): 
           at={{ x: padding, y: height / 2 }}
           anchor="start"
           tone={isBold ? tone : "neutral"}
+          size={size}
           isBold={isBold}
         >
           {saysRestart ? "restarted" : text}

@@ -31,6 +31,16 @@ export function chooseText(choices: readonly string[], width: number, isBold = f
   return `${characters.join("")}…`;
 }
 
+/** As `chooseText`, but it takes smaller type before it cuts. */
+export function fitText(
+  choices: readonly string[],
+  width: number,
+  isBold: boolean,
+): { text: string; size: number } {
+  const size = choices.some((text) => measureText(text, isBold) <= width) ? 13 : 11;
+  return { text: chooseText(choices, (width * 13) / size, isBold), size };
+}
+
 /** A name, and the same without more and more of its leading namespaces. */
 export function listShortNames(name: string): readonly string[] {
   const [, rest] = /^[A-Z]\w*\.([A-Z].*)$/.exec(name) ?? [];
