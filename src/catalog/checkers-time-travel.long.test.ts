@@ -23,7 +23,8 @@ const IN_COMBINATION = [
 ];
 
 const RUNS = [
-  ...SCENARIOS.map(({ id }) => [id, id, ""]),
+  // The day is `platform` with a script of over a minute, which each storm would have to outlast.
+  ...SCENARIOS.filter(({ id }) => id !== "tuning-day").map(({ id }) => [id, id, ""]),
   ...IN_COMBINATION.map(({ scenario, added }) => [`${scenario} with ${added}`, scenario, added]),
 ];
 
