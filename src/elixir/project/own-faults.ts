@@ -10,7 +10,7 @@
  * | A node or its application starts while the fault lasts. | The function is called there within {@value RECHECK_US}. |
  * | The function does not return. | It runs until the cure, which kills its process first. |
  * | The function raises or exits. | The error is logged. If it fails on all nodes, the action is refused. Unless another fault came first, it also breaks `application_runs`. |
- * | Your other code calls `fault_NAME/0`, and there is no cure. | It is an ordinary function. |
+ * | Your other code calls `fault_NAME/0`. | It is an ordinary function, and so is its cure. |
  *
  * `healthy_for?` is false while the fault lasts.
  *
@@ -34,7 +34,7 @@ const NOWHERE = "the application is not running on any node";
 
 export interface OwnFaults {
   readonly actions: readonly ActionSpec[];
-  /** Sentences about cures that have no fault, each with its place. */
+  /** Sentences about cures that are never called, each with its place. */
   readonly notes: readonly string[];
 }
 
@@ -43,41 +43,55 @@ export function findOwnFaults(project: CompiledProject, simulation: string): Own
     ({ name, arity, kind }) => kind === "def" && arity === 0 && OWN_FUNCTION.test(name),
   );
   if (functions.length === 0) return { actions: [], notes: [] };
-  const called = listCalledNames(project);
+  const called = listCalledNames(project, functions);
   const has = (name: string): boolean => functions.some((one) => one.name === name);
-  const named = (prefix: string): (readonly [string, Definition])[] =>
-    functions.flatMap((one) => (one.name.startsWith(prefix) ? [[one.name.slice(prefix.length), one]] : []));
+  const listUncalled = (prefix: string): (readonly [string, Definition])[] =>
+    functions
+      .filter(({ name }) => name.startsWith(prefix) && !called.has(name))
+      .map((one) => [one.name.slice(prefix.length), one]);
+  const names = listUncalled("fault_").map(([name]) => name);
   // A plan may write a plural as a singular, so `drop` has to be tried before `drops`.
-  const names = named("fault_")
-    .map(([name]) => name)
-    .filter((name) => has(`cure_${name}`) || !called.has(`fault_${name}`));
   const ordered = names.toSorted((a, b) => Number(has(`fault_${b}s`)) - Number(has(`fault_${a}s`)));
   return {
     actions: ordered.flatMap((name) =>
       has(`cure_${name}`) ? lastingFault(simulation, name) : momentaryFault(simulation, name),
     ),
-    notes: named("cure_")
-      .filter(([name]) => !has(`fault_${name}`) && !called.has(`cure_${name}`))
-      .map(
-        ([name, { line }]) =>
-          `${project.files.get(simulation)}:${line}: cure_${name}/0 is never called, because there is no fault_${name}/0`,
-      ),
+    notes: listUncalled("cure_")
+      .filter(([name]) => !names.includes(name))
+      .map(([name, { line }]) => {
+        const reason = has(`fault_${name}`)
+          ? `your code calls fault_${name}/0, which makes that an ordinary function`
+          : `there is no fault_${name}/0`;
+        return `${project.files.get(simulation)}:${line}: cure_${name}/0 is never called, because ${reason}`;
+      }),
   };
 }
 
-/** The names that the user's functions call or capture, leaving out what faults and cures call. */
-function listCalledNames({ program, files }: CompiledProject): ReadonlySet<unknown> {
-  const bodies = [...files.keys()]
-    .flatMap((module) => [...(program.modules.get(module)?.functions.values() ?? [])])
-    .filter(({ name }) => !OWN_FUNCTION.test(name))
-    .flatMap(({ clauses = [] }) => clauses.flatMap(({ body }) => nodesIn(body)));
-  return new Set(
-    bodies.flatMap((ast): unknown[] => {
+/** The names that the user's functions call or capture. What a candidate calls counts only if the candidate is called too. */
+function listCalledNames(
+  { program, files }: CompiledProject,
+  candidates: readonly Definition[],
+): ReadonlySet<unknown> {
+  const called = new Set(
+    [...files.keys()]
+      .flatMap((module) => [...(program.modules.get(module)?.functions.values() ?? [])])
+      .filter((one) => !candidates.includes(one))
+      .flatMap(listCalls),
+  );
+  // The loop also visits the names that it adds.
+  for (const name of called)
+    for (const next of candidates.filter((one) => one.name === name).flatMap(listCalls)) called.add(next);
+  return called;
+}
+
+function listCalls({ clauses = [] }: Definition): readonly unknown[] {
+  return clauses
+    .flatMap(({ body }) => nodesIn(body))
+    .flatMap((ast): unknown[] => {
       if (ast.kind !== "call") return [];
       const [captured] = ast.target === "/" ? ast.args : [];
       return [ast.target, functionIn(ast), captured?.kind === "variable" && captured.name];
-    }),
-  );
+    });
 }
 
 const inWords = (name: string): string => name.replaceAll("_", " ").trim();

@@ -43,6 +43,19 @@ it("a node that starts during the fault gets it, and one that is down at the cur
   expect(output).toEqual(["n2 down", "n1 down", "n1 up"]);
 });
 
+it.each([
+  [["n1"], ["n1 down"]],
+  [
+    ["n1", "n2"],
+    ["n1 down", "n2 down"],
+  ],
+])("a lasting fault outlasts a restart of %j, until its cure", async (crashed, again) => {
+  const plan = ["at 1 s: fault db_down for 3 s", ...crashed.map((node) => `at 2 s: crash ${node} for 1 s`)];
+  const { output, spans } = await play(application(DB_DOWN), plan.join("\n"));
+  expect(output).toEqual(["n1 down", "n2 down", ...again, "n1 up", "n2 up"]);
+  expect(spans[0]).toEqual(["db down", 1, 4]);
+});
+
 it("a fault without a cure is over at once, and a cure without a fault is named with its line", async () => {
   const text = application("def fault_crash, do: Db.set(:hit)\n  def cure_flood, do: :ok");
   const { output, spans, run } = await play(text, "at 1 s: fault crash");
@@ -81,6 +94,23 @@ it("functions that the file uses for something else are no actions, and a built-
   const { actions = [], loadNotes } = await scenarioOfElixir({ fileName: "app.ex", text });
   expect(actions.map(({ kind }) => kind)).toEqual(["fault_registry", "cure_fault_registry"]);
   expect(loadNotes).toEqual([]);
+});
+
+it("a fault that the file injects by itself stays the file's own, with its cure", async () => {
+  const text = application(`${DB_DOWN}
+    def fault_rate, do: 0.1
+    def fault_total, do: 2 * fault_rate()
+    def fault_share, do: 0.5
+    defp fault_delay(ms), do: round(ms * fault_share())
+    def fault_leak, do: :ok
+    def cure_leak, do: :ok
+    def workload, do: (fault_db_down(); Process.sleep(fault_delay(100)); cure_db_down(); fault_total(); fault_leak())`);
+  const { run, output } = await play(text, "", 1);
+  expect(output).toEqual(["n1 down", "n2 down", "n1 up", "n2 up"]);
+  expect(run.world.scenario.actions).toBeUndefined();
+  expect(run.world.scenario.loadNotes).toEqual([
+    expect.stringMatching(/^team.ex:16: cure_leak\/0 is never called, because your code calls fault_leak/),
+  ]);
 });
 
 it("a campaign draws the fault, and cures it before it judges liveness", async () => {
