@@ -7,10 +7,12 @@ import { formatLatency } from "../analysis/figures/numbers.ts";
 import { findPeriods, notableSinceUs } from "../analysis/incident/harm.ts";
 import { explainHarm } from "../analysis/incident/measured-causes.ts";
 import { readIncident, readIncidents } from "../analysis/incident/read-incident.ts";
+import { resultCard } from "../analysis/incident/result-card.ts";
 import { actionText } from "../analysis/narration/action-descriptions.ts";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { Run } from "../analysis/run/run.ts";
 import { variableWords, withTitles } from "../analysis/tuning/variable-wording.ts";
+import { incidentLines } from "../cli/summary-brief.ts";
 import { inputFacts } from "../host/input-facts.ts";
 import { createView, loadView } from "../host/views/index.ts";
 import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
@@ -103,6 +105,28 @@ test.each([
     capacity: null,
   });
   expect(world.scenario.warnings(world.nodes)).toEqual([]);
+});
+
+test.each(["crash", "pause"])("clients that %s with their node are said to have counted nothing", (verb) => {
+  const run = new Run({
+    ...settingsOf(platformWith({}), { faults: `at 2 s: ${verb} n1 for 3 s` }),
+    isLean: false,
+  });
+  run.advance(4_000_000, Number.POSITIVE_INFINITY);
+  expect(readStatus(run.world)).toMatchObject({
+    word: "Down",
+    cause: expect.stringContaining("not counted"),
+  });
+  expect(resultCard(readIncident(run))).toMatchObject({
+    tone: "problem",
+    title: "Nothing has been served for 2.0 s.",
+  });
+  run.advance(9_000_000, Number.POSITIVE_INFINITY);
+  const told = incidentLines(run).join("\n");
+  expect(told).toContain(
+    "Nothing was served for 3.0 s. Your clients were down too, so failures were not counted.",
+  );
+  expect(told).not.toContain("No request failed");
 });
 
 test("metrics that overlap without saying so get a warning", () => {

@@ -43,7 +43,7 @@ import {
 import { type RunText, runText } from "./run-text.ts";
 import { offerSearch, writeSearchCommand } from "./search-offer.ts";
 import { runName } from "./settings.ts";
-import { briefLines, incidentLines } from "./summary-brief.ts";
+import { briefLines, detailLines, incidentLines } from "./summary-brief.ts";
 import { summaryLines, tableResultLines } from "./summary-text.ts";
 
 const USAGE = `usage: mabeam run SCENARIO [options]
@@ -224,7 +224,7 @@ function comparedLines(run: Run, comparison: UntunedComparison, { searchCommand 
 function summaryText(run: Run, summary: unknown, flags: ReadonlySet<string>): string[] {
   if (run.world.scenario.features === undefined) return summaryLines(summary);
   return flags.has("details")
-    ? [...incidentLines(run, Infinity), ...summaryLines(summary)]
+    ? [...incidentLines(run, Infinity), ...detailLines(run, summary)]
     : [...incidentLines(run), ...briefLines(run, summary, !flags.has("compare-untuned"))];
 }
 

@@ -1,4 +1,4 @@
-/** What `run --summary` prints for a run on the platform: its main results, on about one screen. */
+/** What `run --summary` prints for a run on the platform: its main results on about one screen, or all of them with `--details`. */
 
 import { formatNumber, formatSeconds, NBSP } from "../analysis/figures/numbers.ts";
 import { cardText } from "../analysis/incident/card.ts";
@@ -30,10 +30,18 @@ import {
   readSource,
   readStatus,
   readVariableValues,
+  summaryWithoutModel,
   type TeamSummary,
 } from "../platform/cluster/index.ts";
 import { teamLines } from "./summary-team.ts";
-import { compactLines, printable, tableResultLines, wrappedLines } from "./summary-text.ts";
+import {
+  compactLines,
+  printable,
+  summaryLines,
+  tableResultLines,
+  withReadableTimes,
+  wrappedLines,
+} from "./summary-text.ts";
 import { effectText, valuesText, valueText } from "./summary-tuning.ts";
 
 const PROPOSALS_SHOWN = 3;
@@ -48,20 +56,35 @@ type Proposal = Summary["proposals"][number];
 export function briefLines(run: Run, given: unknown, hasTotals = true): string[] {
   const { world } = run;
   const sections = featureSections(world.scenario.features ?? [], world.nodes, world);
-  const summary = withoutSections(given as object, sections);
+  const whole = withoutSections(given as object, sections);
+  const summary = summaryWithoutModel(whole, world.nodes);
+  const hasAllTrials = whole.trials?.[0]?.number === 1;
   const paragraphs = [
     [...healthLines(world, summary), ...(hasTotals ? totalLines(summary) : [])],
     ownTeamOf(world.nodes[0]) ? teamLines((given as { team: TeamSummary }).team) : [],
     featureLines(world, sections),
     summary.data === undefined ? [] : tableResultLines(given),
     variableLines(run, summary),
-    [...tuningLines(world, summary), ...limitLines(summary, given as WithServing), ...hintLines(world)],
+    [
+      ...tuningLines(world, summary, hasAllTrials),
+      ...limitLines(summary, given as WithServing),
+      ...hintLines(world),
+    ],
     ["--details prints the full summary, and --json gives it as data."],
   ];
   return paragraphs
     .flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines]))
     .slice(1)
     .map(printable);
+}
+
+/** The full summary. */
+export function detailLines({ world }: Run, given: unknown): string[] {
+  const { features = [] } = world.scenario;
+  const platform = withoutSections(given as object, featureSections(features, world.nodes, world));
+  const labels = features.flatMap(({ keyResults = [] }) => keyResults);
+  const shown = { ...(given as object), ...summaryWithoutModel(platform, world.nodes) };
+  return summaryLines(withReadableTimes(shown, labels));
 }
 
 /**
@@ -271,6 +294,7 @@ function notableProposals({ nodes }: World, proposals: readonly Proposal[]): Pro
 function tuningLines(
   world: World,
   { trials = [], proposals: all, rollbacks = [], interests = [], coordination }: Summary,
+  hasAllTrials: boolean,
 ): string[] {
   const proposals = all.filter(
     ({ by, variable }) => by === "user" || !isTrainingBesideService(world.nodes, variable),
@@ -278,10 +302,7 @@ function tuningLines(
   const shown = notableProposals(world, proposals);
   const titled = (line: string): string => withTitles(world.scenario, line);
   return [
-    ...listLines(
-      trials[0]?.number === 1 ? "trials" : "newest trials",
-      tally(trials.map(({ verdict }) => verdict)),
-    ),
+    ...listLines(hasAllTrials ? "trials" : "newest trials", tally(trials.map(({ verdict }) => verdict))),
     ...listLines("proposed changes", tally(proposals.map(({ outcome }) => outcome))),
     ...(shown.length < proposals.length ? ["  …"] : []),
     ...shown.flatMap((one) => [proposalLine(one), ...vetoLines(one, interests)]).map(titled),

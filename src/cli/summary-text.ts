@@ -52,6 +52,20 @@ export function compactLines(name: string, section: unknown, keys?: PlatformFeat
   ];
 }
 
+/** Converts the sections' metrics that have a factor among these `keyResults`, which are times in ns or µs, to ms. */
+export function withReadableTimes(summary: object, keys: NonNullable<PlatformFeature["keyResults"]>): Fields {
+  const convert = ([name, value]: [string, unknown]): [string, unknown] => {
+    const [, , scale = 1] = keys.filter((key) => typeof key !== "string").find(([id]) => id === name) ?? [];
+    return scale === 1 ? [name, value] : [`${name} (ms)`, scaled(value, scale)];
+  };
+  return Object.fromEntries(
+    Object.entries(summary).map(([name, section]) => [
+      name,
+      isRecord(section) ? Object.fromEntries(Object.entries(section).map(convert)) : section,
+    ]),
+  );
+}
+
 function scaled(value: unknown, factor: number): unknown {
   if (typeof value === "number") return value * factor;
   if (factor === 1 || !isRecord(value)) return value;

@@ -67,6 +67,11 @@ function ballotRow({ interest, reason, isVeto, ...agents }: BallotRow): Fields {
   return { interest, votes: [...counts, ...(isVeto ? ["veto"] : [])].join(", ") || "-", reason };
 }
 
+function interestRow(interest: InterestRow): InterestRow {
+  const { unit, scale } = readableUnit(interest.unit);
+  return { ...interest, unit, limit: interest.limit && interest.limit * scale };
+}
+
 function proposalRow(proposal: Fields & { readonly ballots?: readonly BallotRow[] }): Fields {
   return proposal.ballots ? { ...proposal, ballots: proposal.ballots.map(ballotRow) } : proposal;
 }
@@ -81,6 +86,7 @@ export function withTuningTables(summary: Fields): Fields {
   const entries = Object.entries(summary).map(([key, value]) => {
     if (key === "rollbacks") return [key, (value as RollbackRow[]).map(rollbackRow)];
     if (key === "proposals" && interests.length > 0) return [key, (value as Fields[]).map(proposalRow)];
+    if (key === "interests" && interests.length > 0) return [key, interests.map(interestRow)];
     if (key !== "trials") return [key, value];
     const trials = value as TrialRow[];
     const title =

@@ -4,8 +4,6 @@ import type { Node } from "../../../engine/kernel/index.ts";
 import type { RunResult } from "../../../engine/world/run-result.ts";
 import type { Scenario, SummaryInput } from "../../../engine/world/scenario.ts";
 import { goalResults, objectiveResults, requestResults } from "../readings/results.ts";
-import type { PlatformSummary } from "../readings/summary.ts";
-import { hidesModel, summaryWithoutModel } from "../readings/without-model.ts";
 import { memberNodes } from "./extra-nodes.ts";
 import type { PlatformFeature } from "./feature.ts";
 
@@ -51,10 +49,8 @@ export function composeReaders(
       const sections = featureSections(features, nodes, given).map(
         (section) => (inlinedSection && (section as ByFeature | undefined)?.[inlinedSection]) || section,
       );
-      const whole = base.summarize?.(memberNodes(nodes), given);
-      const own = hidesModel(nodes) ? summaryWithoutModel(whole as PlatformSummary, nodes) : whole;
       // The sections come first, and also win over a field of the platform that has the same name.
-      return Object.assign({}, ...sections, own, ...sections);
+      return Object.assign({}, ...sections, base.summarize?.(memberNodes(nodes), given), ...sections);
     },
     ...(trainedModel && {
       trainedModel: (nodes, given) => trainedModel(memberNodes(nodes), given),

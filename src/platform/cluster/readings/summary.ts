@@ -49,7 +49,7 @@ export interface PlatformSummary {
   readonly eventsEmitted: number;
   /** Events that they have stored. */
   readonly eventsStored: number;
-  /** Mean validation accuracy (R² for regression) of the running agents, and of their control models; null when none is running. Both are absent in a run about [your service](docs/your-service.md), as are the model's variables. */
+  /** Mean validation accuracy (R² for regression) of the running agents, and of their control models; null when none is running. */
   readonly accuracy: number | null;
   readonly baselineAccuracy: number | null;
   readonly variables: Readonly<Record<string, { readonly value: Term; readonly version: number }>>;

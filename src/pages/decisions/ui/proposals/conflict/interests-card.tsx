@@ -4,6 +4,7 @@ import { type FormEvent, type ReactNode, useState } from "react";
 import { metricDescription } from "../../../../../analysis/tuning/wording.ts";
 import { labelAgent } from "../../../../../engine/base/index.ts";
 import type { InterestRow } from "../../../../../platform/cluster/index.ts";
+import { readableUnit } from "../../../../../platform/tuning/model/index.ts";
 import type { PageProps } from "../../../../../web/page.ts";
 import { Card } from "../../../../../web/parts/page.tsx";
 import { Button } from "../../../../../web/widgets/button.tsx";
@@ -43,14 +44,25 @@ export function InterestsCard({ interests, act }: InterestsCardProps): ReactNode
   );
 }
 
+/** Removes the rounding error of a change of unit. */
+const withoutNoise = (value: number): number => Number(value.toPrecision(12));
+
+function describeLimit({ limit, direction, unit: recorded }: InterestRow): string {
+  if (limit === null) return "no limit";
+  const { unit, scale } = readableUnit(recorded);
+  const figure = `${withoutNoise(limit * scale)}${unit === "×" ? unit : ` ${unit}`}`.trim();
+  return `at ${direction === "maximize" ? "least" : "most"} ${figure}`;
+}
+
 function InterestForm({
-  interest: { id: interest, title, metric, description, unit, direction, limit, isPastLimit, agents },
+  interest: row,
   agent,
   act,
 }: Omit<InterestsCardProps, "interests"> & {
   readonly interest: InterestRow;
   readonly agent: string | undefined;
 }): ReactNode {
+  const { id: interest, title, metric, description, unit, direction, limit, isPastLimit, agents } = row;
   const [typed, setTyped] = useState("");
   const isValid = typed.trim() !== "" && Number.isFinite(Number(typed));
   const [asked, setAsked] = useState<{ readonly limit: number | null } | { readonly agent: string }>();
@@ -65,7 +77,8 @@ function InterestForm({
     setAsked({ limit: wanted });
     setTyped("");
   };
-  const setLimit = (): void => changeLimit(Number(typed));
+  // A limit is typed in the unit that it is shown in.
+  const setLimit = (): void => changeLimit(withoutNoise(Number(typed) / readableUnit(unit).scale));
   const move = (target: string): void => {
     act({ kind: "move_to_interest", target, interest });
     setAsked({ agent: target });
@@ -74,14 +87,10 @@ function InterestForm({
     event.preventDefault();
     if (isValid) setLimit();
   };
-  const bound =
-    limit === null
-      ? "no limit"
-      : `at ${direction === "maximize" ? "least" : "most"} ${limit}${unit === "×" ? unit : ` ${unit}`}`.trim();
   return (
     <form className="control-row interest-form" aria-label={title} onSubmit={submit}>
       <span>
-        <b>{title}</b>: {direction} the {metric} ({bound}), {counted(agents.length, "agent")}{" "}
+        <b>{title}</b>: {direction} the {metric} ({describeLimit(row)}), {counted(agents.length, "agent")}{" "}
         {isPastLimit ? <b>({direction === "maximize" ? "below" : "above"} its limit)</b> : null}
         <br />
         <small role="status">
