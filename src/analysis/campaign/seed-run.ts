@@ -6,6 +6,7 @@ import type { FirstViolation } from "../../engine/world/checks.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import { endOfInputUs, type InputRecord } from "../../engine/world/input.ts";
 import type { Parameters, Resources, Scenario } from "../../engine/world/scenario.ts";
+import { readMistakes, type WithMistakes } from "../run/mistakes.ts";
 import { retainRun } from "../run/retained-runs.ts";
 import { Run } from "../run/run.ts";
 import { Convergence, LOOK_EVERY_US, unansweredIn } from "./convergence.ts";
@@ -33,7 +34,7 @@ export interface SeedOptions {
   readonly meanGapUs: number;
 }
 
-export interface SeedOutcome {
+export interface SeedOutcome extends WithMistakes {
   readonly seed: number;
   readonly events: number;
   /** What the nemesis did. */
@@ -127,6 +128,7 @@ function finish(run: Run, options: SeedOptions): SeedOutcome {
     violation,
     idle: idleCheckersOf(run.checks.states()),
     ...(warning && { warning }),
+    ...readMistakes(world, violation !== undefined),
     hash: world.hash(),
   };
   const expectedFailures = [

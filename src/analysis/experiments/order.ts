@@ -9,6 +9,7 @@ import type { InputRecord } from "../../engine/world/input.ts";
 import type { RunResult } from "../../engine/world/run-result.ts";
 import type { Parameters, ParameterValue } from "../../engine/world/scenario.ts";
 import type { IdleChecker } from "../campaign/idle-checkers.ts";
+import type { WithMistakes } from "../run/mistakes.ts";
 import type { Figures } from "./metric-list.ts";
 
 /** Identifies a reproducible run, without a point in time. */
@@ -112,7 +113,7 @@ export interface FoundViolation {
   readonly isOfCampaign: boolean;
 }
 
-export interface TrialOutcome {
+export interface TrialOutcome extends WithMistakes {
   readonly kind: "trial";
   readonly seed: number;
   /** `untilUs` of the order, or earlier: a run stops where an invariant breaks. */

@@ -8,6 +8,7 @@ import { ok, type Result, SECOND_US } from "../../engine/base/index.ts";
 import { describeAction } from "../../engine/world/input.ts";
 import type { Resources, Scenario } from "../../engine/world/scenario.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
+import { readMistakes } from "../run/mistakes.ts";
 import { readResults } from "../run/results.ts";
 import { retainRun } from "../run/retained-runs.ts";
 import { Run, type RunOptions } from "../run/run.ts";
@@ -81,6 +82,7 @@ export function openTrial(
       ...(scenario.baselines?.(world.nodes)?.metric === "r2" && { isRegression: true }),
       results: readResults(world),
       ...notesOf(run),
+      ...readMistakes(world, run.stopped || hasLost),
       violation: foundOf(run.checks.firstViolation),
       missedInputs: missedInputsOf(run),
       lost: heldValues.lost(),
@@ -96,7 +98,8 @@ function describeInputs({ world }: Run, { inputs }: TrialOrder): readonly string
 }
 
 function notesOf({ world }: Run): Pick<TrialOutcome, "notes"> {
-  const notes = world.scenario.notes?.(world) ?? [];
+  const { scenario, nodes } = world;
+  const notes = [...(scenario.mistakes?.(nodes) ?? []), ...(scenario.notes?.(world) ?? [])];
   return notes.length === 0 ? {} : { notes };
 }
 

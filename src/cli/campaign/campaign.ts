@@ -2,6 +2,7 @@
 
 import { writeFileSync } from "node:fs";
 import { describeIdle, IdleCheckers } from "../../analysis/campaign/idle-checkers.ts";
+import { findCommonMistakes, type WithMistakes } from "../../analysis/run/mistakes.ts";
 import { providedScenario } from "../../catalog/load-scenario.ts";
 import { pluralize } from "../../engine/base/index.ts";
 import { natsUsage } from "../../host/node/nats-options.ts";
@@ -29,8 +30,8 @@ const USAGE = `usage: mabeam campaign [SCENARIO] [options]
                   scenario, every one that has a preset
   --minutes M     stop after M minutes of wall time
   --faults TIME   length of the phase with faults (default 8s)
-  --kinds A,B     draw only these faults: families (network, node, process, storage) or kinds, such as partition or
-                  crash_node (default: all; for an Elixir application: network,node,kill_process)
+  --kinds A,B     draw only these faults: families (network, node, process, storage, custom) or kinds, such as partition or
+                  crash_node (default: all; for an Elixir application: network,node,kill_process,custom)
   --healthy TIME  length of the healthy phase (default 4s); up to 12s more while an Elixir workload fails or waits
   --threads N     seeds run in parallel (default: one per CPU core)
 ${natsUsage(18)}
@@ -48,7 +49,8 @@ ${natsUsage(18)}
                   protocols }, and comparedNothing: [{ id, reason }] for invariants of yours that compared nothing
 
 Exit code 0 when no seed failed and each invariant of yours compared something (with --plant: when the bug's own
-checker found it; with --plant all: when 95 % of them and the canary were found), 1 otherwise.`;
+checker found it; with --plant all: when 95 % of them and the canary were found), 1 otherwise; 2 for a mistake in
+an Elixir simulation module that every seed has shown.`;
 
 /** Maximum number of failures reported in full, because shrinking one takes up to a hundred runs. */
 const REPORTS_MAX = 5;
@@ -77,6 +79,7 @@ async function campaign(plan: Plan): Promise<number> {
   let isFound = false;
   const expected = new Map<string, number>();
   const drawn: Drawn[] = [];
+  const judged: WithMistakes[] = [];
   const warned = new WarnedSeeds();
   const printFailure = createFailurePrinter(plan);
   const idleCheckers = new IdleCheckers();
@@ -84,12 +87,13 @@ async function campaign(plan: Plan): Promise<number> {
   await employ(plan, blocksOf(plan), (report, block) => {
     progress.clear();
     for (const seed of report.seeds) {
-      const { violation } = seed.outcome;
+      const { violation, mistakes } = seed.outcome;
       seeds++;
       if (seed.drawn !== undefined) drawn.push(seed.drawn);
       events += seed.outcome.events;
       if (isJson) process.stdout.write(`${JSON.stringify(lineOf(seed))}\n`);
       for (const id of seed.outcome.expectedFailures ?? []) expected.set(id, (expected.get(id) ?? 0) + 1);
+      if (mistakes !== undefined) judged.push({ mistakes });
       warned.add(seed.outcome);
       idleCheckers.add(seed.outcome.idle, violation !== undefined);
       if (violation === undefined) continue;
@@ -103,6 +107,8 @@ async function campaign(plan: Plan): Promise<number> {
     return !isFound;
   });
   progress.clear();
+  const common = findCommonMistakes(judged);
+  if (failures === 0 && common.length > 0) return fail(common.join("\n"));
   const perMinute = Math.round((seeds * 60_000) / (performance.now() - startedMs));
   const found = plant === undefined ? {} : { plant: plant.id, found: isFound };
   const idle = idleCheckers.always;

@@ -5,6 +5,7 @@ import { SWEEP_RUNS_MAX } from "../../analysis/experiments/sweep.ts";
 import { answerSweep } from "../../analysis/experiments/sweep-answer.ts";
 import { isComparable, marksOf } from "../../analysis/experiments/sweep-runs.ts";
 import { sweepCsv } from "../../analysis/experiments/sweep-table.ts";
+import { findCommonMistakes } from "../../analysis/run/mistakes.ts";
 import { runRefinedSweep } from "../../host/experiments.ts";
 import { natsUsage } from "../../host/node/nats-options.ts";
 import { PLAN_USAGE } from "../../host/node/run-options.ts";
@@ -36,7 +37,8 @@ ${natsUsage(20)}
 ${PLAN_USAGE.replace(/(?<=--seed N +)\S.*/, "the first seed (default 1)")}
 
 Exit code 0 when every run reached its end, whether or not a value meets the objectives; 1 when a run failed, violated
-an invariant or lost its fixed value, or when no run has a value for --result; 2 for a usage error, before any run.
+an invariant or lost its fixed value, or when no run has a value for --result; 2 for a usage error, before any run,
+or for a mistake in an Elixir simulation module that every run has shown.
 With --search, 1 only when no advice was found or a run with it went wrong, and 130 after Ctrl-C.`;
 
 export const measureCommand: CommandBody = {
@@ -55,6 +57,8 @@ export const measureCommand: CommandBody = {
       (plan, jobs) => runJobs({ ...plan, jobs }, where),
       resultId,
     );
+    const mistakes = findCommonMistakes(runs.map(({ outcome }) => outcome));
+    if (mistakes.length > 0) return fail(mistakes.join("\n"));
     const answer = answerSweep(sweep, runs, resultId);
     process.stdout.write(
       parsed.value.flags.has("json")

@@ -6,6 +6,7 @@ import { planSearch } from "../../analysis/experiments/search-plan.ts";
 import { readSearchSpace } from "../../analysis/experiments/search-space.ts";
 import { searchCsv } from "../../analysis/experiments/search-table.ts";
 import type { SearchAnswer, SearchPlan, SearchState } from "../../analysis/experiments/search-types.ts";
+import { findCommonMistakes } from "../../analysis/run/mistakes.ts";
 import { pluralize } from "../../engine/base/index.ts";
 import { createExperimentPool } from "../../host/experiment-pool.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";
@@ -56,6 +57,8 @@ export async function searchCommand(options: ParsedOptions): Promise<number> {
     if (!controller.signal.aborted) process.off("SIGINT", interrupt);
   });
   const answer = answerSearch(plan.value, state);
+  const mistakes = findCommonMistakes(state.runs.map(({ outcome }) => outcome));
+  if (answer.isComplete && mistakes.length > 0) return fail(mistakes.join("\n"));
   if (csvPath !== undefined) writeFileSync(csvPath, searchCsv(answer, state));
   const text = flags.has("json")
     ? `${JSON.stringify(searchJson(plan.value, state, answer))}\n`

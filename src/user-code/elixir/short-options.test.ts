@@ -1,8 +1,12 @@
-import { readFileSync } from "node:fs";
-import { describe, expect, it } from "vitest";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { readTrafficSeconds } from "../../analysis/cluster/traffic.ts";
 import { readIncidents } from "../../analysis/incident/read-incident.ts";
 import { resultCard } from "../../analysis/incident/result-card.ts";
+import { findCommonMistakes } from "../../analysis/run/mistakes.ts";
+import { runCommand } from "../../dev/testkit/released.ts";
 import { sumBy } from "../../engine/numeric/index.ts";
 import { readStatus } from "../../platform/cluster/index.ts";
 import { readOutcomeTotals } from "../../platform/cluster/slo/totals.ts";
@@ -26,11 +30,15 @@ const SPAN = [...RATE, "span: [:app, :call]"];
 const TUNE = 'tune: ["app.size": [initial: 2, max: 8]]';
 const stop = (ms: number): string => `:telemetry.execute([:app, :call, :stop], %{duration: ${ms}_000_000})`;
 
-async function play(text: string, plan = "") {
-  const { run, violation } = await playTeam(text, { plan, parameters: { agentsPerNode: 1 } });
+async function play(text: string, plan = "", parameters = {}) {
+  const { run, violation, output } = await playTeam(text, {
+    plan,
+    parameters: { agentsPerNode: 1, ...parameters },
+  });
   const { world } = run;
   return {
     run,
+    output,
     /** The clients' totals of all whole seconds until then. */
     totalsAt(seconds: number) {
       run.advance(seconds * 1e6 + 1, Number.POSITIVE_INFINITY);
@@ -79,9 +87,30 @@ describe("the short options", () => {
     });
   });
 
-  it("leave request/0 alone without per_second", async () => {
-    const { withParameters } = await load(service("def request, do: :ok", "id: :old"));
-    expect(withParameters?.({}).outsideNode).toBeUndefined();
+  it("change nothing in a file that has their names for its own functions, settings and metrics", async () => {
+    const functions = `def per_second, do: 20
+      def span, do: [:app, :span]
+      def tune, do: Application.get_env(:app, :tune)
+      def request, do: :telemetry.execute(span(), %{within_ms: 10 * tune()})
+      def workload, do: (Process.sleep(div(1000, per_second())); request(); workload())`;
+    const { run, totalsAt, mistakes } = await play(
+      service(
+        functions,
+        'settings: ["app.tune": [initial: 2, min: 1, max: 8]]',
+        `metrics: ["app.per_second": [kind: :counter, event: span()],
+          "app.span": [kind: :histogram, event: span(), measurement: :within_ms]]`,
+        'requests: [sent: "app.per_second", latency: "app.span", within_ms: 100]',
+        'variables: [[name: :tune, setting: "app.tune", objective: [metric: "app.span"]]]',
+      ),
+    );
+    // Each of the two nodes sends 20 a second, once it has started.
+    expect(totalsAt(3)).toMatchObject({ sent: expect.closeTo(118, -1), failed: 0, open: 0 });
+    expect([run.world.nodes.length, mistakes()]).toEqual([2, []]);
+    expect(run.world.scenario.features?.find(({ service }) => service)).toMatchObject({
+      variables: [{ name: "tune" }],
+      service: { metrics: ["app.per_second", "app.span"] },
+      objectiveIds: [],
+    });
   });
 
   it.each([
@@ -131,6 +160,26 @@ describe("the short options", () => {
     totalsAt(3);
     expect(mistakes()).toEqual(expected);
   });
+
+  it.each([
+    "run --until 3s",
+    "measure --until 3s --seeds 1 --threads 1",
+    "campaign --seeds 1 --threads 1 --faults 1s --healthy 2s",
+  ])("make `%s` fail for a setting that is never read", async (command) => {
+    const folder = mkdtempSync(join(tmpdir(), "mabeam-mistake-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, "app.ex"), service("def request, do: :ok", ...RATE, TUNE));
+    const words = [...command.split(" ").toSpliced(1, 0, "app.ex"), "--set", "agentsPerNode=1"];
+    const { exitCode, stdout, stderr } = await runCommand(folder, words);
+    expect(stdout + stderr).toContain("app.ex:7: tune: Application.get_env(:app, :size) has never been read");
+    expect(exitCode).toBe(2);
+  });
+
+  it("are not blamed for what only some runs show", () => {
+    const wrong = { mistakes: ["unread"] };
+    expect(findCommonMistakes([wrong, { mistakes: [] }])).toEqual([]);
+    expect(findCommonMistakes([null, {}, wrong])).toEqual(["unread"]);
+  });
 });
 
 describe("clients outside the cluster", () => {
@@ -168,6 +217,23 @@ describe("clients outside the cluster", () => {
     expect(totalsAt(4).failed).toBe(0);
     const { failed, open } = totalsAt(9);
     expect([Math.round(failed / 40), open < 3]).toEqual([3, true]);
+  });
+
+  it("follow the pods that Kubernetes removes and adds", async () => {
+    const text = service("def request, do: (IO.puts(node()); Process.sleep(50))", ...RATE);
+    const pods = { with: "kubernetes", nodes: 6, startupSeconds: 2, stabilizationSeconds: 0 };
+    const load = { taskEveryMs: 1_500, targetTasksPerSecond: 1.2, examplesPerTask: 16 };
+    const plan = "at 7 s: configure agents.task_interval_ms = 300";
+    const { totalsAt, output } = await play(text, plan, { ...pods, ...load });
+    const servingInSecond = (second: number): number => {
+      totalsAt(second - 1);
+      const from = output.length;
+      totalsAt(second);
+      return new Set(output.slice(from)).size;
+    };
+    expect([1, 7, 14].map(servingInSecond)).toEqual([6, 5, 6]);
+    // Only a request that is under way on the pod can be lost with it.
+    expect(totalsAt(14)).toMatchObject({ failed: expect.toBeOneOf([0, 1]), open: expect.closeTo(3, -1) });
   });
 
   const half = (failure: string, success = ":ok"): string =>

@@ -30,7 +30,10 @@ const spellEvent = (name: string): string => `[:${name.replaceAll(".", ", :")}]`
 export function findUnusedOptions(given: FeatureOptions, nodes: readonly Node[]): readonly string[] {
   const { withinMs = 0 } = (given.options["requests"] ?? {}) as { readonly withinMs?: number };
   if (nodes.every(({ nowUs }) => nowUs < GRACE_US + 1_000 * withinMs)) return [];
-  const uses = readObservations<readonly string[]>(nodes, USES, 0).flat();
+  const byNode = readObservations<readonly string[]>(nodes, USES, 0);
+  // A full list may have missed the very use that is looked for.
+  if (byNode.some(({ length }) => length >= USES_MAX)) return [];
+  const uses = byNode.flat();
   const list = (use: Use): readonly string[] =>
     uses.flatMap((one) => (one.startsWith(`${use} `) ? one.slice(use.length + 1) : []));
   const { perSecond, span, tuned } = given.derived;

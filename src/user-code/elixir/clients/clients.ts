@@ -16,7 +16,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { reportOutcomes } from "../../../platform/cluster/index.ts";
+import { ENDPOINTS, NODES_WITHOUT_TRAFFIC, reportOutcomes } from "../../../platform/cluster/index.ts";
 import { type Answer, CLIENTS, type ClientOptions, type Ready, TICK_US } from "./protocol.ts";
 
 /** A node that has missed three heartbeats gets no more requests. */
@@ -40,6 +40,8 @@ type Clients = {
   readonly nextId: number;
   /** Ascending by node. */
   readonly endpoints: readonly Endpoint[];
+  /** The nodes that an orchestrator such as Kubernetes lets have traffic. Null without one, and until it has named any. */
+  readonly listed: readonly number[] | null;
   /** Oldest first. */
   readonly open: readonly Request[];
   /** Failures that no node knows of, and that the objective has yet to be told. */
@@ -62,7 +64,12 @@ function scheduleArrival(ctx: Context, { factor, generation }: Clients, { perSec
 
 function send(ctx: Context, state: Clients): Clients {
   const { nextId: id } = state;
-  const ready = state.endpoints.filter(({ heardUs }) => ctx.now() - heardUs < SILENT_US);
+  const ready = state.endpoints.filter(
+    ({ gateway: { node }, heardUs }) =>
+      ctx.now() - heardUs < SILENT_US &&
+      (state.listed?.includes(node) ?? true) &&
+      !NODES_WITHOUT_TRAFFIC.valuesIn(ctx).includes(node),
+  );
   const gateway = ready[id % ready.length]?.gateway;
   countClientRequest(ctx, gateway?.node, ["sent", 1, false]);
   if (gateway === undefined) {
@@ -116,6 +123,10 @@ function handle(ctx: Context, message: Term, state: Clients, options: ClientOpti
   if (isTagged(message, "answer")) return takeAnswer(ctx, state, message as unknown as Answer, options);
   if (isTagged(message, "DOWN")) return disconnect(ctx, state, message[1]);
   if (message === "tick") return tick(ctx, state, options);
+  if (isTagged(message, ENDPOINTS)) {
+    const listed = message[1] as readonly number[];
+    return state.listed === null && listed.length === 0 ? state : { ...state, listed };
+  }
   if (isTagged(message, "arrival")) {
     if (message[1] !== state.generation) return state;
     scheduleArrival(ctx, state, options);
@@ -134,7 +145,15 @@ export function createClients(options: ClientOptions): Module {
     init(ctx) {
       ctx.sendAfter(TICK_US, ctx.self, "tick");
       ctx.sendAfter(START_MAX_US, ctx.self, "start");
-      return started({ generation: 0, factor: 1, nextId: 0, endpoints: [], open: [], unreported: 0 });
+      return started({
+        generation: 0,
+        factor: 1,
+        nextId: 0,
+        endpoints: [],
+        listed: null,
+        open: [],
+        unreported: 0,
+      });
     },
     handleInfo: (ctx, message, state) => noreply(handle(ctx, message, state, options)),
   });

@@ -13,6 +13,7 @@
  * | returns anything else, with a `span` | open until a span ends, in any process and on any node |
  *
  * Each end of the span ends one request, so emit it once for each. The clients are the last node, which a partition cuts off only if it names it.
+ * Under `kubernetes` they call only the pods that are ready.
  *
  * @format Elixir simulation module
  */

@@ -1,6 +1,7 @@
 /** Runs a file of Elixir agents, and reads what the pages and the summary would show. */
 
 import { Run } from "../../../analysis/run/run.ts";
+import { withFeaturesOf } from "../../../catalog/scenarios.ts";
 import { resourcesFor } from "../../../dev/testkit/sim/open-run.ts";
 import { OUTPUT_EVENT, outputTextOf } from "../../../elixir/index.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
@@ -27,7 +28,9 @@ export interface PlayedTeam {
 
 export async function playTeam(text: string, options: TeamOptions = {}): Promise<PlayedTeam> {
   const { plan = "", parameters = {}, seed = 1, fileName = "team.ex" } = options;
-  const scenario = await scenarioOfElixir({ fileName, text });
+  const composed = withFeaturesOf(await scenarioOfElixir({ fileName, text }), parameters);
+  if (!composed.ok) throw new Error(composed.error);
+  const scenario = composed.value;
   const inputs = scriptOf(plan, scenario.actions);
   const resolved = resolveParameters(scenario, parameters);
   if (!resolved.ok) throw new Error(resolved.error);
