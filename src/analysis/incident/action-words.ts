@@ -97,7 +97,8 @@ export function nameRows({ world }: Run, fault: TakenAction): Pick<TimelineBar, 
     };
   if (isCut(record))
     return {
-      title: lostNodes.length > 0 ? `${nodesText(lostNodes)} cut off` : record.label,
+      title:
+        lostNodes.length > 0 && record.links.length !== 1 ? `${nodesText(lostNodes)} cut off` : record.label,
       family: "Nodes and links",
     };
   if (effect === "kill" || effect === "hang") {

@@ -4,6 +4,7 @@
  */
 
 import { SECOND_US } from "../../engine/base/index.ts";
+import { eventsOfNames } from "../run/event-index.ts";
 import { findPeriods, findSettledUs } from "./harm.ts";
 import type { FollowedAction, History } from "./history.ts";
 
@@ -35,7 +36,7 @@ export function findEpisodes(history: History): readonly Episode[] {
       episodes[episodes.length - 1] = {
         members: [...last.members, member],
         fromUs: last.fromUs,
-        overUs: extendPastHarm(history, Math.max(last.overUs, member.overUs)),
+        overUs: findOverlapEndUs(history, last.fromUs, Math.max(last.overUs, member.overUs)),
         isOverlap: true,
       };
   }
@@ -97,12 +98,22 @@ function beginEpisode(history: History, member: Member, last: Episode | undefine
         notableUs !== undefined || clients.errorBudget || seconds.some(({ failed }) => failed > 0),
     );
   if (!isDuringHarm && !isBesideHarm) return alone;
-  const overUs = extendPastHarm(history, member.overUs);
+  const overUs = findOverlapEndUs(history, atUs, member.overUs);
   return { ...alone, fromUs: isDuringHarm ? before.fromUs : atUs, overUs, isOverlap: true };
 }
 
-/** A timeline lasts until the clients' figures show an unharmed second. */
-function extendPastHarm({ clients, run }: History, overUs: number): number {
+/** When the circuit breakers that opened in this period let calls through again, or 0. Other nodes may hide an open one from the clients. */
+export function findBreakerEndUs({ run }: History, fromUs: number, toUs: number): number {
+  let endUs = 0;
+  for (const { atUs, data } of eventsOfNames(run.domain, "circuit.opened"))
+    if (atUs >= fromUs && atUs <= Math.max(toUs, endUs)) endUs = Math.max(endUs, atUs + Number(data.openUs));
+  return endUs;
+}
+
+/** A timeline lasts while a circuit breaker is open, and until the clients' figures show an unharmed second. */
+function findOverlapEndUs(history: History, fromUs: number, membersOverUs: number): number {
+  const { clients, run } = history;
+  const overUs = Math.max(membersOverUs, findBreakerEndUs(history, fromUs, membersOverUs));
   if (clients === undefined || overUs === Infinity) return overUs;
   const atUs = Math.ceil(overUs / SECOND_US - 1) * SECOND_US;
   return findSettledUs(clients, { atUs, doneUs: overUs, affectsClients: true }, run.world.nowUs);

@@ -1,7 +1,12 @@
 /** What all incidents of a run are read from: its actions with their responses, and what its clients got in each second. */
 
 import { SECOND_US } from "../../engine/base/index.ts";
-import { breachText, readClientFigures, readCurrentGoals } from "../../platform/cluster/index.ts";
+import {
+  breachText,
+  listPartlyCutOff,
+  readClientFigures,
+  readCurrentGoals,
+} from "../../platform/cluster/index.ts";
 import { readTrafficSeconds } from "../cluster/traffic.ts";
 import { observedSpec } from "../run/action-role.ts";
 import { statusOf } from "../run/input-outcomes.ts";
@@ -119,7 +124,10 @@ export function findBreaches({ world }: Run): readonly string[] {
 }
 
 /** The faults that stand now, as clauses. */
-export function findRemaining({ actions, nodes }: History): readonly string[] {
+export function findRemaining({ run, actions, nodes }: History): readonly string[] {
   const others = actions.flatMap((one) => (one.endedUs === Infinity && describeStanding(one)) || []);
-  return [...absenceClauses(nodes, ["is still", "are still"]), ...new Set(others)];
+  return [
+    ...absenceClauses(nodes, ["is still", "are still"], listPartlyCutOff(run.world, nodes)),
+    ...new Set(others),
+  ];
 }

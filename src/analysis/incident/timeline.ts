@@ -9,7 +9,7 @@ import { settingText } from "../tuning/variable-wording.ts";
 import { compareTimes, readActionIncident } from "./action-incident.ts";
 import { nameRows } from "./action-words.ts";
 import { changesOf, readLiveTrials } from "./decisions.ts";
-import type { Episode, Member } from "./episodes.ts";
+import { type Episode, findBreakerEndUs, type Member } from "./episodes.ts";
 import { isHarmed, listSeconds } from "./harm.ts";
 import type { History } from "./history.ts";
 import { countCost, readImpact } from "./impact.ts";
@@ -36,6 +36,7 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
   const bars = members.map((one, at) => readBar(history, one, records[at] ?? newest, ownedBy(at)));
   const responses = owned.map(({ one }) => one).sort(compareTimes);
   const endsUs = bars.flatMap((bar) => [bar.toUs ?? 0, ...bar.steps.map(({ atUs }) => atUs ?? 0)]);
+  const breakerEndUs = findBreakerEndUs(history, fromUs, Math.max(...endsUs));
   const impact = readImpact(history, { atUs: fromUs, settledUs: overUs });
   const dips = records.flatMap(({ dip }) => dip ?? []);
   const dip = dips.findLast(({ fell, recovered }) => fell && !recovered) ?? dips.at(-1);
@@ -50,7 +51,10 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
     ...{ responses, impact, remaining: [], breaches: [], repairedUs: null, ...(dip && { dip }) },
     inputs: [...new Set(records.flatMap(({ inputs }) => inputs))],
     status: open ?? (impact?.harmNow ? "ongoing" : isPending ? "pending" : isDamaged ? "damaged" : "fixed"),
-    endUs: overUs > run.world.nowUs ? null : Math.max(...endsUs, impact?.harmEndUs ?? 0),
+    endUs:
+      overUs > run.world.nowUs
+        ? null
+        : Math.max(...endsUs, Math.min(breakerEndUs, overUs), impact?.harmEndUs ?? 0),
     phase: records.findLast(({ phase }) => phase)?.phase ?? null,
     timeline: {
       ...{ fromS, bars, failed, late },
@@ -76,7 +80,17 @@ function assignResponses(members: readonly Member[], records: readonly Incident[
     (one.kind === "failover"
       ? compareTimes(first.one, one) >= 0 && lost(at).every((node) => lost(first.at).includes(node))
       : /^(election|rejoin|no_majority|no_failover)$/.test(one.kind) && first.one.atUs === one.atUs);
-  return all.filter((later, place) => !all.slice(0, place).some((first) => covers(first, later)));
+  // Agents that start again on their own node after a crash are also those that a cure lets return.
+  const repeats = ({ one }: Owned): boolean =>
+    one.kind === "rejoin" &&
+    one.atUs !== null &&
+    all.some(
+      (other) =>
+        other.one.kind === "failover" && other.one.atUs === one.atUs && other.one.agents >= one.agents,
+    );
+  return all.filter(
+    (later, place) => !repeats(later) && !all.slice(0, place).some((first) => covers(first, later)),
+  );
 }
 
 function readBar({ run }: History, { action }: Member, record: Incident, own: Response[]): TimelineBar {
@@ -130,6 +144,8 @@ function readMarks({ run, proposals }: History, fromUs: number, toUs: number): r
   const ofTrials = trials.flatMap((first, place): TimelineMark | [] => {
     const all = trials.filter((_, at) => keys[at] === keys[place]);
     if (all[0] !== first) return [];
+    // The values are listed in the order of their nodes.
+    all.sort((a, b) => Math.min(...a.leased) - Math.min(...b.leased));
     const isCheck = first.purpose === "holdback";
     const endUs = Math.max(...all.map(({ endedUs }) => endedUs ?? Infinity));
     return {

@@ -4,7 +4,7 @@ import { nodeName } from "../../engine/base/index.ts";
 import { settingText } from "../tuning/variable-wording.ts";
 import type { Change, Incident } from "./incident.ts";
 
-const ABSENCES = { down: "down", paused: "paused", cut_off: "cut off" } as const;
+const ABSENCES = { down: "down", paused: "paused", cut_off: "cut off", partly: "partly cut off" } as const;
 const VALUE_LENGTH_MAX = 24;
 
 export const HARM_SENTENCES = { failures: "Requests are failing.", lateness: "Answers are late." } as const;
@@ -19,9 +19,12 @@ export function nodesText(nodes: readonly number[]): string {
 export function absenceClauses(
   nodes: Incident["nodes"],
   [singular, plural]: readonly [string, string],
+  partlyCutOff: readonly number[] = [],
 ): readonly string[] {
   return Object.entries(ABSENCES).flatMap(([wanted, word]) => {
-    const absent = nodes.flatMap((state, node) => (state === wanted ? node : []));
+    const absent = nodes.flatMap((state, node) =>
+      (partlyCutOff.includes(node) ? "partly" : state) === wanted ? node : [],
+    );
     return absent.length === 0
       ? []
       : `${nodesText(absent)} ${absent.length === 1 ? singular : plural} ${word}`;

@@ -5,6 +5,8 @@ import type { ClusterStatus } from "../../platform/cluster/index.ts";
 
 export interface ClusterFacts {
   readonly nodes: ClusterStatus["nodes"];
+  /** The nodes that are cut off from the leader but still reach a majority; absent without any. */
+  readonly partlyCutOff?: readonly number[];
   readonly hasQuorum: boolean;
   /** The titles of those that are firing. */
   readonly alerts: readonly string[];

@@ -29,7 +29,9 @@ function lineText({ cluster, incident, faults }: RunAssigns, omit: readonly Subj
   const marked =
     labels.length === 0 ? [] : [`${labels.length === 1 ? "Fault" : "Faults"}: ${listedUpTo(3, labels)}.`];
   if (cluster === undefined) return marked.join("");
-  const lost = absenceClauses(cluster.nodes, ["is", "are"]).map((clause) => `${clause}.`);
+  const lost = absenceClauses(cluster.nodes, ["is", "are"], cluster.partlyCutOff).map(
+    (clause) => `${clause}.`,
+  );
   if (!cluster.hasQuorum) lost.push("The cluster has no quorum.");
   const broken = cluster.broken ?? [];
   const harm = incident?.impact?.harmNow;

@@ -75,16 +75,15 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
     importance: 2,
     novice: {
       by: "proposer",
-      cases: { person: "A proposal for {settings} is opened[; {electors:agent tests|agents test} it]." },
-      otherwise: "{proposer} proposes {settings}[; {electors:agent tests|agents test} it].",
+      cases: { person: "A proposal for {settings} is opened[; {electors:agent|agents} may vote on it]." },
+      otherwise: "{proposer} proposes {settings}[; {electors:agent|agents} may vote on it].",
     },
     operator: {
       by: "proposer",
       cases: {
-        person: "Proposal {number}, on request: {settings}.[ {electors:agent evaluates|agents evaluate} it.]",
+        person: "Proposal {number}, on request: {settings}.[ {electors:agent|agents} may vote on it.]",
       },
-      otherwise:
-        "Proposal {number}, by {proposer}: {settings}.[ {electors:agent evaluates|agents evaluate} it.]",
+      otherwise: "Proposal {number}, by {proposer}: {settings}.[ {electors:agent|agents} may vote on it.]",
     },
   },
   "variables.vote_cast": {

@@ -9,12 +9,12 @@ import type { RowNote } from "../../../host/assigns/agents.ts";
 import {
   type AgentReading,
   type ProposalReading,
+  readLeasedTrials,
   readProposals,
   readTeam,
   readTuning,
   type TimedStep,
 } from "../../../platform/cluster/index.ts";
-import { holdsLease } from "../../../platform/tuning/model/index.ts";
 import { type Exchange, RECENT_US, wholeSecondUs } from "./agent-exchanges.ts";
 import type { StepSentence } from "./assigns.ts";
 
@@ -59,9 +59,9 @@ export function readNoteContext(run: Run): NoteContext {
       .reverse()
       .flatMap(({ id }) => readProposals(nodes, 1, id)),
     leases: new Map(
-      readTuning(nodes)
-        .trials.filter(holdsLease)
-        .flatMap(({ leased, changes }) => leased.map((node) => [node, changes] as const)),
+      readLeasedTrials(nodes).flatMap(({ leased, changes }) =>
+        leased.map((node) => [node, changes] as const),
+      ),
     ),
   };
 }

@@ -54,7 +54,7 @@ test("trials that have ended are not told as running", () => {
   expect(textAt(12.5)).toMatch(/The agents are trying batch sizes of \d+, \d+, \d+ and \d+ on /);
   const text = textAt(14.5);
   expect(text).toContain("The agents are trying a batch size of 16 on n4.");
-  expect(text).toContain("The agents tried batch sizes of 8, 4 and 32 on n1, n2 and n5.");
+  expect(text).toContain("The agents tried batch sizes of 32, 8 and 4 on n1, n2 and n5.");
   expect(textAt(16)).toContain("The cluster changed to a batch size of 8.");
 }, 120_000);
 

@@ -10,6 +10,7 @@ import type { ViewExtension } from "../../../host/live-view.ts";
 import { toOutcome } from "../../../host/views/run-view.ts";
 import {
   breachText,
+  listPartlyCutOff,
   memberNodes,
   nodeStatesOf,
   readAlertHistory,
@@ -56,10 +57,13 @@ function readClusterFacts(run: Run): ClusterFacts {
   const broken = readCurrentGoals(world.nodes)
     .filter(({ breaches }) => breaches.length > 0)
     .map((goal) => `The ${goal.name} is ${breachText(goal, goal.level)}.`);
+  const nodes = world.nowUs === 0 ? [] : nodeStatesOf(world, quorum);
+  const partlyCutOff = listPartlyCutOff(world, nodes);
   return {
+    ...(partlyCutOff.length > 0 && { partlyCutOff }),
     ...(broken.length > 0 && { broken }),
     ...(lacksFailover(world.nodes) && { lacksFailover: true }),
-    nodes: world.nowUs === 0 ? [] : nodeStatesOf(world, quorum),
+    nodes,
     hasQuorum:
       quorum?.state !== "lost" && (world.nowUs === 0 || memberNodes(world.nodes).some(({ up }) => up)),
     alerts: [...new Set(firing.map(({ title }) => title))],

@@ -18,9 +18,10 @@ import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { checkRandomPresses } from "../../../features/dashboard/testkit/second-run.ts";
-import { readVariableValues, summarizePlatform } from "../../../platform/cluster/index.ts";
+import { readStatus, readVariableValues, summarizePlatform } from "../../../platform/cluster/index.ts";
 import { listDatedCards } from "../../../web/parts/incident-cards.tsx";
 import { arrangeRows } from "../../../web/parts/timeline-layout.ts";
+import { readNoteContext } from "../../agents/view/agent-notes.ts";
 import { createRegistryView } from "../../registry/view/registry-view.ts";
 import { createAlertsView } from "../../telemetry/view/alerts-view.ts";
 import { nodeLanes } from "../../telemetry/view/lanes.ts";
@@ -179,6 +180,52 @@ test("a node that is cut off while it is paused has its name on the bar, and is 
   const { incident, text } = play({ 2.2: "pause n3", 3.1: "cut off n3", 4.5: "resume n3" })(6);
   expect(incident.timeline.bars.map(({ title }) => title)).toEqual(["n3 paused", "n3 cut off"]);
   expect(text).toMatch(/ n3 is still cut off\.$/);
+});
+
+test("a node that has lost only the leader is partly cut off, and runs no trial that it never heard of", () => {
+  const { run, incident, text } = play(
+    { 1.5: "pause n1", 1.9: "cut n3>n5", 2.6: "kill n4:config_server", 3.3: "resume n1" },
+    211,
+  )(5);
+  expect(text).toMatch(/ n5 is still partly cut off\.$/);
+  expect(readStatus(run.world).cause).toBe("n5 is partly cut off");
+  expect(incident.timeline.bars[1].title).toBe("link n3>n5 cut");
+  expect(eventsOfNames(run.domain, "tuning.trial_started").map(({ data }) => data.nodes)).toContain(
+    "n2 and n5",
+  );
+  expect([...readNoteContext(run).leases.keys()]).toEqual([1]);
+});
+
+test("a timeline is not back to normal while a circuit breaker is open", () => {
+  const at = play({ 1.5: "slow n4 by 25", 2.2: "cut off n4", 2.9: "heal all", 3.5: "slow n4 by 1" }, 191);
+  const { run, incident } = at(6.5);
+  const endsUs = eventsOfNames(run.domain, "circuit.opened").map(({ atUs, data }) => atUs + data.openUs);
+  expect(Math.max(...endsUs)).toBeGreaterThan(4_500_000);
+  expect(incident.endUs).toBe(Math.max(...endsUs));
+});
+
+test("agents that restart once after a crash behind a partition are told once", () => {
+  const { rows } = play({ 1.6: "cut off n2", 2.3: "crash n2", 2.9: "restart n2", 3.6: "heal all" }, 199)(4.5);
+  expect(rows.join().match(/2 agents \w+/g)).toEqual(["2 agents restarted"]);
+});
+
+test("trials that run at once are listed in the order of their nodes, and a proposal claims no evaluations", () => {
+  const surge = "generate 900 inference requests per second";
+  const { run, rows } = play(
+    { 1.4: surge, 2.2: "crash n5", 3.7: "generate 100 inference requests per second" },
+    167,
+  )(4.5);
+  const trials = eventsOfNames(run.domain, "tuning.trial_started")
+    .filter(({ data }) => data.source === "live")
+    .map(({ data }) => [data.nodes, data.change.split(" = ")[1]]);
+  expect(trials).toEqual([
+    ["n3", "16"],
+    ["n2", "8"],
+    ["n1", "4"],
+  ]);
+  expect(rows.join()).toContain("batch sizes of 4, 8 and 16 on n1, n2 and n3");
+  const [opened] = eventsOfNames(run.domain, "variables.proposal_opened");
+  expect(tellEvent(opened, String, "operator")).toMatch(/ 10 agents may vote on it\.$/);
 });
 
 /** The inputs that Why? names for the first alert of this rule. */

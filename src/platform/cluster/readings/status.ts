@@ -58,7 +58,12 @@ export interface ClusterStatus {
 /** Time for the first election and the second round of health checks; the first round finds no leader yet. */
 const STARTING_US = 1_500_000;
 
-const STATE_TEXT = { down: "down", paused: "paused", cut_off: "cut off" } as const;
+const STATE_TEXT = {
+  down: "down",
+  paused: "paused",
+  cut_off: "cut off",
+  partly_cut_off: "partly cut off",
+} as const;
 
 const SCORE_RANGES = {
   Starting: [0, 0.99],
@@ -113,6 +118,14 @@ export function nodeStatesOf(
   });
 }
 
+/** The nodes that are `cut_off` but still have working links to a majority, so that their agents and clients go on. */
+export function listPartlyCutOff({ network }: Reach, nodes: readonly NodeState[]): readonly number[] {
+  const running = [...nodes.keys()].filter((node) => nodes[node] === "up" || nodes[node] === "cut_off");
+  const countReached = (node: number): number =>
+    running.filter((other) => other === node || !network.isBlocked(node, other)).length;
+  return running.filter((node) => nodes[node] === "cut_off" && 2 * countReached(node) > nodes.length);
+}
+
 function statusOf(
   world: Observed,
   troubles: readonly Trouble[],
@@ -120,7 +133,9 @@ function statusOf(
 ): Omit<ClusterStatus, "score"> {
   const quorum = readQuorumStatus(world);
   const nodes = nodeStatesOf(world, quorum);
-  const stateOf = new Map(nodes.map((state, index) => [nodeName(index), state]));
+  const partly = listPartlyCutOff(world, nodes);
+  const states = nodes.map((state, index) => (partly.includes(index) ? "partly_cut_off" : state));
+  const stateOf = new Map(states.map((state, index) => [nodeName(index), state] as const));
   const services = readServices(world.nodes).map((row): ServiceRow => {
     const state = stateOf.get(row.node) ?? "up";
     return state === "up" ? row : { ...row, status: "unhealthy", reason: `node is ${STATE_TEXT[state]}` };
@@ -134,7 +149,7 @@ function statusOf(
     return { word: "Down", cause, causeKind: "quorum", ...counts };
   }
   const { waiting } = readPlacement(world.nodes);
-  const ofNodes = nodesText(nodes);
+  const ofNodes = nodesText(states);
   const hasQuorum = quorum !== undefined && quorum.state !== "lost";
   const causes: readonly (readonly [CauseKind, string | null])[] = [
     ["quorum", hasQuorum ? null : `no quorum${ofNodes === null ? "" : `: ${ofNodes}`}`],
@@ -203,7 +218,7 @@ export function readOutage(world: Observed): Outage | null {
   return cause === null || isWhole ? null : { kind, cause, hasQuorum: state !== "lost" };
 }
 
-function nodesText(nodes: readonly NodeState[]): string | null {
+function nodesText(nodes: readonly (NodeState | "partly_cut_off")[]): string | null {
   const parts = Object.entries(STATE_TEXT).flatMap(([wanted, text]) => {
     const names = nodes.flatMap((state, index) => (state === wanted ? nodeName(index) : []));
     return names.length === 0 ? [] : `${subject(names, "nodes")} ${text}`;

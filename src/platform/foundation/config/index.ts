@@ -26,6 +26,7 @@ export {
 export { CONFIG_EVENTS } from "./events.ts";
 export { isNewer, type Override, settingsOf } from "./overrides.ts";
 export {
+  hasLease,
   installPins,
   type Lease,
   leasedValues,

@@ -5,7 +5,7 @@
  * Invariant: a leased value ends at its time, whatever has become of the server that set it.
  */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import type { Context, Node } from "../../../engine/kernel/index.ts";
 import { cast } from "../../../engine/otp/index.ts";
 import { CONFIG_SERVER, type Settings } from "../service/index.ts";
 import { isNewer, type Override, type Overrides } from "./overrides.ts";
@@ -56,6 +56,12 @@ export function setPins(ctx: Context, pins: Pins): void {
 export function leasedValues(ctx: Context): Settings {
   const lease = pinsHere(ctx)?.lease;
   return lease != null && ctx.now() < lease.untilUs ? lease.values : {};
+}
+
+/** For observers: whether the node holds values under a lease now. */
+export function hasLease(node: Node): boolean {
+  const lease = (node.tables.get(PINS_TABLE)?.rows.get(PINS_ROW) as Pins | undefined)?.lease;
+  return node.up && lease != null && node.localUs(0) < lease.untilUs;
 }
 
 /** The writes that this node's config server has. */
