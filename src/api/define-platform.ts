@@ -80,16 +80,18 @@ export function definePlatform(definition: PlatformDefinition): Scenario {
   const policy = vote === undefined ? [] : [votingPolicyModule(vote)];
   const hasOwnTeam = checkOwnTeam(own, requiredFeatures);
   const preset = platformPreset({ features: own });
-  const {
-    title = hasOwnTeam ? "Your own agents" : `Platform with ${vote ? "your voting policy" : "your features"}`,
-  } = definition;
+  const hasService = own.some((one: PlatformFeature) => one.service);
+  const otherTitle = hasService
+    ? "Your service"
+    : `Platform with your ${vote ? "voting policy" : "features"}`;
+  const { title = hasOwnTeam ? "Your own agents" : otherTitle } = definition;
   for (const feature of own) checkDefaults(preset, feature, hasOwnTeam);
   const namedInCode = Object.assign({}, ...own.map(({ defaults }: PlatformFeature) => defaults), retired);
   // Only ids are kept of the built-in features, so that a run loads the code of no others.
   return adaptScenario(preset, (platform) => ({
     ...platform,
     title,
-    ...(own.some((one: PlatformFeature) => one.service) && {
+    ...(hasService && {
       summary:
         "Your service runs on simulated machines, where agents try better settings and vote on each change.",
     }),

@@ -13,7 +13,10 @@ export function actionText(
   { scenario, actions }: Pick<World, "scenario" | "actions">,
   action: Action,
 ): string {
-  const label = actions.find(action.kind)?.target === "variable" && variableLabel(scenario, action.target);
+  const spec = actions.find(action.kind);
+  // A user's fault function has no arguments, so its button's title says it all.
+  if (spec?.family === "custom" && spec.target === "world") return spec.title.toLowerCase();
+  const label = spec?.target === "variable" && variableLabel(scenario, action.target);
   const text = withTitles(scenario, describeAction(action, actions));
   // "freeze size" has no value, by which `withTitles` would know a variable.
   return label && !text.includes(" = ") ? text.replace(` ${action.target}`, () => ` ${label}`) : text;

@@ -268,7 +268,9 @@ function build(
     checkers: [...application.checkers, ...(team?.checkers ?? [])],
   });
   const host = hostOf(given);
-  const title = `Platform with ${options.title ?? "your Elixir application"}`;
+  const [, namespace] = /^Elixir\.(\w+)\./.exec(application.simulation ?? "") ?? [];
+  const name = options.title ?? namespace ?? "your Elixir application";
+  const title = name.charAt(0).toUpperCase() + name.slice(1);
   const { laterProcesses = [], ...names } = processNamesOf(project);
   return adaptScenario(
     definePlatform({
