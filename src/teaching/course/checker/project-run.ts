@@ -7,6 +7,7 @@ import { ensure } from "../../../engine/base/index.ts";
 import { storedBytes } from "../../../host/attachments/store.ts";
 import { answerOf, diagnosisOf } from "../../../host/diagnosis/client.ts";
 import { projectIn } from "../../../host/diagnosis/projects.ts";
+import { readResource } from "../../../host/node/resources.ts";
 import { openSpec } from "../../../host/open-spec.ts";
 import { isProjectScenario } from "../../../host/user-code.ts";
 import { checkCode } from "../../../user-code/check.ts";
@@ -31,7 +32,7 @@ export async function openProject(spec: FigureSpec): Promise<Run> {
     throw new Error("a figure's TypeScript must end with “export default definePlatform(…)”");
   installScenario(scenario);
   try {
-    return accepted(await openSpec(spec, async (name) => ensure(storedBytes(name), `${name} is attached`)));
+    return accepted(await openSpec(spec, async (name) => storedBytes(name) ?? readResource(name)));
   } finally {
     provideScenario(undefined);
   }

@@ -14,6 +14,7 @@ import type { FigureOptions } from "../../../web/figures/spec.ts";
 import { firstPageOf, PAGE_IDS } from "../../../web/navigation/index.ts";
 import type { FigureBlock, FigureCode } from "../model/chapter.ts";
 import { joinFile, PLAY_LABEL, whyNoModel } from "../model/figure-code.ts";
+import { listFaultActions } from "./fault-functions.ts";
 
 export interface Mistake {
   readonly line: number;
@@ -33,12 +34,13 @@ export function listNotes(assigns: object | undefined): readonly string[] {
 }
 
 async function inputsOf(
-  { plan }: FigureBlock,
+  { plan, code }: FigureBlock,
   allowsConsole: boolean,
 ): Promise<Result<readonly InputRecord[], Mistake>> {
   const inputs: InputRecord[] = [];
+  const own = code?.language === "elixir" ? listFaultActions(joinFile("", code).text) : [];
   for (const { line, text } of plan) {
-    const read = (await loadFaults()).read(text);
+    const read = (await loadFaults()).with(own).read(text);
     if (!read.ok) return err({ line, cause: read.error.replace(/^line 1[:,] */i, "") });
     if (!allowsConsole && read.value.some(({ action }) => action.kind === "console"))
       return err({
@@ -61,14 +63,17 @@ const STARTED_US = 1_500_000;
 async function codeOptions(block: FigureBlock, code: FigureCode): Promise<Partial<FigureOptions>> {
   const { fileName, text } = joinFile(block.id, code);
   const { attach } = await loadCode(() => import("../../../host/attachments/attach.ts"));
+  // Code with a fault function is about its own processes, which the Overview draws unless it is asked for the trials.
+  const hasFaults = code.language === "elixir" && listFaultActions(text).length > 0;
   const page = PAGE_IDS.find((id) => id === block.page) ?? (NAMES_REQUESTS.test(text) ? "overview" : "team");
+  const showsTuning = page === "overview" && !hasFaults;
   const button = block.button ?? (page === "team" ? PLAY_LABEL : undefined);
   return {
     ...(button === undefined && block.fromUs === 0 && { startUs: Math.min(STARTED_US, block.untilUs / 2) }),
     preset: {},
     parameters: { ...block.parameters, [CODE_PARAMETER]: attach(fileName, text) },
     page,
-    params: page === "overview" ? { picture: "tuning", ...block.params } : block.params,
+    params: showsTuning ? { picture: "tuning", ...block.params } : block.params,
     button,
   };
 }
