@@ -73,7 +73,7 @@ test("the Overview draws a job queue and marks what its fault has changed, also 
   await expect(page.getByRole("complementary", { name: "Inspector" })).toContainText("Jobs.Breaker");
   await button(page, "Show the platform").press("Enter");
   await expect(page.getByRole("figure", { name: "Nodes and agents" })).toBeVisible();
-  await button(page, "Back to Jobs").click();
+  await button(page, "Hide the platform").click();
   await expect(picture).toBeVisible();
 
   await expect(page.getByRole("navigation")).not.toContainText(/Roadmap|Agents/);
@@ -103,4 +103,22 @@ test("a deep tree on many nodes shows its trouble, and unfolds the rest", async 
   await expect(picture.locator('[data-node="n8"]')).toHaveCount(0);
   await button(page, /^Show the next of \d+ more nodes$/).click();
   await expect(picture.locator('[data-node="n8"]')).toBeVisible();
+});
+
+test("a chapter's figure draws the application, with a fault function in its plan", async ({ page }) => {
+  const chapter = [
+    "# Jobs\n\n## An outage\n",
+    "```figure jobs\ntitle: The provider fails\npage: overview\nuntil: 6 s",
+    "plan: at 3 s: fault mail_provider_down\n```\n",
+    `\`\`\`elixir run\n${readFileSync("examples/job-queue.ex", "utf8")}\`\`\`\n`,
+  ].join("\n");
+  await page.goto("./#/course");
+  await page
+    .getByLabel("Chapter file")
+    .setInputFiles({ name: "jobs.md", mimeType: "text/plain", buffer: Buffer.from(chapter) });
+  const figure = page.locator(".chapter-figure[data-figure=jobs]");
+  await figure.getByRole("button", { name: "Run", exact: true }).click();
+  await button(page, "Allow this chapter’s code").click();
+  await expect(figure.locator('[data-cell="Jobs.Mailer"][data-changed]')).toHaveCount(3);
+  await expect(figure).toContainText("Jobs.Breaker went from :closed to :open");
 });

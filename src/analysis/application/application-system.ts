@@ -14,7 +14,7 @@ import type { OwnSystem } from "./own-system.ts";
 import { listApplicationProcesses } from "./ownership.ts";
 import { listLines, mergeTrees } from "./read-picture.ts";
 import { readStates } from "./read-states.ts";
-import { findChanges, findOverUs, findReading } from "./state-changes.ts";
+import { findChanges, findOverUs, findToldChanges } from "./state-changes.ts";
 import { type ApplicationStates, FIELD, type ProcessState, type StateChange } from "./states.ts";
 
 /** The picture marks the states that have not returned for this long after the incident. */
@@ -78,8 +78,7 @@ export function createApplicationSystem(reader: StateReader): OwnSystem {
     application: {
       sample: (world) => shareUnchanged(world, readStates(world, reader)),
       addStates(run, incident) {
-        // The cards of a finished incident keep the states that it had at its end.
-        const changes = findChanges(run, incident, findReading(run, findOverUs(incident)) ?? readNow(run));
+        const changes = findToldChanges(run, incident, () => readNow(run));
         const told = changes.filter((one) => !isToldAsResponse(incident, one));
         const sentences = describeChanges(told, memberNodes(run.world.nodes).length);
         return changes.length === 0 ? incident : { ...incident, states: { changes, sentences } };

@@ -14,11 +14,18 @@ export function runsApplication({ code, index }: Node): boolean {
   return !isExtraNode({ code, node: index });
 }
 
+/** A supervisor of the platform is in no tree until it has started its children, so its ancestors tell whose it is. */
+function isStartedByPlatform(node: Node, { parent }: Process): boolean {
+  const above = parent && node.find(parent);
+  if (above === undefined || above.entry.module === "elixir") return false;
+  return HOST_NAMES.has(above.name) ? above.name === "root" : isStartedByPlatform(node, above);
+}
+
 /** For a process that has no supervisor. Any other belongs where its root does. */
-export function isOfApplication(process: Process): boolean {
+export function isOfApplication(node: Node, process: Process): boolean {
   if (HOST_NAMES.has(process.name) || isRuntimeProcess(process)) return false;
   return (
-    isSupervisor(process) ||
+    (isSupervisor(process) && !isStartedByPlatform(node, process)) ||
     process.entry.module === "elixir" ||
     String(callbackStateOf(process)?.module).startsWith("Elixir.")
   );
@@ -30,11 +37,11 @@ export function listApplicationProcesses(node: Node): readonly Process[] {
   const { rows, slots } = readTree(node);
   let isOwnTree = false;
   const supervised = rows.flatMap(({ depth, process }) => {
-    if (depth === 1) isOwnTree = process !== undefined && isOfApplication(process);
+    if (depth === 1) isOwnTree = process !== undefined && isOfApplication(node, process);
     return (isOwnTree && process) || [];
   });
   const loose = node.slots.flatMap((process) =>
-    process?.name !== undefined && !slots[process.pid.slot] && isOfApplication(process) ? process : [],
+    process?.name !== undefined && !slots[process.pid.slot] && isOfApplication(node, process) ? process : [],
   );
   return [...supervised, ...loose];
 }

@@ -48,21 +48,16 @@ export function listLines({ samples }: Run, now: ApplicationStates): readonly Tr
   });
 }
 
-/** The most common first segment of its modules' names. */
-function nameApplication(lines: readonly TreeLine[]): string | null {
-  const spaces = lines.flatMap(({ label, kind }) =>
-    kind === "store" ? [] : (/^[A-Z]\w*(?=\.)/.exec(label) ?? []),
-  );
-  const [most] = [...groupBy(spaces, (one) => one).values()].sort((a, b) => b.length - a.length);
-  return most?.[0] ?? null;
-}
-
 function orderFields(fields: readonly StateField[]): readonly StateField[] {
   const rank = ({ id, kind, value, name }: StateField): number =>
     id.startsWith("$") ? -1 : value === "nil" ? 9 : KIND_ORDER.indexOf(kind) + (name.includes(".") ? 4 : 0);
-  // A state that is only `nil` says nothing.
+  // A state that is only `nil` says nothing, and neither does an empty map beside a table.
+  const hasTable = fields.some(({ unit }) => unit === "row");
   return fields
-    .filter(({ name, value }) => name !== "" || value !== "nil")
+    .filter(
+      ({ name, value, unit }) =>
+        name !== "" || (value !== "nil" && !(hasTable && unit === "key" && value === 0)),
+    )
     .toSorted((a, b) => rank(a) - rank(b));
 }
 
@@ -125,5 +120,5 @@ export function mergeTrees(
     ({ kind, cells }) => kind === "worker" || (kind === "store" && cells.some((one) => one?.pid)),
   );
   const hasTree = parts.length > 1 || rows.some(({ kind }) => kind === "pool");
-  return { name: nameApplication(lines), rows: hasTree ? rows : [] };
+  return { name: run.world.scenario.title, rows: hasTree ? rows : [] };
 }

@@ -41,7 +41,7 @@ export function readStates({ nodes, nowUs }: World, reader: StateReader): Applic
     const readContents = createContentsReader(node, TABLE_ROWS_MAX);
     const source = { node, nowUs, reader, family: new Family(tree), readContents };
     const roots = tree.rows.filter(
-      ({ depth, process }) => depth === 1 && process && isOfApplication(process),
+      ({ depth, process }) => depth === 1 && process && isOfApplication(node, process),
     );
     const processes = [...readSiblings(source, roots, null), ...readOutsideTree(source, tree)];
     const stores = [...reader.readStores(node)].map(([label, fields]) => describeStore(label, fields));
@@ -191,7 +191,7 @@ function readOutsideTree(source: Source, tree: Tree): ProcessState[] {
   const { node, readContents } = source;
   return node.slots.flatMap((process): ProcessState[] => {
     if (process === undefined || tree.slots[process.pid.slot] === true) return [];
-    if (process.name !== undefined && isOfApplication(process)) {
+    if (process.name !== undefined && isOfApplication(node, process)) {
       const label = processName(process);
       const line = { id: label, parent: null, label, kind: "worker", note: "no supervisor" } as const;
       return [{ ...line, ...readProcess(source, { process, child: undefined }) }];

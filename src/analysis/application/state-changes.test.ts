@@ -64,6 +64,11 @@ it("takes a value that alternates on another node as usual, but not one that sta
   ]);
 });
 
+it("takes a short list that happened to stand still as noise if it empties on another node", () => {
+  const at = (...values: number[]): ApplicationStates => onNodes(...values.map((one) => server("size", one)));
+  expect(compareStates([at(1, 0, 2), at(1, 2, 2), at(1, 1, 2)], at(0, 1, 2), at(0, 1, 2))).toEqual([]);
+});
+
 it("leaves out a node that is down or has restarted", () => {
   const before = onNodes(server("atom", ":up"), server("atom", ":up"));
   expect(compareStates([before], [null, { incarnation: 2, processes: [server("atom", ":down")] }])).toEqual(

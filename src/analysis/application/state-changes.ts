@@ -7,6 +7,7 @@
 
 import { groupBy, SECOND_US } from "../../engine/base/index.ts";
 import type { StateField } from "../../engine/world/state-field.ts";
+import { readLiveTrials } from "../incident/decisions.ts";
 import type { Incident } from "../incident/incident.ts";
 import type { Run } from "../run/run.ts";
 import { type ApplicationStates, FIELD, type ProcessState, type StateChange } from "./states.ts";
@@ -23,6 +24,8 @@ const SETTLED_US = SECOND_US / 2;
 const RISE_MIN = 10;
 /** An atom with more usual values, such as the name of the latest client, is data and no state. */
 const USUAL_ATOMS_MAX = 3;
+/** Of overlapping faults, the states are read at the ends of this many of the newest. */
+const ENDS_MAX = 3;
 
 type Value = StateField["value"];
 type Series = readonly (Value | null)[];
@@ -52,6 +55,10 @@ function isTrend(series: Series, sign: number): boolean {
   );
 }
 
+/** Whether a peer takes this value among others. */
+const isInTurn = (value: Value, peers: readonly Series[]): boolean =>
+  peers.some((series) => varies(series) && series.includes(value));
+
 /** By change, the lower the more telling. Undefined for noise. */
 function rankChange({ id, kind, value }: Field, history: History): number | undefined {
   const { before, listPeers } = history;
@@ -66,8 +73,7 @@ function rankChange({ id, kind, value }: Field, history: History): number | unde
       return usual.size === 1 && history.isSettled ? 3 : undefined;
     case "atom": {
       const isEmptied = value === "nil" && before.at(-1) === null;
-      const isInTurn = listPeers().some((series) => varies(series) && series.includes(value));
-      return usual.size > USUAL_ATOMS_MAX || isEmptied || isInTurn ? undefined : 1;
+      return usual.size > USUAL_ATOMS_MAX || isEmptied || isInTurn(value, listPeers()) ? undefined : 1;
     }
     default:
       return id === FIELD.mailbox ? rankBacklog(before) : rankNumber({ id, kind, value }, history);
@@ -98,8 +104,8 @@ function rankNumber(
   const hasTrend = (sign: number): boolean =>
     (distinct > 2 && isTrend(numbers, sign)) || isCommon((series) => isTrend(series, sign));
   if (hasTrend(1)) return kind === "size" && max >= RISE_MIN && now <= max / 4 ? rank : undefined;
-  if (hasTrend(-1)) return undefined;
-  // The agents resize pools all the time.
+  if (hasTrend(-1) || (!hasRisen && isInTurn(value, peers))) return undefined;
+  // Pools and registries grow and shrink in ordinary use.
   const isSteady = distinct === 1 && !isCommon(varies) && id !== FIELD.members && id !== FIELD.names;
   return hasRisen || (hasFallen && (isSettled || min >= 4)) || (isSteady && isSettled) ? rank : undefined;
 }
@@ -241,11 +247,36 @@ function listUsual({ samples, faults, actionEffects }: Run, { inputs }: Incident
 export function findChanges(run: Run, incident: Incident, { atUs, states }: Reading): readonly StateChange[] {
   const usual = listUsual(run, incident);
   const earlier = run.samples.findLast((one) => one.atUs <= atUs - SETTLED_US);
-  return compareStates(
+  const changes = compareStates(
     usual.map((one) => one.states),
     states,
     earlier?.states,
   );
+  const tried = readLiveTrials(run).flatMap((trial) =>
+    trial.startedUs <= atUs ? trial.changes.map(({ value }) => value) : [],
+  );
+  // A pool that has grown to a size that the agents have tried was resized by them.
+  return changes.flatMap((change) => {
+    if (change.field !== FIELD.members && change.field !== FIELD.names) return change;
+    const nodes = change.nodes.filter(({ to }) => to === 0 || !tried.includes(to));
+    return nodes.length > 0 ? { ...change, nodes } : [];
+  });
+}
+
+/** The changes that the cards tell. They keep the states that a fault had at its end, also where other faults go on. */
+export function findToldChanges(
+  run: Run,
+  incident: Incident,
+  readNow: () => Reading,
+): readonly StateChange[] {
+  const endsUs = incident.timeline?.bars.flatMap(({ toUs }) => toUs ?? []).slice(-ENDS_MAX) ?? [];
+  const all = [...new Set([...endsUs, findOverUs(incident)])].flatMap((us) =>
+    findChanges(run, incident, findReading(run, us) ?? readNow()),
+  );
+  const isState = ({ kind }: StateChange): number => Number(kind === "status" || kind === "atom");
+  return [...groupBy(all, ({ line, field }) => `${line.id}\n${field}`).values()]
+    .map((same) => same.reduce((widest, one) => (one.nodes.length > widest.nodes.length ? one : widest)))
+    .sort((a, b) => isState(b) - isState(a));
 }
 
 /** When the incident's fault was cured, or else when it was over. It is infinite until then. */
@@ -259,7 +290,7 @@ export function findOverUs({ cause, cure, endUs, timeline }: Incident): number {
 }
 
 /** The first reading that the run has kept from that time on. */
-export function findReading({ samples, actionEffects }: Run, fromUs: number): Reading | undefined {
+function findReading({ samples, actionEffects }: Run, fromUs: number): Reading | undefined {
   const sample = samples.find(({ atUs }) => atUs >= fromUs);
   const action = actionEffects.find(({ note }) => note.record.atUs >= fromUs);
   if (action?.statesBefore && action.note.record.atUs <= (sample?.atUs ?? Infinity))

@@ -59,8 +59,8 @@ export interface StateChange extends Pick<StateField, "name" | "unit"> {
 }
 
 export interface ApplicationPictureData {
-  /** The namespace of its modules, such as "Jobs". It is null if they have none. */
-  readonly name: string | null;
+  /** The scenario's title, such as "Jobs". */
+  readonly name: string;
   /** Depth first. Empty if the application is a single server, which has no tree to show. */
   readonly rows: readonly PictureRow[];
 }
@@ -80,8 +80,12 @@ export interface PictureCell extends Pick<ProcessState, "pid" | "status"> {
 }
 
 /** Whether a process has a new state since the fault, does not run, or has a backlog. */
-export function isTroubled({ cells }: Pick<PictureRow, "cells">): boolean {
-  return cells.some(
-    (cell) => cell && (cell.isChanged || cell.status !== "running" || cell.fields[0]?.id === FIELD.mailbox),
+export function isCellTroubled(cell: PictureCell | null | undefined): boolean {
+  return (
+    cell != null && (cell.isChanged || cell.status !== "running" || cell.fields[0]?.id === FIELD.mailbox)
   );
+}
+
+export function isTroubled({ cells }: PictureRow): boolean {
+  return cells.some(isCellTroubled);
 }

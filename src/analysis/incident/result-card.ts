@@ -32,6 +32,7 @@ type Result = readonly [tone: Tone, sentences: Sentences];
 
 /** A smaller change of the capacity may be noise. */
 const CAPACITY_CHANGE_MIN = 0.05;
+const TIMELINE_STATES_MAX = 2;
 const OVERLOAD = "Requests arrive faster than the cluster can answer them.";
 const SILENCE = "The clients are sending no requests.";
 
@@ -46,6 +47,8 @@ export function resultCard(incident: Incident): IncidentCard {
     standing.length > 0 && tone !== "problem" ? "warning" : isEarly && tone === "good" ? "neutral" : tone,
     [
       ...sentences,
+      // A timeline has no card of responses, which tells the states otherwise.
+      ...((timeline && incident.states?.sentences.slice(0, TIMELINE_STATES_MAX)) ?? []),
       cure && `${cure.text} at ${formatSeconds(cure.atUs / SECOND_US)}.`,
       ...standing.map((clause) => `${withCapitalArticle(clause)}.`),
     ],

@@ -19,7 +19,7 @@ export interface ApplicationViewProps extends Omit<ComponentProps<typeof Applica
 }
 
 export function ApplicationView({ children, ...props }: ApplicationViewProps): ReactNode {
-  const { name, rows } = props.application;
+  const { rows } = props.application;
   const [showsPlatform, setShowsPlatform] = useState(false);
   const view = useRef<HTMLDivElement>(null);
   // The pressed control vanishes, so the focus moves to the view that takes its place.
@@ -34,7 +34,7 @@ export function ApplicationView({ children, ...props }: ApplicationViewProps): R
       {showsPlatform ? (
         <>
           {children}
-          <Button onPress={() => show(false)}>{`Back to ${name ?? "the application"}`}</Button>
+          <Button onPress={() => show(false)}>Hide the platform</Button>
         </>
       ) : (
         <ApplicationPicture {...props} onPlatform={onPlatform} />

@@ -1,5 +1,6 @@
 /** The overview's pictures as figures. The parameter `picture` chooses: the cluster or a user's application, `tuning` (the cluster with trials and votes) or `search`. */
 
+import type { Offer, Offers } from "../../../analysis/cluster/offers.ts";
 import { cardText } from "../../../analysis/incident/card.ts";
 import {
   incidentCards,
@@ -20,7 +21,7 @@ import { marksOf } from "./story/tuning-marks.ts";
 function outcomeAtRest({ picture: { nodes, leader }, figures, application }: OverviewData): TopicOutcome {
   if (application?.rows.length) {
     const running = nodes.filter((_, node) => application.rows.some(({ cells }) => cells[node]));
-    const text = `${application.name ?? "The application"} runs on ${pluralize(running.length, "node")}.`;
+    const text = `${application.name} runs on ${pluralize(running.length, "node")}.`;
     return { tone: "neutral", text };
   }
   const name = nodes[leader ?? -1]?.name;
@@ -64,6 +65,12 @@ function stepsIn(incident: Incident): readonly StoryStep[] {
     .sort((a, b) => a.atUs - b.atUs);
 }
 
+/** Beside a user's system, the dashboard's button crashes any node. The cluster's picture is about the leader. */
+function findLeaderCrash({ crash, faults }: Offers): Offer {
+  if (crash.isReverse || crash.leader !== undefined) return crash;
+  return faults.find(({ leader, action }) => leader !== undefined && action?.kind === "crash_node") ?? crash;
+}
+
 /** The parameter `action` chooses the button: `crash`, `traffic` or `handwriting`. By default it is the first that suits the picture. */
 export function topicOf(input: TopicInput<"overview">): TopicParts | null {
   const { assigns, params, run, act, playing, drawTimeUs } = input;
@@ -77,11 +84,12 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
   const hasMarks =
     showsTuning ||
     incident?.responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind));
-  const { lead, own, crash, traffic, handwriting } = data.offers;
+  const application = !showsTuning && data.application?.rows.length ? data.application : undefined;
+  const { lead, own, traffic, handwriting } = data.offers;
+  const crash = application ? data.offers.crash : findLeaderCrash(data.offers);
   const chosen = new Map(Object.entries({ crash, traffic, handwriting })).get(String(params["action"]));
   const offer = chosen ?? (showsTuning ? (traffic ?? handwriting) : (lead ?? own)) ?? crash;
   const { title: label, action } = offer;
-  const application = !showsTuning && data.application?.rows.length ? data.application : undefined;
   const marks = hasMarks || application ? marksOf(data.picture, data.loop) : undefined;
   const speed = run.slowMotion ?? run.speed;
   return {

@@ -6,9 +6,15 @@ import { expect, it } from "vitest";
 import { isTroubled, type PictureRow } from "../../../analysis/application/states.ts";
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
+import { actionText } from "../../../analysis/narration/action-descriptions.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { incidentLines } from "../../../cli/summary-brief.ts";
 import { isAboutOwnSystem } from "../../../platform/cluster/index.ts";
+import { openFigure } from "../../../teaching/course/checker/figure-run.ts";
+import type { FigureBlock } from "../../../teaching/course/model/chapter.ts";
+import { figuresOf } from "../../../teaching/course/model/contents.ts";
+import { readChapter } from "../../../teaching/course/model/read-chapter.ts";
+import { approvedOptions } from "../../../teaching/course/ui/figure-options.ts";
 import { playTeam } from "../../../user-code/elixir/testkit/play-team.ts";
 import { ApplicationPicture } from "../../../web/picture/application/application-picture.tsx";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
@@ -18,7 +24,7 @@ const JOBS = "examples/job-queue.ex";
 const fixture = (name: string): string => `src/analysis/application/fixtures/${name}.ex`;
 
 function advance(run: Run, seconds: number): Run {
-  run.advance(seconds * 1_000_000, Number.POSITIVE_INFINITY);
+  run.advance(Math.round(seconds * 1_000_000), Number.POSITIVE_INFINITY);
   return run;
 }
 
@@ -38,7 +44,7 @@ function listChanges(run: Run): string[] {
 
 /** The texts of the picture as a chapter's still has them. */
 function drawTexts(run: Run, widthPx: number): string[] {
-  const application = readPicture(run) ?? { name: null, rows: [] };
+  const application = readPicture(run) ?? { name: "", rows: [] };
   const markup = renderToStaticMarkup(
     <PictureWidth value={widthPx}>
       <ApplicationPicture
@@ -65,7 +71,9 @@ it("tells a job queue's new states, also after a rewind, after the cure and in t
     handwriting: null,
   });
   const before = run.capture();
+  const early = { changes: listChanges(advance(run, 4.01)), checkpoint: run.capture() };
   const during = listChanges(advance(run, 5.7));
+  expect(early.changes).not.toEqual(during);
   expect(during.slice(0, 2)).toEqual(["Jobs.Breaker state :closed :open", "Jobs.Mailer  :up :down"]);
   expect(listMarked(run)).toEqual(["Jobs.Mailer", "Jobs.Breaker"]);
   expect(readOffers(run).own).toMatchObject({
@@ -81,9 +89,68 @@ it("tells a job queue's new states, also after a rewind, after the cure and in t
   expect(listMarked(run)).toEqual([]);
   expect(incidentLines(run).join("\n")).toContain("Jobs.Breaker went from :closed to :open.");
 
+  run.restore(early.checkpoint);
+  expect(listChanges(run)).toEqual(early.changes);
   run.restore(before);
   expect([listChanges(run), listMarked(run)]).toEqual([[], []]);
   expect(listChanges(advance(run, 5.7))).toEqual(during);
+});
+
+it("names the new states in the card and the summary of overlapping faults, also once both have ended", async () => {
+  const run = await play(JOBS, "at 3 s: fault mail_provider_down for 3 s\nat 5 s: crash n2 for 2 s", 5.9);
+  const breaker = /Jobs\.Breaker went from :closed to :open on n1\./;
+  expect(readIncident(run)?.timeline?.bars).toHaveLength(2);
+  expect(incidentLines(run).join("\n")).toMatch(breaker);
+  expect(incidentLines(advance(run, 12)).join("\n")).toMatch(new RegExp(`Back to normal.*${breaker.source}`));
+  expect(run.world.scenario.title).toBe("Jobs");
+  const texts = run.notes.map(({ record }) => actionText(run.world, record.action));
+  expect(texts).toEqual(expect.arrayContaining(["mail provider down", "end: mail provider down"]));
+});
+
+async function openJobsFigure(code: string, ...lines: readonly string[]) {
+  const figure = ["```figure jobs", "title: Jobs", "page: overview", "until: 5 s", ...lines, "```"].join(
+    "\n",
+  );
+  const chapter = readChapter(
+    "1-jobs.md",
+    `# Jobs\n\n## One\n\n${figure}\n\n\`\`\`elixir run\n${code}\`\`\`\n`,
+  );
+  const [block] = chapter.ok ? figuresOf(chapter.value) : [];
+  const options = await approvedOptions(block as FigureBlock, false);
+  if (!options.ok) throw new Error(options.error.cause);
+  const reading = (await openFigure(options.value)).seek(5_000_000);
+  const markup = renderToStaticMarkup(<PictureWidth value={720}>{reading.picture}</PictureWidth>);
+  return { ...reading, markup };
+}
+
+it("is a chapter's figure, whose plan names a fault function and whose text also tells the platform", async () => {
+  const code = readFileSync(JOBS, "utf8");
+  const { markup, outcome } = await openJobsFigure(code, "plan: at 3 s: fault mail_provider_down");
+  expect(markup).toMatch(/Jobs\.Mailer: :down \(new\).* leader, agents running: 2.*Links cut: 0/);
+  expect(outcome?.text).toContain("Jobs.Breaker went from :closed to :open.");
+});
+
+it("leaves the figure of a service without fault functions its queues, and its crash of the leader", async () => {
+  const code = readFileSync(JOBS, "utf8").replace(/ *def (fault|cure)_.*/g, "");
+  const { markup, action } = await openJobsFigure(code, "show: action = crash");
+  expect(markup).toContain('aria-label="Nodes and agents"');
+  expect(action.label).toBe("Crash the leader");
+});
+
+it("never takes the platform's supervisors for the user's while they start", async () => {
+  const run = await play(JOBS, "", 0, 1);
+  const labels = new Set<string>();
+  for (let us = 20; us < 5000; us += 20)
+    for (const { label } of listRows(advance(run, us / 1e6))) labels.add(label);
+  expect(labels).toContain("Jobs.Queue");
+  expect([...labels].filter((label) => !label.startsWith("Jobs."))).toEqual([]);
+});
+
+it("does not mark a pool that the agents enlarge during a fault", async () => {
+  const run = await play(JOBS, "at 4.6 s: fault mail_provider_down", 8.3, 3);
+  const pool = listRows(run).find(({ label }) => label === "Jobs.Pool");
+  expect(pool?.cells.some((cell) => Number(cell?.fields[0]?.value) > 12)).toBe(true);
+  expect(listMarked(run)).toEqual(["Jobs.Mailer", "Jobs.Breaker"]);
 });
 
 it("keeps the tree while all nodes are down", async () => {

@@ -68,7 +68,7 @@ function readOverview(run: Run, params: ViewParams): OverviewData {
     service:
       isAboutOwnSystem(nodes) || team
         ? {
-            ...(application?.name && application.rows.length > 0 && { name: application.name }),
+            ...(application && application.rows.length > 0 && { name: application.name }),
             ...(team && { teamSize: sizeOf(team) }),
             isTuned: focus.variable !== undefined || health.word === "Starting",
             warnings: [

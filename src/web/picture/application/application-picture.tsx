@@ -2,6 +2,7 @@
 
 import { memo, type ReactNode, useState } from "react";
 import type { ApplicationPictureData } from "../../../analysis/application/states.ts";
+import { describePlatform } from "../cluster/cluster-picture.tsx";
 import type { TuningMarks } from "../cluster/marks.ts";
 import { noteTrials } from "../cluster/node-row.tsx";
 import { type LegendEntry, Picture } from "../picture.tsx";
@@ -40,8 +41,8 @@ export const ApplicationPicture = memo(function ApplicationPicture(
   const hasChanges = rows.some(({ cells }) => cells.some((cell) => cell?.isChanged));
   return (
     <Picture
-      label={`${name ?? "The application"} on each node`}
-      description={describeApplication(rows, cluster)}
+      label={`${name} on each node`}
+      description={`${describeApplication(rows, cluster)} ${describePlatform({ data: cluster, marks, requests })}`}
       legend={hasChanges ? [CHANGED] : []}
       isFluid
       wide={{ width: 700, height: 340 }}

@@ -1,6 +1,6 @@
 /** Chooses the rows and the nodes that the application's picture has room for, and places them. */
 
-import { isTroubled, type PictureRow } from "../../../analysis/application/states.ts";
+import { isCellTroubled, isTroubled, type PictureRow } from "../../../analysis/application/states.ts";
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
 import { listShortNames, measureText } from "./wording.ts";
 
@@ -14,6 +14,8 @@ export interface PlacedRow extends PictureRow {
   readonly room: number;
   /** The ids of the rows that are folded into it. */
   readonly folded: readonly string[];
+  /** Whether it, or a row that is folded into it, is in trouble. */
+  readonly hasTrouble: boolean;
 }
 
 export interface Column {
@@ -60,7 +62,7 @@ function foldRows(
   rows: readonly PictureRow[],
   countMax: number,
   wanted: readonly string[],
-): readonly (PictureRow & Pick<PlacedRow, "folded">)[] {
+): readonly (PictureRow & Pick<PlacedRow, "folded" | "hasTrouble">)[] {
   const byId = new Map<string | null, PictureRow>(rows.map((row) => [row.id, row]));
   const listPath = (row: PictureRow | undefined): PictureRow[] =>
     row === undefined ? [] : [row, ...listPath(byId.get(row.parent))];
@@ -78,10 +80,12 @@ function foldRows(
   const shown = rows.filter((row) => drawn.has(row));
   const hidden = rows.filter((row) => !drawn.has(row));
   const hosts = hidden.map((row) => listPath(row).find((one) => drawn.has(one)) ?? shown[0]);
-  return shown.map((row) => ({
-    ...row,
-    folded: hidden.filter((_, at) => hosts[at] === row).map(({ id }) => id),
-  }));
+  return shown.map((row) => {
+    const folded = hidden.filter((_, at) => hosts[at] === row);
+    // Unfolding takes the rows in this order.
+    const ids = [...new Set([...folded.filter(isTroubled), ...folded])].map(({ id }) => id);
+    return { ...row, folded: ids, hasTrouble: [row, ...folded].some(isTroubled) };
+  });
 }
 
 /** The nodes with a column of their own: those asked for, those that are lost, those whose trouble is their own, and then the first. */
@@ -95,7 +99,7 @@ function chooseNodes(
   if (all.length <= countMax) return all.map((node) => [node]);
   const patterns = nodes.map(
     ({ status, isCutOff }, node) =>
-      `${status} ${isCutOff} ${rows.map(({ cells }) => isTroubled({ cells: [cells[node] ?? null] }))}`,
+      `${status} ${isCutOff} ${rows.map(({ cells }) => isCellTroubled(cells[node]))}`,
   );
   const rarity = (node: number): number => patterns.filter((one) => one === patterns[node]).length;
   // One node of each pattern comes first, so that a healthy one stands beside those in trouble.

@@ -1,7 +1,7 @@
 /** One node's column, with a cell for each process, and the column that stands for all nodes that have no room. */
 
 import type { ReactNode } from "react";
-import { FIELD, isTroubled, type PictureCell } from "../../../analysis/application/states.ts";
+import { FIELD, isCellTroubled, type PictureCell } from "../../../analysis/application/states.ts";
 import type {
   ClusterPictureData,
   PictureNode,
@@ -43,14 +43,14 @@ function findTrouble(props: Pick<ColumnProps, "cluster" | "requests">, node: num
 
 function lookOf(cell: PictureCell): readonly [Tone, Fill] {
   if (cell.status === "stopped") return ["bad", "tint"];
-  if (isTroubled({ cells: [cell] })) return ["warning", "tint"];
+  if (isCellTroubled(cell)) return ["warning", "tint"];
   return cell.isRestarted ? ["good", "tint"] : ["quiet", "plain"];
 }
 
 /** A supervisor has no state to show, so it has a cell only when something has happened to it. */
 function findCell({ cells, kind }: PlacedRow, node: number): PictureCell | undefined {
   const cell = cells[node] ?? undefined;
-  return cell && (kind !== "supervisor" || isTroubled({ cells: [cell] })) ? cell : undefined;
+  return cell && (kind !== "supervisor" || isCellTroubled(cell)) ? cell : undefined;
 }
 
 function Pressable(props: {

@@ -1,7 +1,6 @@
 /** The application's supervision tree as an outline, at the left of its cells or above them. */
 
 import type { ReactNode } from "react";
-import { isTroubled } from "../../../analysis/application/states.ts";
 import { Control } from "../control.tsx";
 import { Box, type Fill, Label } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";
@@ -32,7 +31,7 @@ export function Tree({ layout, onUnfold }: TreeProps): ReactNode {
 }
 
 function lookOf(row: PlacedRow): readonly [Tone, Fill] {
-  if (isTroubled(row)) return ["warning", "plain"];
+  if (row.hasTrouble) return ["warning", "plain"];
   if (row.kind === "worker" || row.kind === "store") return ["neutral", "pale"];
   return ["accent", row.depth === 0 && row.kind === "supervisor" ? "solid" : "tint"];
 }
@@ -46,7 +45,9 @@ function RowLabel({ row, layout, onUnfold }: TreeProps & { readonly row: PlacedR
   const text =
     chooseText(listShortNames(label), room - LABEL_PADDING - measureText(count, true), isBold) + count;
   const width = measureText(text, isBold) + LABEL_PADDING;
-  const shortNote = listShortNames(note).find((one) => width + NOTE_GAP + measureText(one) <= room) ?? "";
+  // Above the cells, a note would cross the borders of the nodes' columns.
+  const notes = isStacked ? [] : listShortNames(note);
+  const shortNote = notes.find((one) => width + NOTE_GAP + measureText(one) <= room) ?? "";
   const end = x + width + (shortNote === "" ? 0 : NOTE_GAP + measureText(shortNote)) + NOTE_GAP;
   const box = (
     <Box

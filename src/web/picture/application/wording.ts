@@ -68,9 +68,6 @@ export function listCellTexts({ status, fields, isRestarted }: PictureCell): rea
 
 /** A sentence for each row, in which nodes that show the same are named together. */
 export function describeApplication(rows: readonly PictureRow[], { nodes }: ClusterPictureData): string {
-  const troubles = nodes.flatMap(({ name, status, isCutOff }) =>
-    status === "up" && !isCutOff ? [] : `${name} is ${status === "up" ? "cut off" : status}.`,
-  );
   const lines = rows.map(({ label, note, kind, cells }) => {
     const texts = cells.flatMap((cell, node) =>
       cell === null || (kind === "supervisor" && cell.status === "running")
@@ -86,5 +83,5 @@ export function describeApplication(rows: readonly PictureRow[], { nodes }: Clus
     );
     return `${[label, note].filter(Boolean).join(", ")}${states.length > 0 ? ": " : ""}${states.join("; ")}.`;
   });
-  return [...troubles, ...lines].join(" ");
+  return lines.join(" ");
 }
