@@ -18,7 +18,7 @@ import {
 } from "../host/node/subcommand.ts";
 import { tableNotesField } from "../host/node/table-text.ts";
 import { codeIn, ELIXIR_APPLICATION } from "../host/user-code.ts";
-import type { PlatformParameters } from "../platform/cluster/index.ts";
+import { isAboutOwnSystem, type PlatformParameters } from "../platform/cluster/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
 import {
   compareUntuned,
@@ -168,7 +168,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const text = {
     ...{
       report,
-      name: runName(plan.scenario.id, plan.parameters),
+      name: runName(isAboutOwnSystem(world.nodes) ? "your service" : plan.scenario.id, plan.parameters),
       wallMs,
       results: comparison ? [...comparedLines(run, comparison, plan), ...(read?.lines ?? [])] : read?.lines,
       isHashWrong: isHashWrong(plan, hashMatches),

@@ -21,6 +21,7 @@ import {
   type GoalLevel,
   goalLevelText,
   type InterestRow,
+  isAboutOwnSystem,
   ownTeamOf,
   type PlatformSummary,
   readCurrentGoals,
@@ -83,7 +84,12 @@ export function detailLines({ world }: Run, given: unknown): string[] {
   const { features = [] } = world.scenario;
   const platform = withoutSections(given as object, featureSections(features, world.nodes, world));
   const labels = features.flatMap(({ keyResults = [] }) => keyResults);
-  const shown = { ...(given as object), ...summaryWithoutModel(platform, world.nodes) };
+  const shown = {
+    ...(given as object),
+    ...summaryWithoutModel(platform, world.nodes),
+    // Its "cache hits" would read as those of the user's system.
+    ...(isAboutOwnSystem(world.nodes) && { config: undefined, "platform's config clients": platform.config }),
+  };
   return summaryLines(withReadableTimes(shown, labels));
 }
 
@@ -137,9 +143,11 @@ function tally(words: readonly string[]): string[] {
 function healthLines(world: World, summary: Summary): string[] {
   const { objectives = [], errors = [], accuracy = null, baselineAccuracy = null, data } = summary;
   const { word, cause } = readStatus(world);
+  const isUnjudged = ({ status, total }: (typeof objectives)[number]): boolean =>
+    status === "met" && total.good + total.bad === 0 && isAboutOwnSystem(world.nodes);
   const titles = (status: string): string[] =>
     listedObjectives(world.nodes, objectives)
-      .filter((one) => one.status === status)
+      .filter((one) => (isUnjudged(one) ? "no_data" : one.status) === status)
       .map(({ title }) => title);
   const control = baselineAccuracy === null ? "" : ` (untuned control ${percentText(baselineAccuracy, 1)})`;
   return [

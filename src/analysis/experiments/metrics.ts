@@ -7,7 +7,7 @@
 
 import { assert } from "../../engine/base/index.ts";
 import type { EventName } from "../../engine/kernel/index.ts";
-import { isTraining } from "../../platform/cluster/index.ts";
+import { hidesModel } from "../../platform/cluster/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import type { Run } from "../run/run.ts";
 import { takeSample } from "../run/samples.ts";
@@ -41,10 +41,11 @@ export class MetricReader {
     this.look();
     const { world, scoreboard } = this.#run;
     const sample = takeSample(world, scoreboard.accuracy());
-    const { accuracy } = sample;
+    const hasModel = !hidesModel(world.nodes);
+    const accuracy = hasModel ? sample.accuracy : undefined;
     const count = (name: EventName): number => this.#counts.get(name) ?? 0;
     const ofLog = (value: number): number | null => (this.#hasLog ? value : null);
-    const hasTasks = count("agent.started") > 0 && isTraining(world.nodes[0]);
+    const hasTasks = count("agent.started") > 0 && hasModel;
     return {
       accuracy: accuracy === undefined ? null : Math.round(accuracy.mean * SHARE_STEPS) / 100,
       committed: ofLog(sample.committed),

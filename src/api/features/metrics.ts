@@ -49,13 +49,23 @@ function problemWith(id: string, { kind, event, field }: MetricOption): string |
     : whyBadEventName(event);
 }
 
+/** A histogram reads a time of 0 as its lowest bucket, which is below the clock's resolution of 1 µs. */
+export const withoutSubMicroseconds = (ms: number): number => (ms > 0 && ms < 0.001 ? 0 : ms);
+
 /** A counter's total, a gauge's value by node, or a histogram's quantiles, over the nodes that are up. */
-function linesOf({ id, kind }: MetricDefinition, nodes: readonly Node[]): Readonly<Record<string, number>> {
+function linesOf(
+  { id, kind, unit }: MetricDefinition,
+  nodes: readonly Node[],
+): Readonly<Record<string, number>> {
   const on = (node: Node): readonly MetricReading[] => readMetrics(node).filter((one) => one.id === id);
   if (kind === "gauge")
     return Object.fromEntries(nodes.flatMap((node) => on(node).map(({ value }) => [node.name, value])));
   const [merged] = mergeMetrics(nodes.map(on));
-  return kind === "counter" ? { total: merged?.value ?? 0 } : ((merged && quantilesOf(merged)) ?? {});
+  if (kind === "counter") return { total: merged?.value ?? 0 };
+  const quantiles = Object.entries<number>((merged && quantilesOf(merged)) ?? {});
+  return Object.fromEntries(
+    quantiles.map(([name, value]) => [name, unit === "ms" ? withoutSubMicroseconds(value) : value]),
+  );
 }
 
 export function chartOf(metric: MetricDefinition): ScenarioChart {

@@ -23,6 +23,7 @@ import {
   readNodesOnTrial,
 } from "../../platform/cluster/index.ts";
 import type { RequestRoles } from "../feature-options.ts";
+import { withoutSubMicroseconds } from "./metrics.ts";
 
 export const METRIC_ROLES = ["sent", "latency", "failed", "waiting", "capacity"] as const;
 
@@ -214,7 +215,10 @@ function countsOfRun(nodes: readonly Node[]): Counts {
 export function summarizeClients(roles: RequestRoles, msPerUnit: number, nodes: readonly Node[]): object {
   if (readClientLedgers(nodes).length === 0) return {};
   const counts = countsOfRun(nodes);
-  const quantiles = [50, 90, 99].map((p) => [`p${p}`, (quantileMs(counts, p / 100) ?? 0) / msPerUnit]);
+  const quantiles = [50, 90, 99].map((p) => [
+    `p${p}`,
+    withoutSubMicroseconds(quantileMs(counts, p / 100) ?? 0) / msPerUnit,
+  ]);
   return {
     [roles.sent]: counts.sent,
     [roles.latency]: counts.latencyMs.count === 0 ? {} : Object.fromEntries(quantiles),

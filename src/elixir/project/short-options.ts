@@ -159,7 +159,8 @@ function completeSetting(path: string, option: unknown): Fields {
     refuse(`has no option ${unknown}; there are: ${TUNE_OPTIONS.slice(0, -1).join(", ")}`);
   const { initial, max, isWhole } = given;
   if (initial === undefined) refuse(`needs its initial value, as in ${TUNE_EXAMPLE}`);
-  const title = key.charAt(0).toUpperCase() + key.slice(1).replaceAll("_", " ");
+  const words = key.replace(/_(ms|us|s)$/, " ($1)").replaceAll("_", " ");
+  const title = words.charAt(0).toUpperCase() + words.slice(1);
   if (typeof initial !== "number") return { title, ...given };
   if (max === undefined) refuse("needs max, the highest value that the agents may try");
   return { title, min: Math.min(initial, isWhole ? 1 : initial / 10), ...given };

@@ -5,6 +5,7 @@ import { formatNumber } from "../../analysis/figures/numbers.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { settingsOf } from "../../api/options.ts";
 import { briefLines, detailLines } from "../../cli/summary-brief.ts";
+import { runCommand } from "../../dev/testkit/released.ts";
 import { loadCode } from "../load.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
@@ -73,4 +74,25 @@ it("so is an interest's limit", async () => {
   const { texts } = await reportsOf("app.ex", text, 8);
   expect(texts.details).toMatch(/unit: ms\n.*\n +limit: 62\.5\n| ms +minimize +62\.5 /);
   expect(texts.brief + texts.details).not.toMatch(/\bns\b|\d{7}/);
+});
+
+it("an answer that takes no time is told as 0 ms, and the platform's cache is named as such", async () => {
+  const text = `defmodule App.Simulation do
+    use MABEAM.Simulation, nodes: 1
+    def request, do: :telemetry.execute([:app, :call, :stop], %{duration: 0})
+    def platform_feature, do: [per_second: 20, within_ms: 100, span: [:app, :call]]
+  end`;
+  const { texts } = await reportsOf("app.ex", text, 2);
+  expect(texts.brief).toContain("p50 0, p90 0");
+  expect(texts.details).toMatch(/^platform's config clients:\n +cache hits/m);
+});
+
+it.each([
+  ["run", /^your service, seed 42: passed/],
+  ["measure --seeds 1 --threads 1", /cache\.hits/],
+])("`%s` on a service without requests tells of that service only", async (command, expected) => {
+  const words = command.split(" ").toSpliced(1, 0, "examples/own-service.ts");
+  const { stdout } = await runCommand(process.cwd(), [...words, "--until", "2s", "--set", "nodes=1"]);
+  expect(stdout).toMatch(expected);
+  expect(stdout).not.toMatch(/accuracy|training/i);
 });

@@ -6,6 +6,7 @@ import { readTrafficSeconds } from "../../analysis/cluster/traffic.ts";
 import { readIncidents } from "../../analysis/incident/read-incident.ts";
 import { resultCard } from "../../analysis/incident/result-card.ts";
 import { findCommonMistakes } from "../../analysis/run/mistakes.ts";
+import { briefLines } from "../../cli/summary-brief.ts";
 import { runCommand } from "../../dev/testkit/released.ts";
 import { sumBy } from "../../engine/numeric/index.ts";
 import { readStatus } from "../../platform/cluster/index.ts";
@@ -175,6 +176,11 @@ describe("the short options", () => {
     expect(exitCode).toBe(2);
   });
 
+  it("give a setting a title, with its unit", async () => {
+    const text = service("def request, do: :ok", ...RATE, TUNE.replace("size", "flush_ms"));
+    expect((await featureOf(text))?.titles?.get("app.flush_ms")).toBe("Flush (ms)");
+  });
+
   it("are not blamed for what only some runs show", () => {
     const wrong = { mistakes: ["unread"] };
     expect(findCommonMistakes([wrong, { mistakes: [] }])).toEqual([]);
@@ -234,6 +240,16 @@ describe("clients outside the cluster", () => {
     expect([1, 7, 14].map(servingInSecond)).toEqual([6, 5, 6]);
     // Only a request that is under way on the pod can be lost with it.
     expect(totalsAt(14)).toMatchObject({ failed: expect.toBeOneOf([0, 1]), open: expect.closeTo(3, -1) });
+  });
+
+  it("are not called healthy while their requests hang, before any has timed out", async () => {
+    const { run, totalsAt } = await play(service("def request, do: Process.sleep(:infinity)", ...RATE));
+    expect(totalsAt(4)).toMatchObject({ succeeded: 0, failed: 0 });
+    const { scenario, nodes } = run.world;
+    expect(briefLines(run, scenario.summarize?.(nodes, run.world)).slice(0, 2)).toEqual([
+      "health at the end: Degraded (no request is answered)",
+      "objectives without data: Answers within 100 ms",
+    ]);
   });
 
   const half = (failure: string, success = ":ok"): string =>

@@ -180,9 +180,12 @@ function statusOf(
 }
 
 function badRequestsText(world: Observed): string | null {
-  const { readSecond, errorBudget = 0 } = readClientFigures(world.nodes) ?? {};
+  const { readSecond, service, objectiveMs = 0, errorBudget = 0 } = readClientFigures(world.nodes) ?? {};
   if (readSecond === undefined) return null;
-  const { succeeded, failed, late } = readSecond(world);
+  const { sent, succeeded, failed, late } = readSecond(world);
+  // Requests that hang count only once they time out. With a limit of half a second, the earlier half of them is late already.
+  if (service && objectiveMs <= 500 && sent >= 2 * BAD_REQUESTS.min && succeeded + failed === 0)
+    return "no request is answered";
   const bad = failed + late;
   const allowed =
     errorBudget === 0 ? BAD_REQUESTS.share : Math.max(errorBudget, BAD_REQUESTS.shareBesideObjective);
