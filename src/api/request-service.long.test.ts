@@ -141,7 +141,7 @@ test.each([
   [
     "a spike that ends during its trials tells the vote",
     ["at 6.3 s: configure app.traffic = 5", "at 8.176 s: configure app.traffic = 1"],
-    / 16\. The trouble ended/,
+    /They voted to set workers to 32\./,
   ],
   [
     "harm that shows when a server resumes names its suspension",

@@ -35,10 +35,14 @@ export function endUsOf({ atS }: TrafficSecond): number {
   return atS * SECOND_US;
 }
 
+/** Whether this second, taken alone, misses an objective. */
+export function isMissed(clients: Clients, second: TrafficSecond): boolean {
+  return failedShareOf(second) > (clients.errorBudget ?? 0) || (second.p95Ms ?? 0) > clients.objectiveMs;
+}
+
 /** Whether a request failed in this second, or the latency objective was missed by more than chance explains. */
 export function isHarmed(clients: Clients, second: TrafficSecond): boolean {
-  if (failedShareOf(second) > (clients.errorBudget ?? 0)) return true;
-  return (second.p95Ms ?? 0) > clients.objectiveMs && !isWithinObjective(clients, second);
+  return isMissed(clients, second) && !isWithinObjective(clients, second);
 }
 
 /** Whether the second misses the objective only slightly, and meets it together with the calm seconds before it. */
@@ -102,9 +106,14 @@ export function listSeconds({ seconds }: Clients, fromUs: number, toUs: number):
 }
 
 /** The periods of harm among the seconds that end after `fromUs`, and no later than `toUs`. */
-export function findPeriods(clients: Clients, fromUs = 0, toUs = Infinity): readonly Harm[] {
+export function findPeriods(
+  clients: Clients,
+  fromUs = 0,
+  toUs = Infinity,
+  isBad = isHarmed,
+): readonly Harm[] {
   const periods: (Harm & { seconds: TrafficSecond[]; toUs: number; notableUs: number | undefined })[] = [];
-  for (const second of listSeconds(clients, fromUs, toUs).filter((one) => isHarmed(clients, one))) {
+  for (const second of listSeconds(clients, fromUs, toUs).filter((one) => isBad(clients, one))) {
     const [last, startUs] = [periods.at(-1), endUsOf(second) - SECOND_US];
     const period =
       last !== undefined && startUs - last.toUs <= (last.notableUs === undefined ? RELAPSE_US : 0)

@@ -8,6 +8,7 @@ import {
   type Clients,
   endUsOf,
   isHarmed,
+  isMissed,
   isOver,
   isOverloaded,
   listSeconds,
@@ -41,9 +42,11 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
   const [harmed, later] = isBystander ? [[], []] : [harmedIn(during), harmedIn(all.slice(during.length))];
   const [last, lastHarmed, lastLater] = [during, harmed, later].map((some) => some.at(-1));
   const newest = lastLater ?? lastHarmed;
-  // The cost includes the seconds between harmed ones, in which a few answers may be late too.
-  const costed = newest
-    ? all.slice(all.indexOf(harmed[0] ?? later[0] ?? newest), all.indexOf(newest) + 1)
+  // A slight miss begins no incident, but counts in the cost of one. So do the seconds between misses.
+  const missed = all.filter((one) => isMissed(clients, one));
+  const lastCosted = lastLater ? missed.at(-1) : lastHarmed;
+  const costed = lastCosted
+    ? all.slice(all.indexOf(missed[0] ?? lastCosted), all.indexOf(lastCosted) + 1)
     : [];
   const firstCount = lastHarmed ? costed.indexOf(lastHarmed) + 1 : 0;
   // A second's figures outlast a cure that came within it, and a rewind should show this incident uncured.
@@ -59,7 +62,9 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
     isMeasured: last !== undefined,
     ...countCost(costed.slice(0, firstCount)),
     harmedSeconds: harmed.length,
-    ...(lastLater && { later: { ...countCost(costed.slice(firstCount)), lastUs: endUsOf(lastLater) } }),
+    ...(lastLater && {
+      later: { ...countCost(costed.slice(firstCount)), lastUs: endUsOf(lastCosted ?? lastLater) },
+    }),
     harmEndUs: lastHarmed && isOver(clients, { toUs: endUsOf(lastHarmed) }) ? endUsOf(lastHarmed) : null,
     harmNow: newest && newest === clients.seconds.at(-1) ? (isFailing ? "failures" : "lateness") : null,
     isOverloaded: !isBystander && settledUs === Infinity && last !== undefined && isOverloaded(last),

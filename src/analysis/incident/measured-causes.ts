@@ -47,12 +47,22 @@ export function findLoadChange(
 }
 
 /** Finds a rise of the traffic to near the capacity, if the harm began with one. */
-function findOverload({ world }: Run, harm: Harm, seconds: readonly TrafficSecond[]): Cause | undefined {
+function findOverload(
+  { world }: Run,
+  harm: Harm,
+  seconds: readonly TrafficSecond[],
+  proposals: readonly TimedProposal[],
+): Cause | undefined {
   const { fromUs } = harm;
-  const changeWithin = (spanS: number) =>
-    findLoadChange(seconds, fromUs - spanS * SECOND_US, fromUs + SECOND_US, 1);
+  const changeSince = (sinceUs: number) => findLoadChange(seconds, sinceUs, fromUs + SECOND_US, 1);
+  // A rise that the agents have answered since is no hidden overload.
+  const answeredUs = proposals.findLast(
+    ({ source, activeUs = Infinity }) => source === "live" && activeUs < fromUs,
+  )?.activeUs;
   const load =
-    changeWithin(2 * RATE_SECONDS) ?? (readOwnService(world.nodes) && changeWithin(BACKLOG_SECONDS));
+    changeSince(fromUs - 2 * RATE_SECONDS * SECOND_US) ??
+    (readOwnService(world.nodes) &&
+      changeSince(Math.max(fromUs - BACKLOG_SECONDS * SECOND_US, answeredUs ?? 0)));
   const capacity = seconds.findLast((one) => endUsOf(one) <= fromUs)?.capacity ?? 0;
   const isSaturated = (harm.seconds[0]?.sent ?? 0) >= SATURATION * capacity;
   return load && load.toPerSecond > load.fromPerSecond && isSaturated ? load : undefined;
@@ -82,7 +92,7 @@ export function explainHarm(
   );
   const unknown: Cause = { kind: "unknown", ...(step && { after: changesOf(run, step.proposal) }) };
   return (
-    findOverload(run, harm, seconds) ??
+    findOverload(run, harm, seconds, proposals) ??
     (change && { kind: "change", changes: changesOf(run, change.proposal) }) ??
     (trial ? { kind: "trial", changes: changesOf(run, trial) } : unknown)
   );

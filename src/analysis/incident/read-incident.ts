@@ -15,7 +15,7 @@ import { missedAt } from "../tuning/returns.ts";
 import { readActionIncident } from "./action-incident.ts";
 import { changesOf, findReplaced, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
 import { type Episode, findEpisodes } from "./episodes.ts";
-import { findPeriods, type Harm, isMostlyLate, isOver, MEASURED_AFTER_US } from "./harm.ts";
+import { findPeriods, type Harm, isMissed, isMostlyLate, isOver, MEASURED_AFTER_US } from "./harm.ts";
 import { findBreaches, findRemaining, type History, readHistory } from "./history.ts";
 import { readImpact } from "./impact.ts";
 import {
@@ -154,7 +154,7 @@ function findFinalUs(history: History, { endUs, phase, responses, impact, timeli
  */
 export function readHarmfulTrial(run: Run): readonly Change[] | undefined {
   const { clients, actions, proposals } = readHistory(run);
-  const harm = clients && findPeriods(clients).at(-1);
+  const harm = clients && findPeriods(clients, 0, Infinity, isMissed).at(-1);
   if (!clients || !harm || run.world.nowUs - harm.toUs >= TRIAL_TOLD_US) return undefined;
   const isOfAction = actions.some(
     (one) => one.affectsClients && one.atUs < harm.fromUs + SECOND_US && one.settledUs > harm.fromUs,
