@@ -6,7 +6,7 @@ import { advance, openPaused } from "./virtual-time.ts";
 
 for (const [scenario, minority] of [
   ["two-halves", "n2 and n3"],
-  ["partition-3-2", "n5 and n1"],
+  ["partition-3-2", "n2 and n3"],
 ])
   test(`${scenario}: the button cuts off ${minority}`, async ({ page }) => {
     await openPaused(page, `#/run/${scenario}?v=7&lens=stage&t=1.5`);

@@ -9,8 +9,7 @@ export const SEEDED_BUGS: readonly SeededBug[] = [
     description: "The quorum is one server too small, for both elections and commits.",
     invariant: "R7",
     checker: "raft_commit_durable",
-    scenario: "learning-cluster",
-    seed: 3,
+    scenario: "raft-basics",
   },
   {
     id: "raft_vote_lost_on_restart",
