@@ -65,13 +65,14 @@ test("a harmful value is not fixed before its rollback", () => {
   expect(eventsNamed(events, "variables.rolled_back")[0].atUs / 1e6 - 10.5).toBeCloseTo(5, 0);
 }, 120_000);
 
-test("a trial that makes many answers late after a surge has been cured ends the green card", () => {
+test("a trial that makes some answers late for a second is told, and the card stays green", () => {
   const { run, press, textAt } = landing(64);
   press(6, SURGE);
   press(18, { kind: "force", target: "inference_batch_size", value: 1 });
-  expect(textAt(28)).toMatch(/Answers are late\./);
-  expect(incidentTone(readIncident(run))).toBe("warning");
-  expect(textAt(29)).toMatch(/tried a batch size of 25 on/);
+  // An eighth of this second's answers are late, and the last ten seconds meet the objective.
+  expect(textAt(28)).not.toMatch(/Answers are late\./);
+  expect(incidentTone(readIncident(run))).toBe("good");
+  expect(textAt(29)).toMatch(/tried a batch size of 25 on n1 and n5, and found harm/);
 }, 120_000);
 
 test("a service's surge begins when the config server has accepted it", () => {

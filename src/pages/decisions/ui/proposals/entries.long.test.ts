@@ -100,11 +100,15 @@ test("each round of a refinement shows as it ends, as the Raft log later records
   const logged = figure
     .read()
     .assigns.data.shown.result.rounds.map(({ values, quality }) => ({ values, quality }));
-  for (const [ended, atUs] of [1_200_000, 4_000_000, 8_000_000].entries()) {
+  const seen = new Set();
+  for (let atUs = 1_200_000; seen.size < 3; atUs += 200_000) {
     const { assigns, outcome } = figure.seek(atUs);
-    expect(assigns.data.shown.refinement.rounds).toEqual(logged.slice(0, ended));
-    expect(outcome.text).toContain(`round ${ended + 1} is under way`);
+    const { rounds } = assigns.data.shown.refinement;
+    expect(rounds).toEqual(logged.slice(0, rounds.length));
+    expect(outcome.text).toContain(`round ${rounds.length + 1} is under way`);
+    seen.add(rounds.length);
   }
+  expect([...seen]).toEqual([0, 1, 2]);
 });
 
 test.each(SEEDS)(
