@@ -157,6 +157,8 @@ export function ConsensusPicture({
 }: Props): ReactNode {
   const looks = new Set(log.columns.map((column) => chooseLook(column, log)).concat("uncommitted"));
   for (const { stale } of log.servers) if (stale) looks.add(stale.isOverwritten ? "dropped" : "conflicting");
+  // Side by side on a phone, the discs are too close for a finger. The list of servers opens them.
+  const inspect = isVertical && isTouch ? undefined : onServer;
   const legend = LEGEND.filter(([look]) => isVertical && looks.has(look));
   return (
     <Picture
@@ -175,7 +177,7 @@ export function ConsensusPicture({
         return (
           <>
             {log.servers.map((server, place) => (
-              <Server key={server.name} {...{ log, layout, server, place, onServer }} />
+              <Server key={server.name} {...{ log, layout, server, place }} onServer={inspect} />
             ))}
             {!isVertical && <Terms {...{ log, layout }} />}
             {log.columns.map((column, place) => (
