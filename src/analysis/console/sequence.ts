@@ -18,7 +18,7 @@ export interface Participant {
   readonly name: string;
   /** Present where the name alone does not identify the process. */
   readonly pid?: string;
-  /** A word or two under the name, such as "primary". It may have several lines. */
+  /** A word or two under the name, such as "primary". */
   readonly note?: string;
   /** The note must say so too. */
   readonly isFaulty?: boolean;
@@ -46,8 +46,8 @@ export interface SequenceArrow {
   readonly text: string;
   /** The other process, where one lifeline stands for several. */
   readonly peer?: string;
-  /** A message that nobody got or whose content is wrong, or an exit or exit signal with an abnormal reason. */
-  readonly trouble?: "lost" | "wrong" | "crash";
+  /** A message that nobody got, or an exit or exit signal with an abnormal reason. */
+  readonly trouble?: "lost" | "crash";
   /** It happens after the moment shown. */
   readonly isLater?: true;
   /** It has been sent and not received. */
@@ -58,7 +58,7 @@ export interface SequenceArrow {
   readonly delayUs?: number;
   /** How its event is ordered against the selected one. Set it only if all messages are known, also those that are not drawn. */
   readonly relation?: CausalRelation;
-  /** It is drawn bold: it is on the path between two selected events, or of the present step. */
+  /** It is on the path between two selected events. */
   readonly isOnPath?: true;
 }
 

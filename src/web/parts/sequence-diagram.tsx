@@ -14,14 +14,12 @@ import {
   LINE_PX,
   labelText,
   layOutSequence,
-  type SequenceFrame,
   type SequenceLayout,
   type SequenceRow,
 } from "./sequence-layout.ts";
 import "./sequence-diagram.css";
 
 const WIDTH_MIN_PX = 240;
-const ARROW_ROW_PX = LINE_PX + 14;
 const TOUCH_ROW_PX = 44;
 /** Without buttons, the keyboard scrolls the diagram itself. */
 const FOCUSABLE = { tabIndex: 0, role: "group", "aria-label": "Messages" } as const;
@@ -31,9 +29,6 @@ interface SequenceDiagramProps extends Sequence {
   readonly footnote?: string | undefined;
   /** Arrows may share a row. */
   readonly isDense?: boolean;
-  readonly frame?: SequenceFrame;
-  /** A text alternative for the whole diagram. */
-  readonly description?: string;
   /** Called with the event of the arrow that was pressed. Without it, the rows are no buttons. */
   readonly onGo?: (event: string, isShifted: boolean) => void;
   /** What a press does, for the tooltip. */
@@ -43,15 +38,13 @@ interface SequenceDiagramProps extends Sequence {
 
 export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
   const { participants, arrows, fold, phases, label = "Sequence diagram", footnote, isDense, onGo } = props;
-  const { frame, description } = props;
   const { ref, width } = useWidth<HTMLDivElement>();
   const rowMinPx = useMedia("(pointer: coarse)") && onGo !== undefined ? TOUCH_ROW_PX : 0;
   const layout = useMemo(() => {
     const sequence = { participants, arrows, ...(fold && { fold }), ...(phases && { phases }) };
-    const roomPx = Math.max(WIDTH_MIN_PX, frame?.widthPx ?? width);
-    const { rows, ...rest } = layOutSequence(sequence, roomPx, isDense, frame);
+    const { rows, ...rest } = layOutSequence(sequence, Math.max(WIDTH_MIN_PX, width), isDense);
     return { ...rest, rows: rows.map((row) => ({ ...row, height: Math.max(row.height, rowMinPx) })) };
-  }, [participants, arrows, fold, phases, width, isDense, frame, rowMinPx]);
+  }, [participants, arrows, fold, phases, width, isDense, rowMinPx]);
   const lives = useMemo(() => livesOf(layout), [layout]);
   // The arrows share one tab stop.
   const [focused, setFocused] = useState(0);
@@ -75,9 +68,7 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
           ))}
           <Headings {...props} at={arrows.length} />
         </ol>
-        {frame && <FreeRows {...{ layout, lives }} count={frame.rows - layout.rows.length} />}
         {footnote === undefined ? null : <figcaption>{footnote}</figcaption>}
-        {description && <figcaption className="visually-hidden">{description}</figcaption>}
       </figure>
     </div>
   );
@@ -228,21 +219,6 @@ function livesOf({ lanes, rows }: SequenceLayout): Lives {
       )?.index;
     return [indexOf("spawn", "spawn_link") ?? -1, indexOf("exit") ?? Number.POSITIVE_INFINITY];
   });
-}
-
-/** The lifelines below the last arrow. */
-function FreeRows({
-  layout: { lanes, width },
-  lives,
-  count,
-}: Omit<DrawingProps, "row"> & { readonly count: number }): ReactNode {
-  const height = Math.max(0, count) * ARROW_ROW_PX;
-  const alive = lanes.filter((_, lane) => lives[lane]?.[1] === Number.POSITIVE_INFINITY);
-  return (
-    <svg {...{ width, height }} aria-hidden="true">
-      <path className="sequence-lifeline" d={alive.map(({ x }) => `M${x} 0V${height}`).join("")} />
-    </svg>
-  );
 }
 
 const crossAt = (x: number, y: number): string => `M${x - 5} ${y - 5}l10 10m0 -10l-10 10`;

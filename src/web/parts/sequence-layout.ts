@@ -14,8 +14,6 @@ const HEADS = [
   ...[40, 20, 16, 13, 10].map((columns) => ({ columns, isTight: false })),
   { columns: 10, isTight: true },
 ];
-/** Evenly spaced lifelines all take the room of the widest head. */
-const EVEN_HEADS = [...HEADS, { columns: 8, isTight: true }];
 const TIGHT_PADDING_PX = 8;
 /** The margin has room for a time to the microsecond, or for "concurrent". */
 const MARGIN_PX = 96;
@@ -59,15 +57,6 @@ export interface SequenceLayout {
   readonly rows: readonly SequenceRow[];
 }
 
-/** For a diagram that grows while a run plays. Its lifelines are evenly spaced, and stay where they are. */
-export interface SequenceFrame {
-  readonly widthPx: number;
-  /** Whether there is a margin for times, also before the first arrow. */
-  readonly hasMargin: boolean;
-  /** The lifelines are as long as this many rows of one line, also while there are fewer. */
-  readonly rows: number;
-}
-
 export function labelText({ kind, text, peer, trouble }: SequenceArrow): string {
   const words =
     kind === "message" || kind === "state" || kind === "note" ? text : `${kind} ${text}`.trimEnd();
@@ -109,34 +98,31 @@ function placeLanes(
   participants: readonly Participant[],
   roomPx: number,
   marginPx: number,
-  isEven: boolean,
 ): Pick<SequenceLayout, "lanes" | "width"> {
-  const options = (isEven ? EVEN_HEADS : HEADS).map(({ columns, isTight }) => {
+  const options = HEADS.map(({ columns, isTight }) => {
     const shortened = (text: string): string => (isTight ? text.replace(/#PID<(.*?)>/, "$1") : text);
     const boxes = participants.map((one) => {
       const pid = one.pid && shortened(one.pid);
       const lines = [
         ...fill(shortened(one.name).split(/(?<= )|(?<=\.)(?!\d)/), columns),
         ...(pid ? [pid] : []),
-        ...(one.note ? one.note.split("\n").flatMap((line) => fill(line.split(/(?<= )/), columns)) : []),
+        ...(one.note ? fill(one.note.split(/(?<= )/), columns) : []),
       ];
       const width =
         Math.max(isTight ? 2 : 4, widest(lines)) * NAME_CHAR_PX +
         (isTight ? TIGHT_PADDING_PX : LANE_PADDING_PX);
       return { ...one, ...(pid && { pid }), lines, width };
     });
-    const slots = boxes.map(({ width }) => (isEven ? Math.max(...boxes.map((box) => box.width)) : width));
-    return { boxes, slots, needed: slots.reduce((sum, slot) => sum + slot + GAP_PX.edge, marginPx) };
+    return { boxes, needed: boxes.reduce((sum, { width }) => sum + width + GAP_PX.edge, marginPx) };
   });
-  const { boxes, slots, needed } =
+  const { boxes, needed } =
     options.find((one) => one.needed <= roomPx) ?? (options.at(-1) as (typeof options)[number]);
   const width = Math.ceil(Math.max(roomPx, needed));
   const gap = GAP_PX.edge + (width - needed) / Math.max(1, boxes.length);
   let right = marginPx;
-  const lanes = boxes.map((box, at) => {
-    const pitch = (slots[at] ?? 0) + gap;
-    right += pitch;
-    return { ...box, x: Math.round(right - pitch / 2) };
+  const lanes = boxes.map((box) => {
+    right += box.width + gap;
+    return { ...box, x: Math.round(right - (box.width + gap) / 2) };
   });
   return { width, lanes };
 }
@@ -146,12 +132,10 @@ export function layOutSequence(
   { participants, arrows, fold, phases = [] }: Sequence,
   roomPx: number,
   isDense = false,
-  frame?: SequenceFrame,
 ): SequenceLayout {
-  const marginPx =
-    (frame?.hasMargin ?? arrows.some(({ time, relation }) => time ?? relation)) ? MARGIN_PX : 0;
+  const marginPx = arrows.some(({ time, relation }) => time ?? relation) ? MARGIN_PX : 0;
   const leftPx = marginPx + GAP_PX.edge;
-  const { width, lanes } = placeLanes(participants, roomPx, marginPx, frame !== undefined);
+  const { width, lanes } = placeLanes(participants, roomPx, marginPx);
   const xOf = (lane: number): number => lanes[lane]?.x ?? 0;
   const above = (arrow: SequenceArrow): Label => {
     const text = wrap(labelText(arrow), roomPx - leftPx - GAP_PX.edge);

@@ -8,8 +8,8 @@ import { textsOf } from "../../../../dev/testkit/picture-texts.tsx";
 import { scriptOf } from "../../../../engine/world/fault-script.ts";
 
 test.each([
-  ["lost-reply", /has charged 240/, "not delivered: done"],
-  ["partial-broadcast", /known to n2, but not to n3 and n4/, "not delivered: seat 7 is sold"],
+  ["lost-reply", /has charged 240/, "done (to the shop, lost)"],
+  ["partial-broadcast", /known to n2, but not to n3 and n4/, "seat 7 is sold (to n4, lost)"],
   [
     "stale-primary",
     /^Cut off and replaced.* seat 9 is free.*refused a second sale/,

@@ -63,7 +63,7 @@ function steppingOf(data: MessagesData | null | undefined): Stepping | undefined
 }
 
 export function topicOf(input: TopicInput<"messages">): TopicParts | null {
-  const { assigns, run, params, rerun, playing } = input;
+  const { assigns, run, params, rerun, playing, drawTimeUs } = input;
   const { data } = assigns;
   if (data === null) return null;
   const { columns, judge, label, inputs, ...protocol } = data.isSaleOnly ? SALE : PROTOCOLS[data.scenario];
@@ -76,7 +76,7 @@ export function topicOf(input: TopicInput<"messages">): TopicParts | null {
       run.inputs.length === 0
         ? { label, onPress: () => rerun({}, { inputs }) }
         : { label: "Start again without faults", onPress: () => rerun({}, { inputs: [] }) },
-    picture: <MessageDiagram {...{ data, columns, rows, wrong }} />,
+    picture: <MessageDiagram {...{ data, columns, rows, wrong, playing, drawTimeUs }} />,
     stepping: steppingOf(data),
   };
 }
