@@ -19,7 +19,7 @@ const OPTIONS_ONLY = ["bench", "speed", "travel", "engines", "experiments", "ser
 
 /** The options that make a command short and repeatable. The first match applies. */
 const OVERRIDES: [RegExp, Record<string, string>][] = [
-  [/^run .*--input (failure|JOURNAL)/, {}],
+  [/^run .*--input (failure|raft-bug|JOURNAL)/, {}],
   [/^(run|export) /, { "--until": "2s" }],
   [/^campaign .*protocol-bug/, { "--seeds": "12", "--threads": "1" }],
   [/^campaign .*(--plant|singleton )/, { "--threads": "1" }],
