@@ -45,7 +45,7 @@ test("an incomplete cut is named whole, with the agents that moved, and leaves a
       /^The links n1-n3, n1-n4, n2-n3 and n2-n4 were cut\. .*\(3 of 5\).* 2 agents restarted on .* fenced\.$/,
     ),
   });
-  expect(readStatus(world)).toMatchObject({ word: "Degraded", cause: "n3 and n4 are cut off" });
+  expect(readStatus(world)).toMatchObject({ word: "Degraded", cause: "n3 and n4 are partly cut off" });
   expect(readPlacement(world.nodes)).toMatchObject({ running: 5, stale: 2, waiting: [] });
   expect(readProposals(world.nodes).find(({ id }) => id === vote?.id)?.votes).toEqual(vote?.votes);
 });
