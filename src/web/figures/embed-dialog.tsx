@@ -10,6 +10,8 @@ interface Embedded {
   readonly title: string;
   readonly link: string;
   readonly loopLink: string;
+  /** A second press of a clicker then plays the solution. */
+  readonly hasGoal?: boolean;
 }
 
 export function showEmbedCode(embedded: Embedded): void {
@@ -18,11 +20,11 @@ export function showEmbedCode(embedded: Embedded): void {
 }
 
 function EmbedForm(props: Embedded & { readonly onClose: () => void }): ReactNode {
-  const { title, link, loopLink, onClose } = props;
+  const { title, link, loopLink, hasGoal, onClose } = props;
   const [loops, setLoops] = useState(false);
   const [note, setNote] = useState("");
   const id = useId();
-  const code = embedCode(loops ? loopLink : link, title);
+  const code = loops ? embedCode(loopLink, title) : embedCode(link, title, hasGoal ? 2 : 1);
   const choose = (next: boolean): void => {
     setLoops(next);
     setNote("");
@@ -51,7 +53,7 @@ function EmbedForm(props: Embedded & { readonly onClose: () => void }): ReactNod
       ) : null}
       <label className="embed-row">
         <input type="checkbox" checked={loops} onChange={({ target }) => choose(target.checked)} />
-        Play automatically, in a loop
+        {`Play automatically, in a loop${hasGoal ? ", without the goal" : ""}`}
       </label>
       <div className="embed-row">
         <Button variant="primary" onPress={() => void copy()}>

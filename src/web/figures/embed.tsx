@@ -14,6 +14,7 @@ import { WHOLE_PAGE } from "../state/display.ts";
 import { useAssigns, useRunState, useUi } from "../state/hooks.ts";
 import { Button } from "../widgets/button.tsx";
 import { useMedia } from "../widgets/use-media.ts";
+import { usePlayCue } from "./clicker.ts";
 import { tellHeight, useHost } from "./embed-host.ts";
 import { followEmbed } from "./embed-player.ts";
 import { FigureBar, FigureComputing, FigureOutcome, FigureProblem } from "./figure-parts.tsx";
@@ -32,17 +33,24 @@ export function Embed(): ReactNode {
   const session = useSession();
   const [player, setPlayer] = useState<Player>();
   useEffect(() => followEmbed(session, setPlayer), [session]);
-  const isShown = useHost();
+  const { isShown, presses } = useHost();
   const isVisible = useIsVisible(useRef(document.documentElement)) && isShown;
   useEffect(() => player?.setVisible(isVisible), [player, isVisible]);
   const isTroubled = useRunState(({ connection: { kind } }) => kind !== "connecting" && kind !== "live");
   const needsPage = useUi(({ notices }) => notices.some(({ coversPage }) => coversPage));
   const isPage = useIsPlayground() || isTroubled || needsPage;
   if (player === undefined) return isPage ? <PageArea /> : null;
-  return <Playing {...{ player, isPage }} />;
+  return <Playing {...{ player, isPage, presses }} />;
 }
 
-function Playing({ player, isPage }: { readonly player: Player; readonly isPage: boolean }): ReactNode {
+interface PlayingProps {
+  readonly player: Player;
+  readonly isPage: boolean;
+  /** Of the host's clicker. */
+  readonly presses: number;
+}
+
+function Playing({ player, isPage, presses }: PlayingProps): ReactNode {
   const session = useSession();
   const state = useStore(player.store);
   const { spec, frame, problem } = state;
@@ -50,6 +58,7 @@ function Playing({ player, isPage }: { readonly player: Player; readonly isPage:
   const reachedUs = useAssigns("timeline", ({ frontierUs }) => frontierUs) ?? 0;
   const topic = useMemo(() => (isPage ? null : player.topic(state)), [player, state, isPage]);
   useLoop(player, loop && frame !== undefined, locks.includes("faults"));
+  usePlayCue(player, presses > 0 && !loop);
   if (frame === undefined && problem === undefined) return isPage ? <PageArea /> : null;
   const range = Number.isFinite(spec.endUs)
     ? ([spec.startUs, spec.endUs] as const)

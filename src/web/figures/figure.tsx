@@ -3,6 +3,7 @@ import {
   type ReactNode,
   type Ref,
   type RefObject,
+  use,
   useEffect,
   useEffectEvent,
   useImperativeHandle,
@@ -19,9 +20,10 @@ import { codeIn } from "../../host/user-code.ts";
 import { afterPaint } from "../app/after-paint.ts";
 import { prefetchPage } from "../navigation/use-page.tsx";
 import { Pace, paceOf } from "../picture/pace.ts";
-import { PictureWidth } from "../picture/picture.tsx";
+import { IsEnlarged, PictureWidth } from "../picture/picture.tsx";
 import { ErrorBoundary } from "../shell/error-boundary.tsx";
 import { useContainerSize } from "../widgets/use-container-size.ts";
+import { OnSlide, Presses, usePlayCue } from "./clicker.ts";
 import { connect } from "./connection.ts";
 import { FigureBar, FigureComputing, FigureOutcome, FigureProblem, FigureTitle } from "./figure-parts.tsx";
 import type { FigureHandle } from "./handle.ts";
@@ -47,6 +49,8 @@ interface FigureProps {
   readonly onEnd?: (() => void) | undefined;
   /** With the message, when its code does not compile. */
   readonly onCompileError?: ((problem: string) => void) | undefined;
+  /** For a figure with a goal, the address that embeds it with that goal. */
+  readonly goalLink?: (() => string) | undefined;
   /** Further controls, between the picture and the bar. */
   readonly controls?: ((player: Player) => ReactNode) | undefined;
   /** Below the bar, where a change of its height moves no control. */
@@ -79,7 +83,10 @@ function FigureOfSpec(props: FigureProps): ReactNode {
   }, [player, isNear]);
   const reportEnd = useEffectEvent(() => onEnd?.());
   useEffect(() => player.store.subscribe((now, before) => hasEnded(now, before) && reportEnd()), [player]);
-  useHeightThatNeverShrinks(root);
+  const slide = use(OnSlide);
+  useEffect(() => slide?.attach(player), [slide, player]);
+  usePlayCue(player, use(Presses) > 0, slide?.onPlayedByHand);
+  useHeightThatNeverShrinks(root, slide === null);
   return (
     <section
       ref={root}
@@ -124,6 +131,7 @@ function Contents(
   const topic = useMemo(() => player.topic(state), [player, state]);
   const ruler = useRef<HTMLDivElement>(null);
   const width = useContainerSize(ruler, true)?.width;
+  const isOnSlide = use(OnSlide) !== null;
   const problem = problemOf(state, topic !== null, origin);
   // Controls give their own verdict, which the colour of the outcome could contradict.
   const outcome = topic && props.controls ? { ...topic.outcome, tone: "neutral" as const } : topic?.outcome;
@@ -150,8 +158,10 @@ function Contents(
       >
         <div ref={ruler} className="figure-ruler" />
         {width === undefined ? null : (
-          <PictureWidth value={width}>
-            <Pace value={paceOf(state.frame?.run)}>{topic?.picture}</Pace>
+          <PictureWidth value={isOnSlide ? null : width}>
+            <IsEnlarged value={isOnSlide}>
+              <Pace value={paceOf(state.frame?.run)}>{topic?.picture}</Pace>
+            </IsEnlarged>
           </PictureWidth>
         )}
         <FigureComputing state={state} />
@@ -162,7 +172,7 @@ function Contents(
       </div>
       {props.controls?.(player)}
       <FigureBar {...{ player, state, topic }} range={[state.spec.startUs, state.spec.endUs]}>
-        <UseFigureButton source={handle} isDisabled={topic === null} />
+        <UseFigureButton source={{ ...handle, goalLink: props.goalLink }} isDisabled={topic === null} />
       </FigureBar>
       {props.footer?.(player)}
     </>
@@ -190,10 +200,10 @@ function problemOf(
 }
 
 /** The outcome and the legend change their number of lines. The controls and the text below must not move up and down with them. */
-function useHeightThatNeverShrinks(root: RefObject<HTMLElement | null>): void {
+function useHeightThatNeverShrinks(root: RefObject<HTMLElement | null>, isInText: boolean): void {
   useLayoutEffect(() => {
     const element = root.current;
-    if (element === null) return undefined;
+    if (element === null || !isInText) return undefined;
     let width = 0;
     let frame = 0;
     const hold = (): void => {
@@ -211,5 +221,5 @@ function useHeightThatNeverShrinks(root: RefObject<HTMLElement | null>): void {
       observer.disconnect();
       cancelAnimationFrame(frame);
     };
-  }, [root]);
+  }, [root, isInText]);
 }

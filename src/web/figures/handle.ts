@@ -28,6 +28,8 @@ export interface FigureSource {
   moment(): FigureMoment | null;
   /** The `.picture` element on the screen, with the SVG and the legend. */
   picture(): HTMLElement | null;
+  /** For a figure with a goal, the address that embeds it with that goal. */
+  readonly goalLink?: (() => string) | undefined;
 }
 
 /** Each command resolves when its result is shown, or has failed with a message in the figure. */

@@ -75,6 +75,7 @@ export class Player implements Holder {
   #isVisible = false;
   #isUsed = false;
   #isPressed = false;
+  #isReserved = false;
   #isClosed = false;
 
   constructor(opening: FigureSpec, pool: Pool, options: PlayerOptions = {}) {
@@ -149,6 +150,30 @@ export class Player implements Holder {
     if (effects.length > 0) await this.#perform(effects, plays);
     else if (plays && action.leavesClock !== true) await this.play();
     return this.store.getState().problem === undefined;
+  }
+
+  /** What a presenter's clicker does: it presses the button unless the reader has, and plays to the end. */
+  async playThrough(): Promise<void> {
+    const { isPlaying, frame, spec, endings } = this.store.getState();
+    if (isPlaying) return;
+    if (this.#isPressed) return this.play();
+    if (frame !== undefined && frame.run.nowUs > spec.startUs) await this.seek(spec.startUs);
+    await this.press();
+    // The picture may have no button, or one that is locked or leaves the clock alone.
+    const now = this.store.getState();
+    if (!now.isPlaying && now.endings === endings && now.problem === undefined) await this.play();
+  }
+
+  /** Opens the run at once, also out of sight, and keeps its worker until the returned function is called. */
+  reserve(): () => void {
+    this.#isReserved = true;
+    const { frame, spec } = this.store.getState();
+    // A figure that has been played already shows what the room is to see.
+    if ((frame?.run.nowUs ?? 0) <= spec.startUs) void this.#enqueue(async () => void (await this.#connect()));
+    return () => {
+      this.#isReserved = false;
+      this.#pool.update();
+    };
   }
 
   /** At its end it plays again from the start. */
@@ -235,6 +260,7 @@ export class Player implements Holder {
   }
 
   need(): Need {
+    if (this.#isReserved) return "reserved";
     if (this.#queued > 0) return this.#isUsed ? "working" : "opening";
     if (this.#playsFromUs !== undefined) return "playing";
     return this.#isUsed && this.#isVisible ? "paused" : "idle";

@@ -11,9 +11,10 @@ import type { Connection } from "./connection.ts";
 
 /**
  * `opening` and `working` are in the middle of a command, the former for a figure that nobody has used yet. `idle` is paused
- * and either unused or off screen; `paused` is likely to be used again.
+ * and either unused or off screen; `paused` is likely to be used again. A `reserved` figure is on the present slide or is the
+ * next one, and never loses its worker.
  */
-export type Need = "idle" | "paused" | "playing" | "opening" | "working";
+export type Need = "idle" | "paused" | "playing" | "opening" | "working" | "reserved";
 
 export interface Holder {
   need(): Need;

@@ -26,11 +26,13 @@ export function UseFigureMenu({ source, isOnDashboard, ...overlay }: UseFigureMe
     run() {
       const moment = source.moment();
       if (moment === null) return undefined;
-      const links = { link: embedLink(moment, false), loopLink: embedLink(moment, true) };
+      const goalLink = source.goalLink?.();
+      const links = { link: goalLink ?? embedLink(moment, false), loopLink: embedLink(moment, true) };
       return withCode(
         "The embed code",
         () => import("./embed-dialog.tsx"),
-        ({ showEmbedCode }) => showEmbedCode({ title: source.title, ...links }),
+        ({ showEmbedCode }) =>
+          showEmbedCode({ title: source.title, ...links, hasGoal: goalLink !== undefined }),
       );
     },
   };

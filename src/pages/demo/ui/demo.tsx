@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
+import { NotesWindow, useNotesPlace } from "../../../web/presenter/notes-window.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { runStore, uiStore, useRunState } from "../../../web/state/hooks.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
@@ -10,7 +11,6 @@ import { Icon } from "../../../web/widgets/icon.tsx";
 import { CAPTIONS, REWOUND_CAPTION } from "./captions.ts";
 import { type Bookmark, createDirector, type Director } from "./director.ts";
 import { factsOf } from "./facts.ts";
-import { NotesWindow, useNotesPlace } from "./notes-window.tsx";
 import { rememberRun } from "./replaced-run.ts";
 import { chosenBookmark, keepBookmark, lastBookmark, offerResume, withdrawOffer } from "./resume.ts";
 import { SCENES, type Scene } from "./scenes.ts";
@@ -109,8 +109,35 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
         ) : null}
       </section>
       {popup === null ? null : (
-        <NotesWindow {...{ popup, step, isAutomatic, caption }} turn={director.takeOver} />
+        <NotesWindow popup={popup} turn={director.takeOver}>
+          <StepNotes {...{ step, isAutomatic, caption }} />
+        </NotesWindow>
       )}
+    </>
+  );
+}
+
+interface NotesProps {
+  readonly step: number;
+  readonly isAutomatic: boolean;
+  /** What the audience reads now. */
+  readonly caption: ReactNode;
+}
+
+function StepNotes({ step, isAutomatic, caption }: NotesProps): ReactNode {
+  const { title, notes } = STEPS[step] ?? STEPS[0];
+  const next = STEPS[step + 1];
+  return (
+    <>
+      <h1>{`${step + 1}/${STEPS.length} ${title}`}</h1>
+      <p>{notes}</p>
+      {caption}
+      <small>
+        {next === undefined ? "This is the last step." : `Next: ${next.title}.`}
+        {isAutomatic && next !== undefined
+          ? " The demo goes on by itself until you turn a scene yourself."
+          : ""}
+      </small>
     </>
   );
 }

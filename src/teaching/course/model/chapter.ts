@@ -88,7 +88,7 @@ export type Prose =
   | Heading
   | Footnote
   | { readonly kind: "paragraph"; readonly parts: readonly Inline[] }
-  | { readonly kind: "listing"; readonly text: string }
+  | { readonly kind: "listing"; readonly text: string; readonly line?: number }
   /** A folded one shows its first paragraph, and the rest on request. */
   | { readonly kind: "quote"; readonly isFolded?: boolean; readonly blocks: readonly Prose[] }
   | {

@@ -78,7 +78,9 @@ const CLOSING_FENCE = /\n {0,3}(```|~~~)/;
 const UNCLOSED_ENDS = { value: /(?=\n(\w+:| {0,3}(```|~~~)))/g, paragraph: /(?=\n\n|\n```)/g, file: /$/g };
 const LINE_START = /(?<=^[^\S\n]*)/my;
 
-function withGaps(text: string, report: Report): string {
+type CommentListener = (comment: string, line: number) => void;
+
+function withGaps(text: string, report: Report, onComment?: CommentListener): string {
   const { inCode, inDirective } = fencedOpenings(text);
   let [kept, end, line, counted] = ["", 0, 1, 0];
   // A pattern that has no further match is not searched for again.
@@ -118,6 +120,7 @@ function withGaps(text: string, report: Report): string {
       report(line, "this %% begins a comment of several paragraphs", "warning");
     else if (opening === "<!" && text.slice(index + 1, end).includes("<!--"))
       report(line, "comments cannot be nested, so this one ends at the first -->", "warning");
+    onComment?.(text.slice(index, end), line);
     kept += text.slice(index, end).split("\n").fill(GAP).join("\n");
   }
   return kept + text.slice(end);
@@ -138,6 +141,17 @@ function closeGaps(text: string): string {
     rows.push(rest);
   }
   return rows.join("\n");
+}
+
+/** The texts of the blocks `::: notes`, without the comments in them. Such a block inside another comment does not count. */
+export function listNoteBlocks(text: string): readonly { readonly line: number; readonly text: string }[] {
+  const notes: { line: number; text: string }[] = [];
+  const ignore: Report = () => undefined;
+  withGaps(text, ignore, (comment, line) => {
+    if (!/^:{3}.*notes/.test(comment)) return;
+    notes.push({ line, text: withoutComments(comment.replace(/^.*|\n:{3,} *$/g, ""), ignore) });
+  });
+  return notes;
 }
 
 export function mayHaveComments(text: string): boolean {

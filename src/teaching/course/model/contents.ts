@@ -81,7 +81,7 @@ export function partsOf({ lead, sections }: Chapter): readonly Inline[] {
   return [...lead, ...sections.flatMap(({ heading, blocks }) => [heading, ...blocks])].flatMap(partsIn);
 }
 
-function partsIn(block: Block): readonly Inline[] {
+export function partsIn(block: Block): readonly Inline[] {
   // A claim or reference in a heading is only its words, and is not checked.
   const inHeadings = withNested(block)
     .flatMap((one) => (one.kind === "heading" ? one.parts.flatMap(withInner) : []))

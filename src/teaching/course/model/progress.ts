@@ -27,7 +27,8 @@ export interface Standing {
   readonly isDone: boolean;
 }
 
-const OPTIONAL_SECTIONS: readonly string[] = ["further-exercises", "sources"];
+/** A chapter is done without them, and its slides leave them out. */
+export const OPTIONAL_SECTIONS: readonly string[] = ["further-exercises", "sources"];
 
 const isRequired = ({ id, isOptional }: SectionEntry): boolean =>
   !(isOptional || OPTIONAL_SECTIONS.includes(id));

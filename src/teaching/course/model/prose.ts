@@ -219,7 +219,7 @@ export function listingOf(language: string, text: string, line: number, report: 
   else if (DIAGRAM.test(language))
     report(line, "this diagram is shown as code; export it as an image", "warning");
   else if (/^\{\w/.test(language)) report(line, "this cell is shown as code, and is not run", "warning");
-  return { kind: "listing", text };
+  return { kind: "listing", text, line };
 }
 
 /** GitHub and Obsidian begin a callout with `[!NOTE]`, which a title may follow. A minus sign folds it. */

@@ -39,7 +39,7 @@ function nameIn(file: string): ChapterName | undefined {
   return id === undefined ? undefined : { id, number: Number(number) };
 }
 
-function normalised(given: string): string {
+export function normalised(given: string): string {
   return normaliseText(given)
     .replace(/(?<![ \t])[ \t]+$/gm, "")
     .replace(MARKED_LINE, (line) => line.replaceAll("\u00a0", " "));

@@ -7,6 +7,7 @@ import {
   asked,
   PREDICTION_RULES,
   type PredictionState,
+  revealed,
 } from "../../class/ui/live/activities/prediction-rules.ts";
 import { currentClass } from "../../class/ui/live/current-class.ts";
 import { draftOfPrediction, questionOf } from "../../class/ui/teach/draft.ts";
@@ -18,7 +19,17 @@ interface AskClassProps {
   readonly onReveal: () => void;
 }
 
-export function AskClass({ question, explanation, onReveal }: AskClassProps): ReactNode {
+interface ClassPoll {
+  readonly canAsk: boolean;
+  /** The phones show the question, and its answer is not revealed yet. */
+  readonly isOpen: boolean;
+  /** Why it could not be asked, or else empty. */
+  readonly problem: string;
+  ask(): void;
+  reveal(): void;
+}
+
+export function useClassPoll({ question, explanation, onReveal }: AskClassProps): ClassPoll {
   const live = useStore(currentClass, (current) => current.live);
   const [round, setRound] = useState<number>();
   const [problem, setProblem] = useState("");
@@ -33,22 +44,39 @@ export function AskClass({ question, explanation, onReveal }: AskClassProps): Re
       if (isOwn) reveal();
     });
   }, [live, round]);
-  // Phones cannot draw a curve.
-  if (live === undefined || question.kind === "curve") return null;
-  const press = (): void => {
+  const context = live?.contexts.get(PREDICTION_RULES.id);
+  const ask = (): void => {
+    if (round !== undefined || question.kind === "curve") return;
     const made = questionOf(draftOfPrediction(question, { atUs: 0, explanation }));
-    const context = live.contexts.get(PREDICTION_RULES.id);
     if (!made.ok) setProblem(`A class cannot be asked this: ${made.error}`);
     if (!made.ok || context === undefined) return;
-    context.update((state) => asked(state as PredictionState, made.value, [], null));
+    const { question: open, isRevealed } = context.state() as PredictionState;
+    // After a reload the phones still have the question, and their answers must not be lost.
+    if (isRevealed || JSON.stringify(open) !== JSON.stringify(made.value))
+      context.update((state) => asked(state as PredictionState, made.value, [], null));
     currentClass.getState().show?.(PREDICTION_RULES.id);
     setRound((context.state() as PredictionState).round);
   };
+  const isOpen = round !== undefined;
+  return {
+    // Phones cannot draw a curve.
+    canAsk: live !== undefined && question.kind !== "curve",
+    isOpen,
+    problem,
+    ask,
+    // A question of the course is about no run.
+    reveal: () => void (isOpen && context?.update((state) => revealed(state as PredictionState, ""))),
+  };
+}
+
+export function AskClass(props: AskClassProps): ReactNode {
+  const { canAsk, isOpen, problem, ask } = useClassPoll(props);
+  if (!canAsk) return null;
   return (
     <>
-      <Button onPress={() => void (round === undefined && press())}>Ask the class</Button>
+      <Button onPress={ask}>Ask the class</Button>
       <span className="hint" role="status">
-        {round === undefined ? problem : "The phones show it. Reveal the answer in the class panel."}
+        {isOpen ? "The phones show it. Reveal the answer in the class panel." : problem}
       </span>
     </>
   );

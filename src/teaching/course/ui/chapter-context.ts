@@ -1,6 +1,6 @@
 /** React context of the open chapter. */
 
-import { createContext, use } from "react";
+import { createContext, use, useMemo } from "react";
 import { ensure } from "../../../engine/base/index.ts";
 import type { FigureHandle } from "../../../web/figures/handle.ts";
 import type { Chapter } from "../model/chapter.ts";
@@ -17,10 +17,20 @@ export interface OpenChapter {
   readonly hidesAnswers: boolean;
   /** Undefined while they load. */
   readonly stills: ReadonlyMap<string, Still> | undefined;
+  /** It is shown to an audience, so the reader's progress is neither shown nor changed. */
+  readonly isPresented?: true;
 }
 
 export const ChapterContext = createContext<OpenChapter | undefined>(undefined);
 
 export function useChapter(): OpenChapter {
   return ensure(use(ChapterContext), "useChapter must be used inside a chapter");
+}
+
+/** The context for a chapter's slides, or for one of its figures in an embed. */
+export function usePresentedChapter(chapter: Chapter, ownText: string | undefined): OpenChapter {
+  return useMemo(() => {
+    const onScreen = { isPrinting: false, hidesAnswers: false, stills: undefined };
+    return { chapter, ownText, figures: new Map(), ...onScreen, isPresented: true };
+  }, [chapter, ownText]);
 }

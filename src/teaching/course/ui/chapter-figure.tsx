@@ -1,8 +1,18 @@
 /** A figure of the chapter, with its number: live on the screen, and still on paper. */
 
-import { type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import {
+  type ReactNode,
+  use,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
 import { useStore } from "zustand";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
+import { Presses, useCue } from "../../../web/figures/clicker.ts";
 import { Figure } from "../../../web/figures/figure.tsx";
 import { FigureOutcome, FigureTitle } from "../../../web/figures/figure-parts.tsx";
 import type { FigureHandle } from "../../../web/figures/handle.ts";
@@ -17,10 +27,11 @@ import { figureNumber } from "../model/contents.ts";
 import { withCodeText } from "../model/figure-code.ts";
 import { goalKey } from "../model/progress.ts";
 import { useChapter } from "./chapter-context.ts";
+import { linkToEmbeddedGoal } from "./chapter-link.ts";
 import { changeChapter, courseStore, progressIn } from "./chapter-progress.ts";
-import { CodeEditor, FoldedCode, useModelRun } from "./code-editor.tsx";
+import { CodeEditor, FoldedCode, needsApproval, useModelRun } from "./code-editor.tsx";
 import { approvedOptions, listNotes } from "./figure-options.ts";
-import { GoalExplanation, GoalPanel, PrintedGoal } from "./goal-panel.tsx";
+import { GoalExplanation, GoalPanel, PrintedGoal, SOLUTION_PRESS } from "./goal-panel.tsx";
 import { withMaths } from "./maths-view.tsx";
 import { Listing, MistakeNote } from "./prose-view.tsx";
 
@@ -55,25 +66,42 @@ export function ChapterFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
 
 /** The reader's work on a goal is kept with their progress. Other edits last until they leave the chapter. */
 function useDraft({ id }: FigureBlock, code: FigureCode): readonly [string, (text: string) => void] {
-  const { chapter, ownText, isPrinting } = useChapter();
+  const { chapter, ownText, isPrinting, isPresented } = useChapter();
   const key = `${ownText === undefined ? "" : "own:"}${goalKey(id)}`;
   const kept = useStore(courseStore, (course) => progressIn(course, chapter.id).code[key]);
   const [edited, setEdited] = useState<string>();
   const keep = (text: string): void =>
     changeChapter(chapter.id, (now) => ({ code: { ...now.code, [key]: text } }));
-  const [draft, onChange] = code.solution === undefined ? [edited, setEdited] : [kept, keep];
+  const [draft, onChange] = code.solution === undefined || isPresented ? [edited, setEdited] : [kept, keep];
   // The printed picture is that of the chapter's own code.
   return [isPrinting ? code.text : (draft ?? code.text), onChange];
 }
 
 function CodeFigure({ block, code, onEnd }: ChapterFigureProps & { readonly code: FigureCode }): ReactNode {
-  const { chapter, isPrinting } = useChapter();
+  const { chapter, ownText, isPrinting } = useChapter();
   const [draft, onChange] = useDraft(block, code);
   const { text, count, editor, figure } = useModelRun(draft, true);
   const running = useMemo(() => withCodeText(block, text), [block, text]);
+  const runInstead = (other: string | undefined): void => {
+    if (other === undefined || code.solution === undefined) return;
+    onChange(other);
+    if (!needsApproval(ownText)) editor.onModel(other);
+  };
+  useCue(
+    use(Presses) >= SOLUTION_PRESS,
+    () => runInstead(code.solution),
+    () => runInstead(code.text),
+  );
   return (
     <>
-      <CodeEditor original={code.text} code={draft} figure={block} onChange={onChange} {...editor} />
+      <CodeEditor
+        original={code.text}
+        code={draft}
+        figure={block}
+        onChange={onChange}
+        runsOnPress={text !== draft}
+        {...editor}
+      />
       <StillFigure block={block} />
       {text === undefined ? (
         <section className="card figure" aria-label={block.title}>
@@ -215,6 +243,7 @@ export function LiveFigure(props: LiveFigureProps): ReactNode {
       spec={figureSpec(options.value)}
       title={block.title}
       heading={withMaths(block.title)}
+      goalLink={goal && (() => linkToEmbeddedGoal(chapter.id, block.id))}
       {...{ label, origin, ref, onEnd, onCompileError, controls, footer }}
     />
   );

@@ -3,11 +3,14 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import { fromBase64Url, toBase64Url } from "../../../web/state/base64url.ts";
 import { type CoursePlace, staticAddressOf, writeCoursePlace } from "../../../web/state/course-place.ts";
+import { uiStore } from "../../../web/state/hooks.ts";
 import { fieldsOf, isText } from "../../../web/storage/stored-record.ts";
 import { CHAPTER_BYTES_MAX, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
+import { readChapterView, writeEmbedSection } from "../model/chapter-views.ts";
+import { entryOf } from "../model/contents.ts";
 import { readOwnChapter } from "../model/own-course.ts";
 import { publicText } from "../model/read-chapter.ts";
-import { chaptersStore, findChapter } from "./course-chapters.ts";
+import { type CourseChapter, chaptersStore, findChapter } from "./course-chapters.ts";
 import { siteFile } from "./site-course.ts";
 
 export function isChapterFile(json: unknown): json is ChapterFile {
@@ -34,6 +37,23 @@ export function unpackChapter(packed: string): ChapterFile | undefined {
   }
 }
 
+/** The chapter of a link, without adding it to the course. Undefined if it cannot be read. */
+export function readLinkedChapter(packed: string): CourseChapter | undefined {
+  const source = unpackChapter(packed);
+  const chapter = source && readOwnChapter(source);
+  return source && chapter?.ok
+    ? { ...entryOf(chapter.value), source, text: async () => source.text }
+    : undefined;
+}
+
+/** The address that embeds a figure of the open chapter, with its goal. */
+export function linkToEmbeddedGoal(chapter: string, figure: string): string {
+  const file = uiStore.getState().course?.file;
+  const place = { chapter, section: writeEmbedSection(figure) };
+  const hash = writeCoursePlace(file === undefined ? placeToShare(place) : { ...place, file });
+  return new URL(`./${hash}`, location.href).href;
+}
+
 /** The link to a chapter that only this browser has carries its file. */
 export function placeToShare(place: CoursePlace): CoursePlace {
   const chapter = findChapter(chaptersStore.getState().chapters, place.chapter);
@@ -52,5 +72,6 @@ export function addressToShare(place: CoursePlace): string {
   const hasPages = document.querySelector("link[rel=contents]") !== null && siteFile(LIST_FILE) === undefined;
   const chapter = findChapter(chaptersStore.getState().chapters, place.chapter);
   const isBuiltIn = place.chapter === undefined || (chapter !== undefined && chapter.source === undefined);
-  return hasPages && isBuiltIn && place.file === undefined ? staticAddressOf(place) : writeCoursePlace(place);
+  const isForReading = place.file === undefined && readChapterView(place.section) === undefined;
+  return hasPages && isBuiltIn && isForReading ? staticAddressOf(place) : writeCoursePlace(place);
 }

@@ -1,32 +1,37 @@
 /** One chapter: its sections, and the way to the chapters before and after it. */
 
-// biome-ignore-all lint/suspicious/noArrayIndexKey: the blocks of a chapter have no other identity
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { pluralize } from "../../../engine/base/index.ts";
+import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
+import { openCourse } from "../../../web/state/open-course.ts";
 import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import type { Block, Chapter, Section } from "../model/chapter.ts";
-import { type Step, withholdAnswers } from "../model/contents.ts";
+import type { Chapter, Section } from "../model/chapter.ts";
+import { readChapterView, writeSlideSection } from "../model/chapter-views.ts";
 import { directionOf } from "../model/prose.ts";
 import { readChapter } from "../model/read-chapter.ts";
-import { LabCard, ReadingCard } from "./cards.tsx";
+import { Blocks } from "./block-view.tsx";
 import { ChapterContext, type OpenChapter } from "./chapter-context.ts";
-import { ChapterFigure } from "./chapter-figure.tsx";
 import { AddedNote, downloadChapter, Warnings } from "./chapter-files.tsx";
 import { mark } from "./chapter-progress.ts";
 import { type CourseChapter, useChapters } from "./course-chapters.ts";
 import { LessonWork } from "./lesson-work.tsx";
-import { BlockLine, withMaths } from "./maths-view.tsx";
-import { Prediction } from "./prediction.tsx";
-import { Exercise, ProgramView } from "./program.tsx";
-import { Footnotes, Listing, MistakeNote, ProseView, Words } from "./prose-view.tsx";
+import { withMaths } from "./maths-view.tsx";
+import { Footnotes, Listing, Words } from "./prose-view.tsx";
 import { useTeachOnFigure } from "./teach-figure.ts";
 import { useIsPrinting, useStills } from "./use-printing.ts";
 import { useReadingPosition } from "./use-reading-position.ts";
+
+const SlideShow = lazyComponent(async () => (await import("./slides/slide-show.tsx")).SlideShow, {
+  subject: "The slides",
+});
+const EmbeddedGoal = lazyComponent(async () => (await import("./slides/embedded-goal.tsx")).EmbeddedGoal, {
+  subject: "This figure",
+});
 
 interface ChapterPageProps {
   readonly entry: CourseChapter;
@@ -44,39 +49,15 @@ export function ChapterPage(props: ChapterPageProps): ReactNode {
     [file, text, id, number],
   );
   if (failure !== undefined) return <LoadFailure subject="This chapter" failure={failure} />;
-  if (chapter === undefined) return <p className="page-waiting">Loading the chapter…</p>;
+  if (text === undefined || chapter === undefined)
+    return <p className="page-waiting">Loading the chapter…</p>;
   if (!chapter.ok) return <Listing text={chapter.error} />;
+  const view = readChapterView(props.place.section);
+  const shown = { chapter: chapter.value, ownText: props.entry.source?.text };
+  if (view?.kind === "slide") return <SlideShow key={text} {...shown} text={text} number={view.number} />;
+  if (view?.kind === "embed") return <EmbeddedGoal key={text} {...shown} figure={view.figure} />;
   // The key keeps the code in a teacher's editors from passing to the built-in chapter that takes its place.
   return <Article key={props.entry.source?.text} {...props} chapter={chapter.value} />;
-}
-
-function Blocks({ blocks }: { readonly blocks: readonly Block[] }): ReactNode {
-  return withholdAnswers(blocks).map((step, index) => (
-    <BlockLine key={index} value={"line" in step.block ? step.block.line : 0}>
-      <BlockView {...step} />
-    </BlockLine>
-  ));
-}
-
-function BlockView({ block, withheld }: Step): ReactNode {
-  switch (block.kind) {
-    case "figure":
-      return <ChapterFigure block={block} />;
-    case "predict":
-      return <Prediction block={block} afterwards={<Blocks blocks={withheld} />} />;
-    case "elixir":
-      return <ProgramView program={block} />;
-    case "exercise":
-      return <Exercise block={block} />;
-    case "reading":
-      return <ReadingCard block={block} />;
-    case "mistake":
-      return <MistakeNote line={block.line} cause={block.cause} />;
-    case "lab":
-      return <LabCard block={block} />;
-    default:
-      return <ProseView block={block} />;
-  }
 }
 
 /** The section that crosses this band, near the top of the window, is the current one. */
@@ -172,6 +153,7 @@ function Article({
       <header className="chapter-header">
         <p className="hint">{`${isListed ? `Chapter ${chapter.number}` : "Not part of this course"} · ${lengthOf(entry)}`}</p>
         <div className="control-row course-actions">
+          <PresentButton chapter={chapter.id} />
           <Button hint="The chapter as a Markdown file, to edit" onPress={() => void downloadChapter(entry)}>
             Download
           </Button>
@@ -203,6 +185,15 @@ function Article({
       </ChapterContext>
       <Neighbours entry={entry} />
     </article>
+  );
+}
+
+function PresentButton({ chapter }: { readonly chapter: string }): ReactNode {
+  const present = (): void => openCourse({ chapter, section: writeSlideSection(1) });
+  return (
+    <Button hint="The chapter as slides, for a clicker" onPress={present}>
+      Present
+    </Button>
   );
 }
 

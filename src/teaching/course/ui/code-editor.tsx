@@ -1,7 +1,8 @@
 /** Code that the reader can change and run in place. A script's output and processes are shown below it. */
 
-import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from "react";
+import { type CSSProperties, type ReactNode, use, useEffect, useRef, useState } from "react";
 import { tryLoadCode } from "../../../host/load-code.ts";
+import { Presses, useCue } from "../../../web/figures/clicker.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import { ErrorBoundary } from "../../../web/shell/error-boundary.tsx";
 import { openPlayground } from "../../../web/shell/open-playground.ts";
@@ -30,6 +31,8 @@ interface EditorProps {
   readonly onModel: (code: string | undefined) => void;
   /** Why the figure's code did not compile, if that is still the code in the editor. */
   readonly problem?: string | undefined;
+  /** On a slide, the first press of the clicker runs it. */
+  readonly runsOnPress?: boolean;
 }
 
 interface ModelRun {
@@ -76,7 +79,7 @@ async function runOwnCode(code: string, signal: AbortSignal): Promise<ProgramRes
   return sandbox.ok ? sandbox.value.runInSandbox(code, signal) : { output: sandbox.error, isOk: false };
 }
 
-function useProgram({ code, judge, figure, onModel }: EditorProps) {
+function useProgram({ code, judge, figure, onModel, runsOnPress }: EditorProps) {
   const { ownText } = useChapter();
   const [result, setResult] = useState<
     ProgramResult & { readonly code: string; readonly verdict: string | undefined }
@@ -97,6 +100,11 @@ function useProgram({ code, judge, figure, onModel }: EditorProps) {
     setRunning(undefined);
     setResult({ ...answer, code, verdict: judge?.(answer) });
   };
+  useCue(
+    use(Presses) > 0,
+    () => void (runsOnPress && run()),
+    () => setResult(undefined),
+  );
   return { result, running, isAsking, run };
 }
 

@@ -11,8 +11,10 @@ import { experimentStore } from "../../../web/state/experiment-store.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
 import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { releaseWorker } from "../host/program-client.ts";
+import { readChapterView } from "../model/chapter-views.ts";
 import { findLesson } from "../model/migrate-lessons.ts";
 import { loadCourse } from "./chapter-library.ts";
+import { readLinkedChapter } from "./chapter-link.ts";
 import { ChapterOffer } from "./chapter-offer.tsx";
 import { ChapterPage } from "./chapter-page.tsx";
 import { type CourseChapter, chaptersStore, findChapter, useChapters } from "./course-chapters.ts";
@@ -54,7 +56,10 @@ function usePlace(): { readonly place: CoursePlace; readonly entry: CourseChapte
     [given, lesson],
   );
   const chapters = useChapters().filter((chapter) => !lesson || hasSection(chapter, lesson.section));
-  return { place, entry: findChapter(chapters, place.file === undefined ? place.chapter : undefined) };
+  // An embed shows a figure of the chapter in its link, and does not add that chapter to the course.
+  const file = readChapterView(place.section)?.kind === "embed" ? place.file : undefined;
+  const linked = useMemo(() => (file === undefined ? undefined : readLinkedChapter(file)), [file]);
+  return { place, entry: place.file === undefined ? findChapter(chapters, place.chapter) : linked };
 }
 
 function hasSection({ sections }: CourseChapter, wanted: string): boolean {
@@ -67,7 +72,8 @@ export function CourseScreen(): ReactNode {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a chapter opens above its first section
   useEffect(() => onSection(undefined), [place.chapter]);
   const namesChapter = place.file === undefined && place.chapter !== undefined;
-  const lacksSection = !!place.section && !(entry && hasSection(entry, place.section));
+  const isView = readChapterView(place.section) !== undefined;
+  const lacksSection = !!place.section && !isView && !(entry && hasSection(entry, place.section));
   // A link may name what the teacher has published since the course was cached.
   const awaitsSite = useStore(
     chaptersStore,
@@ -85,12 +91,18 @@ export function CourseScreen(): ReactNode {
   const isHome = place.file === undefined && (isLoaded ? entry === undefined : !namesChapter);
   const page = (): ReactNode => {
     if (!isLoaded) return <p className="page-waiting">Loading the course…</p>;
-    if (place.file !== undefined) return <ChapterOffer place={place} />;
+    if (place.file !== undefined && entry === undefined) return <ChapterOffer place={place} />;
     return entry ? <ChapterPage {...{ entry, place, onSection }} /> : <CourseHome place={place} />;
   };
+  const fillsWindow = isView && (!isLoaded || entry !== undefined);
+  const outline = isLoaded ? (
+    <Outline {...{ place, section, isHome }} />
+  ) : (
+    <div className="course-outline dark-frame" />
+  );
   return (
-    <div className="course" data-home={isHome}>
-      {isLoaded ? <Outline {...{ place, section, isHome }} /> : <div className="course-outline dark-frame" />}
+    <div className="course" data-home={isHome} data-fills-window={fillsWindow}>
+      {fillsWindow ? null : outline}
       <main id="page" key={entry?.id} className="course-page" aria-label="Course" tabIndex={-1}>
         {page()}
       </main>

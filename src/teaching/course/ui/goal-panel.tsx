@@ -1,8 +1,9 @@
 /** A figure's goal: its conditions with what was measured, its sliders, and the verdict. */
 
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, use, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { Parameters } from "../../../engine/world/scenario.ts";
+import { Presses, useCue } from "../../../web/figures/clicker.ts";
 import type { Player } from "../../../web/figures/player.ts";
 import { figureSpec } from "../../../web/figures/spec.ts";
 import { ChallengeStatus, type Status } from "../../../web/parts/challenge-status.tsx";
@@ -27,6 +28,9 @@ interface GoalProps {
   readonly goal: Goal;
 }
 
+/** The first press of a clicker plays a goal's start, and this one its solution. */
+export const SOLUTION_PRESS = 2;
+
 const SCALE_CHARACTERS = 42;
 
 const ALTERED: Status = {
@@ -40,8 +44,9 @@ const OUTDATED: Status = {
 };
 
 function useWasMet({ id }: FigureBlock): boolean {
-  const { chapter } = useChapter();
-  return useStore(courseStore, (course) => progressIn(course, chapter.id).solved.includes(goalKey(id)));
+  const { chapter, isPresented } = useChapter();
+  const solved = useStore(courseStore, (course) => progressIn(course, chapter.id).solved);
+  return !isPresented && solved.includes(goalKey(id));
 }
 
 function axisOf({ values }: Control): VariableAxis {
@@ -117,7 +122,7 @@ interface PanelProps extends GoalProps {
 }
 
 export function GoalPanel({ block, goal, player, isEdited = false }: PanelProps): ReactNode {
-  const { chapter, ownText } = useChapter();
+  const { chapter, ownText, isPresented } = useChapter();
   const [values, setValues] = useState(goal.start);
   const [refusal, setRefusal] = useState<string>();
   const newest = useRef(values);
@@ -129,8 +134,8 @@ export function GoalPanel({ block, goal, player, isEdited = false }: PanelProps)
   const isMet = verdicts.filter((verdict) => verdict.isMet).length === goal.conditions.length;
   const wasMet = useWasMet(block);
   useEffect(() => {
-    if (isMet) mark(chapter.id, "solved", goalKey(block.id));
-  }, [isMet, chapter, block]);
+    if (isMet && !isPresented) mark(chapter.id, "solved", goalKey(block.id));
+  }, [isMet, isPresented, chapter, block]);
   const choose = async (change: Parameters): Promise<void> => {
     newest.current = { ...newest.current, ...change };
     setValues(newest.current);
@@ -138,6 +143,11 @@ export function GoalPanel({ block, goal, player, isEdited = false }: PanelProps)
     setRefusal(options.ok ? undefined : `${chapter.file}:${options.error.line}: ${options.error.cause}`);
     if (options.ok) await player.playInstead(figureSpec(options.value));
   };
+  useCue(
+    use(Presses) >= SOLUTION_PRESS && goal.controls.length > 0,
+    () => void choose(goal.solution),
+    () => void choose(goal.start),
+  );
   const hasChosen = values !== goal.start || isEdited;
   const isCoding = block.code?.solution !== undefined;
   return (

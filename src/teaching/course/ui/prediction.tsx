@@ -147,7 +147,7 @@ export function Prediction({ block, afterwards }: BlockProps): ReactNode {
 }
 
 /** Where there is a figure, the chapter has introduced the question in its own terms. */
-function Experiment({ text, isOpen }: { readonly text: string; readonly isOpen: boolean }): ReactNode {
+export function Experiment({ text, isOpen }: { readonly text: string; readonly isOpen: boolean }): ReactNode {
   return (
     <details className="hint" open={isOpen}>
       <summary>The experiment that measured the answer</summary>
@@ -171,7 +171,10 @@ function PrintedAnswer({ block: { question, because } }: Pick<BlockProps, "block
   );
 }
 
-function Result({ block, answer }: Pick<BlockProps, "block"> & { readonly answer: Answer }): ReactNode {
+export function Result({
+  block,
+  answer,
+}: Pick<BlockProps, "block"> & { readonly answer: Answer }): ReactNode {
   const { question, figure, experiment, because } = block;
   const rightLabel = figure || experiment ? "Measured" : "Answer";
   return (

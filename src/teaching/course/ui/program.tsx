@@ -2,14 +2,16 @@
 
 import { type ComponentProps, type ReactNode, use, useMemo, useState } from "react";
 import { useStore } from "zustand";
+import { Presses } from "../../../web/figures/clicker.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import type { ProgramResult } from "../host/run-program.ts";
 import type { ExerciseBlock, Program } from "../model/chapter.ts";
 import { figureOfAgents } from "../model/figure-code.ts";
 import { isSameOutput } from "../model/output.ts";
+import { type ChapterProgress, NOT_BEGUN } from "../model/progress.ts";
 import { useChapter } from "./chapter-context.ts";
 import { LiveFigure } from "./chapter-figure.tsx";
-import { changeChapter, courseStore, mark, progressIn } from "./chapter-progress.ts";
+import { changeChapter, courseStore, progressIn } from "./chapter-progress.ts";
 import { CodeEditor, useModelRun } from "./code-editor.tsx";
 import { ElixirCode } from "./elixir-code.tsx";
 import { BlockLine, withMaths } from "./maths-view.tsx";
@@ -36,10 +38,22 @@ export function ProgramView({
   const [code, setCode] = useState(original);
   return (
     <div className="chapter-example">
-      <Editor original={original} code={code} onChange={setCode} />
+      <Editor original={original} code={code} onChange={setCode} runsOnPress />
       {code === original && output !== "" && <pre className="course-printed">{`It prints:\n${output}`}</pre>}
     </div>
   );
+}
+
+type ProgressChange = (now: ChapterProgress) => Partial<ChapterProgress>;
+
+/** On a slide, an exercise starts afresh, and what is done there is not stored. */
+function useProgress(): readonly [ChapterProgress, (change: ProgressChange) => void] {
+  const { chapter, isPresented } = useChapter();
+  const stored = useStore(courseStore, (course) => progressIn(course, chapter.id));
+  const [shown, setShown] = useState(NOT_BEGUN);
+  return isPresented
+    ? [shown, (change) => setShown((now) => ({ ...now, ...change(now) }))]
+    : [stored, (change) => changeChapter(chapter.id, change)];
 }
 
 export function Exercise({
@@ -47,15 +61,15 @@ export function Exercise({
 }: {
   readonly block: ExerciseBlock;
 }): ReactNode {
-  const chapter = useChapter().chapter.id;
   const { hidesAnswers, ownText } = useChapter();
-  const { solved, code } = useStore(courseStore, (course) => progressIn(course, chapter));
+  const [{ solved, code }, change] = useProgress();
+  const markSolved = (): void => change((now) => ({ solved: [...new Set([...now.solved, id])] }));
   // A draft contains the teacher's starter, so the built-in chapter with the same id must not run it outside the sandbox.
   const draftKey = ownText === undefined ? id : `own:${id}`;
   const drafts = new Map(hidesAnswers ? [] : Object.entries(code));
   const judge = ({ output }: ProgramResult): string => {
     if (!isSameOutput(output, coding?.solution.output ?? "")) return "That is not the expected output yet.";
-    mark(chapter, "solved", id);
+    markSolved();
     return "Correct: that is the expected output.";
   };
   return (
@@ -77,9 +91,7 @@ export function Exercise({
           <Editor
             original={coding.starter}
             code={drafts.get(draftKey) ?? drafts.get(id) ?? coding.starter}
-            onChange={(text) =>
-              changeChapter(chapter, (now) => ({ code: { ...now.code, [draftKey]: text } }))
-            }
+            onChange={(text) => change((now) => ({ code: { ...now.code, [draftKey]: text } }))}
             judge={judge}
           />
           <p className="hint">Expected output</p>
@@ -88,9 +100,8 @@ export function Exercise({
       )}
       <details
         hidden={hidesAnswers}
-        onToggle={({ currentTarget }) =>
-          coding === undefined && currentTarget.open && mark(chapter, "solved", id)
-        }
+        open={use(Presses) > 0}
+        onToggle={({ currentTarget }) => coding === undefined && currentTarget.open && markSolved()}
       >
         <summary>{coding ? "Show a solution" : "Compare with your answer"}</summary>
         <p>

@@ -2,6 +2,7 @@
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
 import { type ReactNode, use } from "react";
+import { Presses } from "../../../web/figures/clicker.ts";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import type { Block, Inline, Prose } from "../model/chapter.ts";
 import { figureNumber, passagesOf } from "../model/contents.ts";
@@ -106,7 +107,7 @@ function Quote({ blocks, isFolded }: Extract<Prose, { readonly kind: "quote" }>)
   const [title, ...rest] = blocks;
   if (!isFolded || title?.kind !== "paragraph") return inside(blocks);
   return (
-    <details className="prose-callout" open={open?.isPrinting}>
+    <details className="prose-callout" open={open?.isPrinting || use(Presses) > 0}>
       <summary>
         <Words parts={title.parts} />
       </summary>

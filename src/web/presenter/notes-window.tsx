@@ -5,18 +5,28 @@
 
 import { type ReactNode, useCallback, useEffect, useState } from "react";
 import { createPortal } from "react-dom";
-import { STEPS } from "./steps.ts";
 
 /** "page" where no window can be opened. Null while they are hidden. */
 type NotesPlace = Window | "page" | null;
 
 /** The window has none of the page's style sheets. */
-const STYLE = `:root { color-scheme: light dark; }
-body { margin: 1.2em; font: 20px/1.4 system-ui, sans-serif; }
-h1 { font-size: 1.2em; }
-button { margin-right: 0.5em; padding: 0.4em 0.8em; font: inherit; }
-.demo-caption, footer p { font-size: 0.8em; }
-.demo-caption { padding-left: 0.8em; border-left: 3px solid; }`;
+const STYLE = `:root { color-scheme: dark; background: #181c33; color: #eef0fb; }
+body { margin: 0; font: 20px/1.4 system-ui, sans-serif; }
+main { display: grid; grid-template-rows: minmax(0, 1fr) auto; height: 100vh; }
+main > div { padding: 1em; overflow: auto; overflow-wrap: break-word; }
+header { display: flex; justify-content: space-between; }
+h1, [role=timer] { margin: 0; font-size: 1.2em; font-weight: 600; font-variant-numeric: tabular-nums; }
+h2 { margin: 1em 0 0; color: #6ea2ff; font-size: 0.8em; }
+p { margin: 0.5em 0; }
+a { color: inherit; pointer-events: none; text-decoration: none; }
+img { max-width: 100%; }
+small, [role=timer], [data-is-now=false] { color: #b9bedb; }
+[data-is-now=false] > :not(h2), .demo-caption { font-size: 0.8em; }
+.demo-caption { padding-left: 0.8em; border-left: 3px solid; }
+.katex-html, [data-footnote] { display: none; }
+footer { display: flex; gap: 0.5em; padding: 0.6em 1em; }
+button { flex: 1; padding: 0.4em; border: 0; border-radius: 8px; background: #282d55; font: inherit; font-weight: 600; }
+button:last-child { background: #6ea2ff; color: #06121f; }`;
 
 function openWindow(): Window | "page" {
   // On a phone it would be a tab that hides the run, and a hidden run waits.
@@ -46,32 +56,22 @@ export function useNotesPlace(): readonly [NotesPlace, toggle: () => void] {
 
 interface Props {
   readonly popup: Window;
-  readonly step: number;
-  readonly isAutomatic: boolean;
   readonly turn: (by: 1 | -1) => void;
-  /** What the audience reads now. */
-  readonly caption: ReactNode;
+  /** A further button, between Back and Next. */
+  readonly action?: ReactNode;
+  readonly children: ReactNode;
 }
 
-export function NotesWindow({ popup, step, isAutomatic, turn, caption }: Props): ReactNode {
-  const { title, notes } = STEPS[step] ?? STEPS[0];
-  const next = STEPS[step + 1];
+export function NotesWindow({ popup, turn, action, children }: Props): ReactNode {
   return createPortal(
     <main>
       <style>{STYLE}</style>
-      <h1>{`${step + 1}/${STEPS.length} ${title}`}</h1>
-      <p>{notes}</p>
-      {caption}
+      <div>{children}</div>
       <footer>
-        <p>
-          {next === undefined ? "This is the last step." : `Next: ${next.title}.`}
-          {isAutomatic && next !== undefined
-            ? " The demo goes on by itself until you turn a scene yourself."
-            : ""}
-        </p>
         <button type="button" onClick={() => turn(-1)}>
           Back
         </button>
+        {action}
         <button type="button" onClick={() => turn(1)}>
           Next
         </button>

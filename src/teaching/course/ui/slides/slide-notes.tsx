@@ -1,0 +1,120 @@
+/** What the speaker reads: the notes of the present slide, the time since the talk began, and what comes next. */
+
+// biome-ignore-all lint/suspicious/noArrayIndexKey: the notes of a slide have no other identity
+import { type ReactNode, useEffect, useState } from "react";
+import { useStore } from "zustand";
+import type { Player } from "../../../../web/figures/player.ts";
+import type { Block, Prose } from "../../model/chapter.ts";
+import { figureNumber } from "../../model/contents.ts";
+import { wordsOf } from "../../model/prose.ts";
+import type { Cue, Slide } from "../../model/slides.ts";
+import { useChapter } from "../chapter-context.ts";
+import { ProseView } from "../prose-view.tsx";
+import type { Deck } from "./deck.ts";
+
+const CUES: Readonly<Record<Cue, string>> = {
+  ask: "The next press sends the question to the phones.",
+  play: "The next press plays the figure.",
+  run: "The next press runs the program.",
+  solve: "The next press plays the solution.",
+  answer: "The next press shows the answer.",
+};
+
+const EXHIBITS: Readonly<Partial<Record<Block["kind"], string>>> = {
+  predict: "a prediction",
+  elixir: "a program",
+  exercise: "an exercise",
+  lab: "a lab",
+  list: "a list",
+  table: "a table",
+  listing: "code",
+  quote: "a quote",
+};
+
+function describeSlide(slide: Slide | undefined): string {
+  if (slide === undefined) return "This is the last slide.";
+  const [block] = slide.blocks;
+  if (block?.kind === "figure") return `${block.title}: a figure.`;
+  const exhibit = block && EXHIBITS[block.kind];
+  return `${wordsOf(slide.heading)}${exhibit ? `: ${exhibit}` : ""}.`;
+}
+
+export function SlideNotes({
+  deck,
+  startedMs,
+}: {
+  readonly deck: Deck;
+  readonly startedMs: number;
+}): ReactNode {
+  const { chapter } = useChapter();
+  const { index, presses, players } = useStore(deck.store);
+  const { before, after } = deck.slides[index] as Slide;
+  const [cues, given] = [deck.listCues(index), presses[index] ?? 0];
+  const cue = cues[given];
+  const nextFigure = deck.findNextFigure(index);
+  const [figure, player] = [deck.slides[nextFigure]?.blocks[0], players[nextFigure]];
+  const [earlier, later] =
+    cues[0] === "play" ? ["Before it plays", "After it plays"] : ["Before", "Afterwards"];
+  return (
+    <>
+      <header>
+        <h1>{`${index + 1} / ${deck.slides.length}`}</h1>
+        <Clock startedMs={startedMs} />
+      </header>
+      {cues.length === 0 ? (
+        <Notes title="Now" notes={[...before.notes, ...after.notes]} isNow />
+      ) : (
+        <>
+          <Notes title={earlier} notes={before.notes} isNow={given === 0 || after.notes.length === 0} />
+          <Notes title={later} notes={after.notes} isNow={given > 0} />
+        </>
+      )}
+      <h2>Next</h2>
+      <p>
+        {cue === undefined ? describeSlide(deck.slides[index + 1]) : CUES[cue]}{" "}
+        {figure?.kind === "figure" && player && (
+          <Readiness player={player} name={`The next figure, ${figureNumber(chapter, figure.id)},`} />
+        )}
+      </p>
+    </>
+  );
+}
+
+interface NotesProps {
+  readonly title: string;
+  readonly notes: readonly Prose[];
+  readonly isNow: boolean;
+}
+
+function Notes({ title, notes, isNow }: NotesProps): ReactNode {
+  if (notes.length === 0) return null;
+  return (
+    <div data-is-now={isNow}>
+      <h2>{isNow ? "Now" : title}</h2>
+      {notes.map((block, index) => (
+        <ProseView key={index} block={block} />
+      ))}
+    </div>
+  );
+}
+
+function Readiness({ player, name }: { readonly player: Player; readonly name: string }): ReactNode {
+  return useStore(player.store, ({ frame, problem }) => {
+    if (problem !== undefined) return `${name} has failed: ${problem}`;
+    return `${name} is ${frame === undefined ? "being prepared" : "ready"}.`;
+  });
+}
+
+function Clock({ startedMs }: { readonly startedMs: number }): ReactNode {
+  const [nowMs, setNowMs] = useState(() => performance.now());
+  useEffect(() => {
+    const timer = setInterval(() => setNowMs(performance.now()), 1_000);
+    return () => clearInterval(timer);
+  }, []);
+  const seconds = Math.floor((nowMs - startedMs) / 1_000);
+  return (
+    <span role="timer" aria-label="Time since the talk began">
+      {`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`}
+    </span>
+  );
+}

@@ -1,0 +1,118 @@
+/** One slide: its title, its exhibit as the chapter draws it, and the new terms beside that. */
+
+// biome-ignore-all lint/suspicious/noArrayIndexKey: the blocks and terms of a slide have no other identity
+import { type CSSProperties, type ReactNode, useEffect, useMemo, useState } from "react";
+import { useStore } from "zustand";
+import { OnSlide, Presses } from "../../../../web/figures/clicker.ts";
+import type { Player } from "../../../../web/figures/player.ts";
+import type { Block } from "../../model/chapter.ts";
+import { directionOf, wordsOf } from "../../model/prose.ts";
+import type { Slide } from "../../model/slides.ts";
+import { BlockView } from "../block-view.tsx";
+import { useChapter } from "../chapter-context.ts";
+import { BlockLine, withMaths } from "../maths-view.tsx";
+import { Words } from "../prose-view.tsx";
+import type { Deck } from "./deck.ts";
+import { QuestionSlide, SlideAnswer } from "./slide-prediction.tsx";
+
+interface SlideProps {
+  readonly deck: Deck;
+  readonly index: number;
+  readonly isCurrent: boolean;
+  /** It has the next figure, which is prepared out of sight. */
+  readonly isNext: boolean;
+}
+
+function countCodeLines(block: Block | undefined): number | undefined {
+  const lines = (code: string | undefined): number | undefined => code?.split("\n").length;
+  if (block?.kind === "elixir") return lines(block.code);
+  if (block?.kind === "listing") return lines(block.text);
+  if (block?.kind === "exercise") return lines(block.coding?.starter);
+  return block?.kind === "figure" ? lines(block.code?.text) : undefined;
+}
+
+/** Whether the figure has shown its result since the presenter played it. */
+function useHasEnded(player: Player | undefined, isPlayed: boolean): boolean {
+  const [hasEnded, setHasEnded] = useState(false);
+  useEffect(() => {
+    const stop = player?.store.subscribe(({ endings, furthestUs, spec }, before) => {
+      if (isPlayed && (endings > before.endings || furthestUs >= spec.endUs)) setHasEnded(true);
+    });
+    if (!isPlayed) setHasEnded(false);
+    return stop;
+  }, [player, isPlayed]);
+  return hasEnded;
+}
+
+export function SlideView({ deck, index, isCurrent, isNext }: SlideProps): ReactNode {
+  const { chapter } = useChapter();
+  const slide = deck.slides[index] as Slide;
+  const presses = useStore(deck.store, (state) => state.presses[index] ?? 0);
+  const player = useStore(deck.store, (state) => state.players[index]);
+  const figureSlide = useMemo(() => deck.connect(index), [deck, index]);
+  const isReserved = isCurrent || isNext;
+  useEffect(() => (isReserved ? player?.reserve() : undefined), [player, isReserved]);
+  const hasEnded = useHasEnded(player, presses > 0);
+  const [block] = slide.blocks;
+  const isFigure = block?.kind === "figure";
+  const kind = index === 0 ? "title" : (block?.kind ?? "heading");
+  const title = isFigure ? block.title : wordsOf(slide.heading);
+  return (
+    <section
+      className="chapter slide"
+      aria-label={`Slide ${index + 1}`}
+      data-kind={kind}
+      style={{ "--lines": countCodeLines(block) } as CSSProperties}
+      tabIndex={-1}
+      inert={!isCurrent}
+    >
+      <BlockLine value={block !== undefined && "line" in block ? block.line : 0}>
+        <h1 dir={directionOf(title)}>{isFigure ? withMaths(title) : <Words parts={slide.heading} />}</h1>
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a slide that scrolls must be reached by keys */}
+        <div className="slide-body" tabIndex={0}>
+          {index === 0 && <p dir={directionOf(chapter.summary)}>{withMaths(chapter.summary)}</p>}
+          <OnSlide value={figureSlide}>
+            <Presses value={presses}>
+              {slide.blocks.map((one, at) =>
+                one.kind === "predict" ? (
+                  <QuestionSlide key={at} {...{ deck, index }} block={one} />
+                ) : (
+                  <BlockView key={at} block={one} withheld={[]} />
+                ),
+              )}
+            </Presses>
+          </OnSlide>
+        </div>
+        <Side
+          {...{ deck, slide }}
+          showsResult={isFigure ? hasEnded : block?.kind !== "predict" || presses > 0}
+        />
+      </BlockLine>
+    </section>
+  );
+}
+
+interface SideProps {
+  readonly deck: Deck;
+  readonly slide: Slide;
+  readonly showsResult: boolean;
+}
+
+/** It has its width from the start, so that the picture does not move when the answer and the later terms appear. */
+function Side({ deck, slide: { prediction, before, after }, showsResult }: SideProps): ReactNode {
+  if (prediction === undefined && before.terms.length + after.terms.length === 0) return null;
+  const terms = [...before.terms, ...(showsResult ? after.terms : [])];
+  return (
+    <div className="slide-side">
+      {prediction && <SlideAnswer deck={deck} block={prediction} isShown={showsResult} />}
+      {terms.length > 0 && <h2 className="hint">New terms</h2>}
+      <ul className="slide-terms">
+        {terms.map((parts, at) => (
+          <li key={at} dir="auto">
+            <Words parts={parts} />
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,50 @@
+/** How the presses of a presenter's clicker reach a figure, on a chapter's slide or in an embed. */
+
+import { type Context, createContext, useEffect, useEffectEvent, useRef } from "react";
+import type { Player } from "./player.ts";
+
+/** How many presses the slide around a component has had. It stays 0 in a text. */
+export const Presses: Context<number> = createContext(0);
+
+export interface FigureSlide {
+  /** Gets the player of a figure on the slide. It returns a function for when that figure is gone. */
+  attach(player: Player): () => void;
+  /** The presenter has played the figure with its own controls. */
+  onPlayedByHand(): void;
+}
+
+/** On a slide, a figure fits the room that it is given, and loads when the slide asks for it. */
+export const OnSlide: Context<FigureSlide | null> = createContext<FigureSlide | null>(null);
+
+/** Calls `act` when `isDue` becomes true or is so at first, and `undo` when it becomes false again. */
+export function useCue(isDue: boolean, act: () => void, undo?: () => void): void {
+  const wasDue = useRef(false);
+  const follow = useEffectEvent(() => (isDue ? act() : undo?.()));
+  useEffect(() => {
+    if (isDue !== wasDue.current) follow();
+    wasDue.current = isDue;
+  }, [isDue]);
+}
+
+/** Plays the figure to its end when `isDue` becomes true, and resets it when the presenter goes back. */
+export function usePlayCue(player: Player, isDue: boolean, onPlayedByHand?: () => void): void {
+  // Playing takes several commands, and a reset must not come between them.
+  const pending = useRef<Promise<void>>(undefined);
+  const enqueue = (command: () => Promise<void>): void => {
+    const done = Promise.resolve(pending.current).then(command);
+    pending.current = done;
+    void done.then(() => {
+      if (pending.current === done) pending.current = undefined;
+    });
+  };
+  useCue(
+    isDue,
+    () => enqueue(() => player.playThrough()),
+    () => enqueue(() => player.reset()),
+  );
+  const report = useEffectEvent(() => isDue || pending.current !== undefined || onPlayedByHand?.());
+  useEffect(
+    () => player.store.subscribe((now, before) => now.isPlaying && !before.isPlaying && report()),
+    [player],
+  );
+}
