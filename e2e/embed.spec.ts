@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { expect, type Frame, type Page } from "playwright/test";
+import { expect, type Frame, type Locator, type Page } from "playwright/test";
 import { embedCode } from "../src/web/figures/embed-code.ts";
 import { chooseFromMenu, closePopover, openPopover } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
@@ -210,6 +210,87 @@ test("in reveal.js the slide keys work after a click in the figure, and it stops
   expect(await slide()).toBe(0);
   await scrubber.press("PageDown");
   await expect.poll(slide).toBe(1);
+});
+
+/** Opens reveal.js with two slides, the first of which has the embed. */
+function openTalk(page: Page, code: string): Promise<Frame> {
+  return openHost(
+    page,
+    `<link rel="stylesheet" href="/reveal.css"><script src="/reveal.js"></script>
+    <div class="reveal" style="height:100vh"><div class="slides"><section>${code}</section><section>Next</section></div></div>
+    <script>Reveal.initialize({ transition: "none" })</script>`,
+  );
+}
+
+async function copyEmbedCode(page: Page, figure: Locator): Promise<string> {
+  await figure.scrollIntoViewIfNeeded();
+  await expect(figure.locator(".picture")).toBeVisible();
+  await figure.getByRole("button", { name: "Use this figure" }).click();
+  await page.getByRole("menuitem", { name: /^Embed/ }).click();
+  return page.getByRole("dialog", { name: "Embed" }).getByRole("textbox").inputValue();
+}
+
+test("in reveal.js a clicker plays a figure, resets it and goes on", async ({ page, context }) => {
+  await page.goto("./#/course/supervision");
+  const code = await copyEmbedCode(page, page.locator('.chapter-figure[data-figure="counters"]'));
+  const host = await context.newPage();
+  const figure = await openTalk(host, code);
+  await host.keyboard.press("PageDown");
+  await expect.poll(() => runIn(figure)).toMatchObject({ nowUs: 46_000_000, playing: false });
+  await expect(figure.locator(".topic-outcome")).toContainText("starts again from");
+  await host.keyboard.press("PageUp");
+  await expect.poll(() => runIn(figure)).toEqual({ nowUs: 42_500_000, playing: false, inputs: 0 });
+  await host.keyboard.press("PageDown");
+  expect(await host.evaluate("Reveal.getIndices().h")).toBe(0);
+  await host.keyboard.press("PageDown");
+  await expect.poll(() => host.evaluate("Reveal.getIndices().h")).toBe(1);
+});
+
+const OWN_GOAL = `# Tests
+
+## Sleep
+
+\`\`\`figure sleep
+title: Make the test pass
+scenario: let-it-crash
+set: intensity = 3
+plan: at 1.1 s: queue 4 bad jobs for n1:faulty
+from: 1 s
+until: 3 s
+speed: 5
+control: Restarts allowed: intensity = 1, 3, 5, 10
+goal: No escalation
+check: count: exceeded its restart intensity
+solution: intensity = 5
+\`\`\`
+`;
+
+test("an embed keeps its goal and slider, and a clicker plays its start and its solution in reveal.js", async ({
+  page,
+  browser,
+}) => {
+  await page.goto("./#/course");
+  const file = { name: "tests.md", mimeType: "text/markdown", buffer: Buffer.from(OWN_GOAL) };
+  await page.getByLabel("Chapter file").setInputFiles(file);
+  const code = await copyEmbedCode(page, page.locator(".chapter-figure"));
+  // Another browser does not have the chapter.
+  const host = await browser.newPage();
+  const figure = await openTalk(host, code);
+  const slider = figure.getByRole("slider", { name: "Restarts allowed" });
+  const time = figure.getByRole("status", { name: "Virtual time" });
+  await expect(time).toHaveText("t 1.000 s");
+  await expect.poll(async () => (await figure.evaluate(measureFit)).cropped).toEqual([]);
+  await host.keyboard.press("PageDown");
+  await expect(figure.locator('.story-cards > [data-tone="problem"]')).toBeVisible();
+  await slider.press("Home");
+  await expect(figure.getByText("Goal missed.")).toBeVisible();
+  await slider.press("PageDown");
+  await expect(figure.getByText("Goal met.")).toBeVisible();
+  await expect(slider).toHaveAttribute("aria-valuenow", "5");
+  await slider.press("PageDown");
+  await expect.poll(() => host.evaluate("Reveal.getIndices().h")).toBe(1);
+  expect(await figure.evaluate(() => localStorage.getItem("mabeam.chapters"))).toBeNull();
+  await host.close();
 });
 
 test("locks hold against keys and buttons, and say whose they are", async ({ page }) => {

@@ -123,7 +123,8 @@ export const LINK_LENGTH_MAX = 2_000;
  *
  * `#/course/CHAPTER/SECTION` opens the course and `#/labs/ID` a lab; their later parts are optional. In a lab's link,
  * `?file=` carries a teacher's lab file in base64url. In the course's, it carries a teacher's chapter: the JSON object
- * `{ file, text }`, deflated, in base64url.
+ * `{ file, text }`, deflated, in base64url. In place of a section, `slide.4` presents the chapter from its fourth slide, and
+ * `embed.FIGURE` shows only that figure, with its goal.
  *
  * A link with `lesson=ID`, from a release up to 0.7.0, opens the section that took that lesson's place. The section shows
  * the link's guesses, and offers its run.

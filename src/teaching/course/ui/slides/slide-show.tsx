@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
+import { keepParts } from "../../../../host/keep-offline.ts";
 import { NotesWindow, useNotesPlace } from "../../../../web/presenter/notes-window.tsx";
 import { isWithin, useRemoteKeys } from "../../../../web/presenter/use-remote-keys.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";
@@ -19,6 +20,7 @@ import { Words } from "../prose-view.tsx";
 import { takeOverStaticPage } from "../static-page.ts";
 import { useTeachOnCourseHome } from "../teach-figure.ts";
 import { Deck } from "./deck.ts";
+import { listOfflineParts } from "./offline-parts.ts";
 import { SlideNotes } from "./slide-notes.tsx";
 import { SlideView } from "./slide-view.tsx";
 import "./slides.css";
@@ -37,9 +39,7 @@ const CURRENT = ".slide:not([inert])";
 
 /** Scrolls what is too long for the slide, and returns whether there was more of it. */
 function scrollSlide(by: 1 | -1): boolean {
-  const parts = [
-    ...document.querySelectorAll(`${CURRENT} :is(.slide-body, .program-code, details[open] > pre)`),
-  ];
+  const parts = [...document.querySelectorAll(`${CURRENT} :is(.slide-body, .program-code, details[open])`)];
   return (by > 0 ? parts : parts.toReversed()).some((part) => {
     const { scrollTop, scrollHeight, clientHeight } = part;
     const hiddenPx = by > 0 ? scrollHeight - clientHeight - scrollTop : scrollTop;
@@ -108,6 +108,7 @@ export function SlideShow(props: SlideShowProps): ReactNode {
   const startedMs = useRef(performance.now()).current;
   const nextFigure = useMemo(() => deck.findNextFigure(index), [deck, index]);
   useTeachOnCourseHome();
+  useEffect(() => keepParts(...listOfflineParts(chapter)), [chapter]);
   useEffect(() => void takeOverStaticPage(), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the slide that had the focus has become inert
   useEffect(focusSlide, [index]);

@@ -23,12 +23,17 @@ interface SlideProps {
   readonly isNext: boolean;
 }
 
-function countCodeLines(block: Block | undefined): number | undefined {
-  const lines = (code: string | undefined): number | undefined => code?.split("\n").length;
-  if (block?.kind === "elixir") return lines(block.code);
-  if (block?.kind === "listing") return lines(block.text);
-  if (block?.kind === "exercise") return lines(block.coding?.starter);
-  return block?.kind === "figure" ? lines(block.code?.text) : undefined;
+function findCode(block: Block | undefined): string | undefined {
+  if (block?.kind === "elixir") return block.code;
+  if (block?.kind === "listing") return block.text;
+  if (block?.kind === "exercise") return block.coding?.solution.code;
+  return block?.kind === "figure" ? block.code?.text : undefined;
+}
+
+/** The style sheet sizes a slide's code by these. */
+function measureCode(block: Block | undefined): CSSProperties {
+  const lengths = (findCode(block) ?? "").split("\n").map(({ length }) => length);
+  return { "--lines": lengths.length, "--columns": Math.max(1, ...lengths) } as CSSProperties;
 }
 
 /** Whether the figure has shown its result since the presenter played it. */
@@ -62,7 +67,7 @@ export function SlideView({ deck, index, isCurrent, isNext }: SlideProps): React
       className="chapter slide"
       aria-label={`Slide ${index + 1}`}
       data-kind={kind}
-      style={{ "--lines": countCodeLines(block) } as CSSProperties}
+      style={measureCode(block)}
       tabIndex={-1}
       inert={!isCurrent}
     >
