@@ -246,18 +246,18 @@ test("in reveal.js a clicker plays a figure, resets it and goes on", async ({ pa
   await expect.poll(() => host.evaluate("Reveal.getIndices().h")).toBe(1);
 });
 
-const OWN_GOAL = `# Tests
+const OWN_GOAL = `# Restarts
 
-## Sleep
+## Limits
 
-\`\`\`figure sleep
-title: Make the test pass
+\`\`\`figure limit
+title: Survive four crashes
 scenario: let-it-crash
 set: intensity = 3
 plan: at 1.1 s: queue 4 bad jobs for n1:faulty
 from: 1 s
-until: 3 s
-speed: 5
+until: 5 s
+speed: 10
 control: Restarts allowed: intensity = 1, 3, 5, 10
 goal: No escalation
 check: count: exceeded its restart intensity
@@ -270,7 +270,7 @@ test("an embed keeps its goal and slider, and a clicker plays its start and its 
   browser,
 }) => {
   await page.goto("./#/course");
-  const file = { name: "tests.md", mimeType: "text/markdown", buffer: Buffer.from(OWN_GOAL) };
+  const file = { name: "restarts.md", mimeType: "text/markdown", buffer: Buffer.from(OWN_GOAL) };
   await page.getByLabel("Chapter file").setInputFiles(file);
   const code = await copyEmbedCode(page, page.locator(".chapter-figure"));
   // Another browser does not have the chapter.

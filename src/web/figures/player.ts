@@ -161,7 +161,8 @@ export class Player implements Holder {
     await this.press();
     // The picture may have no button, or one that is locked or leaves the clock alone.
     const now = this.store.getState();
-    if (!now.isPlaying && now.endings === endings && now.problem === undefined) await this.play();
+    const hasMovedOn = now.isPlaying || now.targetUs !== undefined || now.endings > endings;
+    if (!hasMovedOn && now.problem === undefined) await this.play();
   }
 
   /** Opens the run at once, also out of sight, and keeps its worker until the returned function is called. */
