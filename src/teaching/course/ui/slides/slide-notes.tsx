@@ -1,7 +1,7 @@
 /** What the speaker reads: the notes of the present slide, the time since the talk began, and what comes next. */
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the notes of a slide have no other identity
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { Player } from "../../../../web/figures/player.ts";
 import type { Block, Prose } from "../../model/chapter.ts";
@@ -55,9 +55,15 @@ export function SlideNotes({
   const [figure, player] = [deck.slides[nextFigure]?.blocks[0], players[nextFigure]];
   const [earlier, later] =
     cues[0] === "play" ? ["Before it plays", "After it plays"] : ["Before", "Afterwards"];
+  const header = useRef<HTMLElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each press brings the notes that are due into view
+  useEffect(() => {
+    header.current?.scrollIntoView({ block: "nearest" });
+    header.current?.parentElement?.querySelector("[data-is-now=true]")?.scrollIntoView({ block: "nearest" });
+  }, [index, given]);
   return (
     <>
-      <header>
+      <header ref={header}>
         <h1>{`${index + 1} / ${deck.slides.length}`}</h1>
         <Clock startedMs={startedMs} />
       </header>
