@@ -51,7 +51,10 @@ export function useRemoteKeys(remote: Remote, popup: Window | null): void {
   const { home } = remote;
   const onKey = useEffectEvent((event: KeyboardEvent): void => {
     const command = isTaken(event) ? undefined : findCommand(remote, event);
-    if (command === undefined) return remote.onOtherKey?.();
+    if (command === undefined) {
+      remote.onOtherKey?.();
+      return;
+    }
     // Before the dashboard or a slider hears it: there an arrow is one event, and Page Down is a large step.
     event.preventDefault();
     event.stopPropagation();
