@@ -22,10 +22,12 @@ import {
   contentSecurityPolicy,
   evaluated,
   offline,
+  pageWithoutComments,
   styleInPage,
   trailingSlash,
   workerAtOnce,
 } from "./tools/build/page-plugins.mjs";
+import { publicChapters, siteTemplate } from "./tools/build/publish-plugins.mjs";
 import { pythonFiles } from "./tools/build/python-plugin.mjs";
 import { coursePages } from "./tools/course-pages/plugin.mjs";
 import { firstScreen } from "./tools/first-screen/plugin.mjs";
@@ -67,10 +69,13 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     mathsFonts(),
     joinPage(),
     manual(),
+    pageWithoutComments(),
     styleInPage(),
     workerAtOnce(DEFAULT_SCENARIO.id, firstPageOf(DEFAULT_SCENARIO.id)),
     trailingSlash(),
     contentSecurityPolicy(),
+    publicChapters(),
+    siteTemplate(),
     firstScreen(),
     coursePages(),
     offline(),

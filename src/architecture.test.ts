@@ -150,7 +150,16 @@ const architecture: Architecture = {
     host: layer(
       "(teaching/[^/]+/)?host/",
       [...models, "catalog", "platform console", "elixir loader", "elixir files"],
-      ["comlink", "fflate", "@noble/hashes", "@zip.js/zip.js", "read-excel-file", "valibot", "virtual:*"],
+      [
+        "comlink",
+        "entities",
+        "fflate",
+        "@noble/hashes",
+        "@zip.js/zip.js",
+        "read-excel-file",
+        "valibot",
+        "virtual:*",
+      ],
     ),
     class: layer("teaching/class/model/", ["questions"], []),
     // The phones of a live class load it too, without the rest of the page.

@@ -63,7 +63,7 @@ const TEACHING: readonly Subcommand[] = [
   },
   {
     name: "chapter",
-    summary: "print a chapter of the course to edit, or check your own",
+    summary: "print a chapter of the course to edit, or check and publish your own",
     load: async () => (await import("../teaching/course/commands/chapter-command.ts")).chapterCommand,
   },
 ];

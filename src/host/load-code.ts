@@ -9,7 +9,7 @@
 
 import { err, ok, type Result } from "../engine/base/index.ts";
 
-export type LoadProblem = "offline" | "new-version" | "failed";
+export type LoadProblem = "offline" | "new-version" | "left-out" | "failed";
 
 const SUBJECT = "Part of the app";
 /** Every `LoadError` begins with it, so one can be recognised after it has crossed from a worker as text. */
@@ -18,6 +18,7 @@ export const NOT_LOADED = `${SUBJECT} could not be loaded`;
 const REASONS: Readonly<Record<LoadProblem, string>> = {
   offline: "you are offline, or the server is down.",
   "new-version": "the site has a new version. Try again to update; your work is kept.",
+  "left-out": "this published site leaves it out, or the download failed.",
   failed: "the download failed.",
 };
 

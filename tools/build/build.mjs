@@ -30,14 +30,16 @@ export function isBuilt() {
 /**
  * Builds the page.
  *
- * @param {readonly string[]} [args] more options for `vite build`
+ * @param {readonly string[]} [args] more options for `vite build`, and `--with-notes`, which keeps the speaker notes of a course in public/
  * @param {import("../project.mjs").RunOptions} [options]
  * @returns {Promise<number>} the exit code
  */
 export async function build(args = [], options = {}) {
   // Taken before the build: a file that is edited meanwhile makes the result stale, not fresh.
   const before = fingerprint(root, sources);
-  const code = await run(installed("vite", ["build", ...args]), options);
+  const viteArgs = args.filter((arg) => arg !== "--with-notes");
+  const env = { ...options.env, MABEAM_WITH_NOTES: viteArgs.length < args.length ? "1" : "" };
+  const code = await run(installed("vite", ["build", ...viteArgs]), { ...options, env });
   if (code === 0) writeFileSync(stampFile, before);
   return code;
 }

@@ -174,6 +174,13 @@ describe.each(["tarball", "git"])("installed from %s", (name) => {
       );
     });
 
+    it("publishes a chapter without a build", async () => {
+      const out = join(app, "site");
+      const chapter = join(root, "src/teaching/course/testkit/11-limits.md");
+      expect(await mabeam("chapter", "publish", chapter, "--out", out)).toContain("published 1 chapter");
+      expect(readFileSync(join(out, "index.html"), "utf8")).toContain("<title>Café limits</title>");
+    });
+
     it("lists, checks and grades labs", async () => {
       const { labs } = JSON.parse(await mabeam("lab", "list", "--json"));
       expect(labs.map(({ starters }) => starters.map((path: string) => readFileSync(path, "utf8")))).toEqual(

@@ -6,10 +6,14 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { fillServiceWorker } from "../../src/teaching/course/model/published-site.ts";
 import { projectPath } from "../project.mjs";
 import { workerStartFiles } from "./chunks.mjs";
 
-const serviceWorker = new URL("./service-worker.js", import.meta.url);
+/** @returns {string} */
+export function serviceWorkerSource() {
+  return readFileSync(new URL("./service-worker.js", import.meta.url), "utf8");
+}
 
 /** Nothing from another origin; inline scripts only those that index.html itself holds, by their hash. */
 const policy = [
@@ -88,6 +92,22 @@ export function trailingSlash() {
     name: "trailing-slash",
     apply: "build",
     transformIndexHtml: { order: "post", handler: (html) => withTrailingSlash(html, reloadOnce) },
+  };
+}
+
+/**
+ * Removes the comments of index.html and of its inline script, which every first visit would download.
+ *
+ * @returns {import("vite").Plugin}
+ */
+export function pageWithoutComments() {
+  return {
+    name: "page-without-comments",
+    apply: "build",
+    transformIndexHtml: {
+      order: "pre",
+      handler: (html) => html.replace(/^ *(\/\/ .*|<!--.*-->)\r?\n/gm, ""),
+    },
   };
 }
 
@@ -306,13 +326,9 @@ export function serviceWorkerFor(folder) {
   const hash = createHash("sha256");
   for (const file of [...files, "index.html"]) hash.update(file).update(readFileSync(join(folder, file)));
   const version = hash.digest("hex").slice(0, 16);
-  const optional = files.filter((file) => file.startsWith("assets/optional."));
-  const precached = files.filter((file) => !optional.includes(file));
-  return readFileSync(serviceWorker, "utf8")
-    .replace('const version = "development";', `const version = "${version}";`)
-    .replace('const staticPages = [""];', `const staticPages = ${JSON.stringify(staticPages)};`)
-    .replace('const optionalFiles = [""];', `const optionalFiles = ${JSON.stringify(optional, null, 1)};`)
-    .replace('const files = ["./"];', `const files = ${JSON.stringify(["./", ...precached], null, 1)};`);
+  const optionalFiles = files.filter((file) => file.startsWith("assets/optional."));
+  const precached = files.filter((file) => !optionalFiles.includes(file));
+  return fillServiceWorker(serviceWorkerSource(), { version, files: precached, optionalFiles, staticPages });
 }
 
 /** @returns {import("vite").Plugin} */

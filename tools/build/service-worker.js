@@ -10,7 +10,7 @@
 // - A page of the manual registers this script for the manual's folder alone, where it caches nothing of the app.
 // - No cached page is marked as redirected, because a browser refuses such an answer to a navigation.
 //
-// The build replaces the four constants (tools/build/page-plugins.mjs).
+// The build replaces the four constants (tools/build/page-plugins.mjs), and so does `mabeam chapter publish`.
 const version = "development";
 /** Paths relative to this file. */
 const files = ["./"];
@@ -79,7 +79,13 @@ async function install() {
   // The HTTP cache may still hold the previous page, and so may a CDN. After a failed install the browser tries again
   // at the next visit.
   const page = await fetch("./", { cache: "reload" });
-  if (!page.ok || !(await assetsOf(page.clone())).every((asset) => files.includes(asset)))
+  // Two versions of a published site can have the same assets, so its page names its version.
+  const pageVersion = /data-published="(\w+)"/.exec(await page.clone().text())?.[1] ?? version;
+  if (
+    !page.ok ||
+    pageVersion !== version ||
+    !(await assetsOf(page.clone())).every((asset) => files.includes(asset))
+  )
     throw new Error("The host's index.html does not belong to this version yet.");
   const requests = files
     .filter((file) => file !== "./")

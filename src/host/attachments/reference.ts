@@ -12,8 +12,19 @@ export interface Attachment {
 const HASH_BYTES = 16;
 const NAME_LENGTH_MAX = 80;
 
+const encode = (text: string): Uint8Array => new TextEncoder().encode(text.replace(/^\uFEFF+/, ""));
+
+export function hashBytes(bytes: Uint8Array): string {
+  return bytesToHex(sha256(bytes).subarray(0, HASH_BYTES));
+}
+
+/** The content hash that an attachment with this text has. */
+export function hashText(text: string): string {
+  return hashBytes(encode(text));
+}
+
 export function attachmentOf(fileName: string, text: string): Attachment {
-  const bytes = new TextEncoder().encode(text.replace(/^\uFEFF+/, ""));
+  const bytes = encode(text);
   const name = (fileName.split(/[/\\]/).at(-1) ?? "").replace(/[^\w.-]+/g, "_").slice(-NAME_LENGTH_MAX);
-  return { reference: `${name || "file"}@${bytesToHex(sha256(bytes).subarray(0, HASH_BYTES))}`, bytes };
+  return { reference: `${name || "file"}@${hashBytes(bytes)}`, bytes };
 }

@@ -2,6 +2,7 @@
 
 import { contentHashOf } from "../../engine/world/attachments.ts";
 import { EXAMPLE_REFERENCES } from "../examples/references.ts";
+import { isPublishedHash } from "../published.ts";
 
 const KEY = "mabeam.code.approved";
 /** A lab's run has two files, and a Check in between adds its own. */
@@ -21,9 +22,10 @@ export function approveCode(reference: string): void {
 
 export function isApproved(reference: string): boolean {
   try {
-    for (const hash of sessionStorage.getItem(KEY)?.split(",") ?? []) approved.add(hash);
+    for (const stored of sessionStorage.getItem(KEY)?.split(",") ?? []) approved.add(stored);
   } catch {
     // As above.
   }
-  return approved.has(contentHashOf(reference)) || EXAMPLE_REFERENCES.includes(reference);
+  const hash = contentHashOf(reference);
+  return approved.has(hash) || isPublishedHash(hash) || EXAMPLE_REFERENCES.includes(reference);
 }

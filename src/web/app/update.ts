@@ -7,6 +7,7 @@
  * - The reload keeps the open panels, and a link that was still being opened.
  */
 import { LoadError, type LoadProblem, setLoadRecovery } from "../../host/load-code.ts";
+import { publishedVersion } from "../../host/published.ts";
 import { isTryingAgain, retryWaiting } from "../loading/retry.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice, withNotice } from "../state/ui-store.ts";
@@ -86,12 +87,12 @@ async function findProblem(): Promise<LoadProblem> {
   const files = await response?.text().catch(() => undefined);
   if (files === undefined || Number(response?.status) >= 500) return "offline";
   if (files.includes("mabeam-live") && files.includes('"assets/') && !files.includes(version)) {
-    if (isTryingAgain() || isFirstUpdate()) await update();
+    await (isTryingAgain() ? update() : updateOnce(version));
     return "new-version";
   }
   // Many browsers remember a failed import() until the page is reloaded.
   if (isTryingAgain() && (await probe(script, "HEAD"))?.ok) await reload();
-  return "failed";
+  return publishedVersion() === undefined ? "failed" : "left-out";
 }
 
 function probe(address: string, method: string): Promise<Response | undefined> {
@@ -99,14 +100,15 @@ function probe(address: string, method: string): Promise<Response | undefined> {
   return fetch(address, { method, cache: "no-store", signal }).catch(() => undefined);
 }
 
-/** False also where it cannot be remembered. */
-function isFirstUpdate(): boolean | undefined {
-  return stored(() => {
+/** Updates unless this tab has already left the version `from`, or could not remember that. */
+export async function updateOnce(from: string): Promise<void> {
+  const isFirst = stored(() => {
     const left = sessionStorage.getItem(LEFT_KEY) ?? "";
-    if (left.includes(version)) return false;
-    sessionStorage.setItem(LEFT_KEY, left + version);
+    if (left.includes(from)) return false;
+    sessionStorage.setItem(LEFT_KEY, left + from);
     return true;
   });
+  if (isFirst) await update();
 }
 
 /** It ends only if the page has not been replaced. */

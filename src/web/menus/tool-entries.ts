@@ -1,6 +1,7 @@
 /** The entries of the Tools menu, and the course's for a narrow window. Search offers them too. */
 
 import { hasOwnTeam } from "../../catalog/folders.ts";
+import { publishedVersion } from "../../host/published.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { openEvents } from "../shell/event-link.tsx";
@@ -134,6 +135,13 @@ export function toolGroups(session: Session): readonly MenuGroup[] {
   return groups.filter(({ entries }) => entries.length > 0);
 }
 
+/** A published site does not have it. */
+const MANUAL: MenuEntry = {
+  title: "Manual",
+  description: "Guides and reference, in a new tab",
+  run: () => window.open("./manual/index.html", "_blank", "noopener"),
+};
+
 export const TEACH: MenuGroup = {
   title: "Teaching and help",
   entries: [
@@ -143,11 +151,7 @@ export const TEACH: MenuGroup = {
       shortcut: "E",
       run: () => toggleTeach(uiStore),
     },
-    {
-      title: "Manual",
-      description: "Guides and reference, in a new tab",
-      run: () => window.open("./manual/index.html", "_blank", "noopener"),
-    },
+    ...(publishedVersion() === undefined ? [MANUAL] : []),
     {
       title: "Help and keyboard",
       description: "Shortcuts, symbols, pages and the theme",

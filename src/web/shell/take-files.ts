@@ -1,6 +1,7 @@
 /** Sends dropped files where they belong: a journal to a run, chapters to the course, code to the Playground, the editor or the tree import, and a table or a model to the data dialog. */
 
 import { decodeFile, INPUT_LIMITS, type Result } from "../../engine/base/index.ts";
+import { tryLoadCode } from "../../host/load-code.ts";
 import { CHAPTER_ENDING, LIST_FILE } from "../../teaching/course/model/chapter-file.ts";
 import { withCode } from "../loading/retry.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
@@ -125,6 +126,15 @@ async function takeOnScreen(files: readonly File[]): Promise<boolean> {
   return records.length > 0;
 }
 
+/** Returns false unless a chapter names one of the files as its code. */
+async function takeChapterCode(files: readonly File[]): Promise<boolean> {
+  const hasChapter =
+    uiStore.getState().course !== null || files.some(({ name }) => CHAPTER_ENDING.test(name));
+  if (!hasChapter || !files.some(({ name }) => CODE.test(name))) return false;
+  const course = await tryLoadCode(() => import("../../teaching/course/ui/chapter-files.tsx"));
+  return course.ok && course.value.takeCodeOfChapters(files);
+}
+
 /** A model or a journal in another encoding is not recognised. */
 async function explainUnknown(file: File | undefined): Promise<string> {
   const name = file?.name ?? "";
@@ -160,7 +170,7 @@ export async function takeFiles(
     );
     return [];
   }
-  if (await takeLab(files)) return [];
+  if ((await takeChapterCode(files)) || (await takeLab(files))) return [];
   const hasModel = files.length <= 2 && (await Promise.all(files.map(isModel))).includes(true);
   if (!hasModel && takeCode(session, dropped)) return [];
   if (!hasModel && !TABLE.test(files[0]?.name ?? "")) {

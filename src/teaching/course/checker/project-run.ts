@@ -1,4 +1,4 @@
-/** Does for a figure of a user's code what the page's sandboxes do: loads its scenario, and diagnoses it if it is a project. */
+/** Does for a figure of a user's code what the page's sandboxes do: loads its scenario, and diagnoses a project for the page that shows that. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { provideScenario } from "../../../catalog/load-scenario.ts";
@@ -19,7 +19,7 @@ import type { FigureSpec } from "../../../web/figures/spec.ts";
 
 export async function openProject(spec: FigureSpec): Promise<Run> {
   const project = ensure(projectIn(spec.parameters), "the figure's code is attached");
-  if (isProjectScenario(spec.scenario))
+  if (isProjectScenario(spec.scenario) && spec.page === "diagnosis")
     await diagnosisOf(spec.parameters, spec.seed, (_reference, seed, hear) => {
       void createDiagnosisHost(project, () => undefined)
         .diagnose(seed)

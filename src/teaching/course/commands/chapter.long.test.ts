@@ -1,5 +1,5 @@
 // `mabeam chapter check` in the real bundle, which has no window.
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -57,6 +57,26 @@ test.each(["course.txt", "week/notes.md"])("checking %s finds the files beside t
   writeFileSync(join(cwd, "week/a queue.png"), "");
   const { stdout } = await runBinary(`chapter check ${file}`, { cwd });
   expect(stdout.match(/warning: .*/g)).toEqual(["warning: “slides.pdf” is not beside the chapter"]);
+});
+
+test("figures run the author's file with its fault functions, also without agents", async () => {
+  const cwd = mkdtempSync(join(tmpdir(), "mabeam-chapter-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  cpSync("examples/job-queue.ex", join(cwd, "job-queue.ex"));
+  cpSync("src/teaching/course/testkit/jobs-talk.md", join(cwd, "talk.md"));
+  const code = readFileSync("examples/job-queue.ex", "utf8");
+  writeFileSync(join(cwd, "plain.ex"), code.replace("def platform_feature", "def unused"));
+  const figure = (id: string, plan: string) =>
+    `\`\`\`figure ${id}\ntitle: A\ncode: plain.ex\nuntil: 2 s\nplan: at 1 s: ${plan}\n\`\`\`\n`;
+  writeFileSync(
+    join(cwd, "plain.md"),
+    figure("a", "fault mail_provider_down") + figure("b", "fault mail_down"),
+  );
+  const { stdout } = await runBinary("chapter check talk.md plain.md", { cwd });
+  expect(stdout).toContain("2 figures, 1 claim");
+  expect(stdout.match(/^\S+:\d+: (?!note).*/gm)).toEqual([
+    expect.stringMatching(/^plain.md:11: expected "mail_provider_down", found "mail_down"/),
+  ]);
 });
 
 test("show prints a built-in chapter's file", async () => {

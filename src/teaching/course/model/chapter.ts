@@ -133,10 +133,12 @@ export interface FigureBlock extends Directive {
   readonly code?: FigureCode;
 }
 
-/** A model that is written in the chapter, and that a figure runs in place of a built-in scenario. */
+/** A model that is written in the chapter or in a file beside it, and that a figure runs in place of a built-in scenario. */
 export interface FigureCode {
   readonly line: number;
   readonly language: "elixir" | "ts";
+  /** The file that the figure names with `code:`. The reader cannot edit it, and `text` is empty if the chapter came without it. */
+  readonly file?: string;
   /** The part that the reader can edit. */
   readonly text: string;
   /** The rest of the file. */

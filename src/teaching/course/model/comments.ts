@@ -15,6 +15,8 @@ const DIV_FENCE = /^:{3,} *([^:\s].*)?$/gm;
 /** Pandoc writes a comment of Word as `[Text]{.comment-start}`, and nests the ends of its replies. */
 const WORD_COMMENT = /\[(?=(?:\\.|[^[\]\\]|\[(?:\\.|[^[\]\\])*\]){0,5000}\]\{\.comment-(?:start|end)\b)/;
 
+const SPEAKER_NOTES = /^:{3,} *(?:notes|\{(?:[^{}\n]* )?\.notes(?: [^{}\n]*)?\})(?: *:+)?$/;
+
 /** The comments of HTML, Obsidian, Liquid, kramdown, CriticMarkup and Word, unused link definitions, and Pandoc's speaker notes. */
 const SYNTAXES: readonly (readonly [open: RegExp, close: RegExp])[] = [
   [/<!(?=--|[–—])/, /(--!?|[–—])>/g],
@@ -27,7 +29,7 @@ const SYNTAXES: readonly (readonly [open: RegExp, close: RegExp])[] = [
   [/\{::comment\}/, /\{:\/(comment)?\}/g],
   [/\[(?!\^)[^[\]\n]{1,40}\]: *(?:#|<>) *\(/, /\)$/gm],
   [/\[(?!\^)[^[\]\n]{1,40}\]: *(?:#|<>) *["']/, /["']$/gm],
-  [/^:{3,} *(?:notes|\{(?:[^{}\n]* )?\.notes(?: [^{}\n]*)?\})(?: *:+)?$/, DIV_FENCE],
+  [SPEAKER_NOTES, DIV_FENCE],
   [/^:{3,} *\{ *\.content-hidden(?: +when-format="?html"?)? *\}$/, DIV_FENCE],
 ];
 const OPENING = new RegExp(
@@ -78,9 +80,13 @@ const CLOSING_FENCE = /\n {0,3}(```|~~~)/;
 const UNCLOSED_ENDS = { value: /(?=\n(\w+:| {0,3}(```|~~~)))/g, paragraph: /(?=\n\n|\n```)/g, file: /$/g };
 const LINE_START = /(?<=^[^\S\n]*)/my;
 
-type CommentListener = (comment: string, line: number) => void;
+interface GapOptions {
+  /** The blocks `::: notes` stay. */
+  readonly keepsNotes?: boolean;
+  readonly onComment?: (comment: string, line: number) => void;
+}
 
-function withGaps(text: string, report: Report, onComment?: CommentListener): string {
+function withGaps(text: string, report: Report, { keepsNotes, onComment }: GapOptions): string {
   const { inCode, inDirective } = fencedOpenings(text);
   let [kept, end, line, counted] = ["", 0, 1, 0];
   // A pattern that has no further match is not searched for again.
@@ -100,6 +106,7 @@ function withGaps(text: string, report: Report, onComment?: CommentListener): st
     const { index, 0: opening } = match;
     const close = SYNTAXES.find((_, i) => match[i + 1] !== undefined)?.[1];
     if (index < end || inCode.has(index) || close === undefined) continue;
+    if (keepsNotes && SPEAKER_NOTES.test(opening)) continue;
     LINE_START.lastIndex = index;
     const beginsLine = LINE_START.test(text);
     const isInField = inDirective.has(index);
@@ -147,10 +154,11 @@ function closeGaps(text: string): string {
 export function listNoteBlocks(text: string): readonly { readonly line: number; readonly text: string }[] {
   const notes: { line: number; text: string }[] = [];
   const ignore: Report = () => undefined;
-  withGaps(text, ignore, (comment, line) => {
-    if (!/^:{3}.*notes/.test(comment)) return;
+  const onComment = (comment: string, line: number): void => {
+    if (!SPEAKER_NOTES.test(comment.split("\n", 1)[0] ?? "")) return;
     notes.push({ line, text: withoutComments(comment.replace(/^.*|\n:{3,} *$/g, ""), ignore) });
-  });
+  };
+  withGaps(text, ignore, { onComment });
   return notes;
 }
 
@@ -158,9 +166,10 @@ export function mayHaveComments(text: string): boolean {
   return text.search(OPENING) >= 0;
 }
 
-export function withoutComments(text: string, report: Report): string {
+/** With `keepsNotes`, the blocks `::: notes` stay, without the comments inside them. */
+export function withoutComments(text: string, report: Report, keepsNotes = false): string {
   const strip = (given: string): string =>
-    mayHaveComments(given) ? closeGaps(withGaps(given, report)) : given;
+    mayHaveComments(given) ? closeGaps(withGaps(given, report, { keepsNotes })) : given;
   const stripped = strip(text);
   // A stray fence in a comment that begins inside a paragraph makes the later comments look like code at first.
   return stripped === text ? text : strip(stripped);

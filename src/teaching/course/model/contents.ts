@@ -31,6 +31,14 @@ function figuresIn(blocks: readonly Block[]): readonly FigureBlock[] {
   );
 }
 
+/** By the name of each file that figures run, the line that first names it. */
+export function codeFilesOf(chapter: Chapter): ReadonlyMap<string, number> {
+  const lines = new Map<string, number>();
+  for (const { code } of figuresOf(chapter))
+    if (code?.file !== undefined && !lines.has(code.file)) lines.set(code.file, code.line);
+  return lines;
+}
+
 /** "2.1" for the first figure of chapter 2. */
 export function figureNumber(chapter: Chapter, id: string): string {
   return `${chapter.number}.${figuresOf(chapter).findIndex((figure) => figure.id === id) + 1}`;

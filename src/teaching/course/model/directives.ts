@@ -6,8 +6,9 @@ import type { Question } from "../../questions/model/question.ts";
 import type { Block, Claim, FigureBlock, FigureCode, LabBlock, Program, Report } from "./chapter.ts";
 import { readCheck } from "./check.ts";
 import { type Field, type Fields, parametersOf, readFields } from "./fields.ts";
-import { CODE_SCENARIO, hasAgents } from "./figure-code.ts";
+import { CODE_ENDING, CODE_SCENARIO, hasAgents, PLAY_LABEL } from "./figure-code.ts";
 import { GOAL_KEYS, withGoal } from "./goal.ts";
+import { isRelative } from "./hosted-files.ts";
 import { migrateLessonCard, migrateLessonCode, migrateLessonQuestion } from "./migrate-lessons.ts";
 import { listingOf, readInline, wordsOf } from "./prose.ts";
 
@@ -22,6 +23,8 @@ export interface Reader {
   readonly report: Report;
   /** Takes the block that comes next, if it is a fence that begins with these words. */
   readonly take: (...words: readonly string[]) => Fence | undefined;
+  /** The texts of the code files that came with the chapter, by their names. */
+  readonly code: ReadonlyMap<string, string>;
 }
 
 const SEED_MAX = 4_294_967_295;
@@ -57,12 +60,27 @@ function readCode({ take }: Reader): FigureCode | undefined {
 }
 
 /**
+ * With `code: FILE`, a figure runs **a file** of Elixir or TypeScript, which several figures can name and the reader cannot edit.
+ * Its path leads from the chapter, and must stay in the course's folder. If the figure has a `plan`, its button only plays the run.
+ *
+ * Links, **Download** and published sites carry the file's text at the end of the chapter, as a fenced block `attached FILE`.
+ * It counts towards the chapter's 200,000 characters. A file beside the chapter replaces that copy.
+ *
+ * @format Chapter
+ */
+function readCodeFile({ text: file, line }: Field, { report, code }: Reader): FigureCode | undefined {
+  if (!CODE_ENDING.test(file) || !isRelative(file) || file.includes("\n"))
+    return void report(line, "“code” must name one .ex, .exs or .ts file, by its path from the chapter");
+  return { line, language: /\.ts$/i.test(file) ? "ts" : "elixir", file, text: code.get(file) ?? "" };
+}
+
+/**
  * A directive is a fenced block of `key: value` lines, in which an indented line continues the value above it. Text values
  * are Markdown and may have claims. **`figure ID`** has these keys:
  *
  * | key | value |
  * |---|---|
- * | `title`, `scenario`, `until` | required, unless code takes the place of `scenario`. `title` is its heading, and names its files. `scenario` may also be `example-shop` or `example-shop-repaired`, for that example project's diagnosis, or an Elixir example of [your own agents](docs/agents.md), such as `epidemic.ex` |
+ * | `title`, `scenario`, `until` | required, unless `code` or code blocks take the place of `scenario`. `title` is its heading, and names its files. `scenario` may also be `example-shop` or `example-shop-repaired`, for that example project's diagnosis, or an Elixir example of [your own agents](docs/agents.md), such as `epidemic.ex` |
  * | `seed`, `from`, `speed` | 1, 0 s and 1 unless given; `speed` is in virtual seconds per second |
  * | `page` | the page whose picture is shown, if not the scenario's first |
  * | `show` | a setting of that page, such as `picture = search`. The page `decision-log` needs `picture = log`, and `telemetry` needs its rows, as in `rows = requests, latency, failed`. `tuning` takes `variable = NAME` and `fixed = VALUE`, and has its band and totals in the scenario `tuning-day` |
@@ -78,14 +96,18 @@ function readCode({ take }: Reader): FigureCode | undefined {
  */
 function readFigure(fence: Fence, reader: Reader): FigureBlock {
   const { report } = reader;
-  const code = /^scenario:/m.test(fence.body) ? undefined : readCode(reader);
+  const inline = /^(scenario|code):/m.test(fence.body) ? undefined : readCode(reader);
+  const hasCode = inline !== undefined || /^code:/m.test(fence.body);
   const keys = {
-    required: code === undefined ? ["title", "scenario", "until"] : ["title", "until"],
-    optional: ["seed", "from", "speed", "page", "button", ...GOAL_KEYS.optional],
+    required: hasCode ? ["title", "until"] : ["title", "scenario", "until"],
+    optional: ["seed", "from", "speed", "page", "button", ...GOAL_KEYS.optional, "scenario", "code"],
     repeated: ["set", "show", "bug", "plan", ...GOAL_KEYS.repeated],
   };
   const fields = readFields(fence.body, fence.line, keys, report);
   const lineOf = (key: string): number => fields.one(key)?.line ?? fence.line;
+  const named = fields.one("code");
+  if (named && fields.one("scenario")) report(named.line, "a figure has either “scenario:” or “code:”");
+  const code = named ? readCodeFile(named, reader) : inline;
   const [fromUs = 0, untilUs] = [fields.timeUs("from"), fields.timeUs("until")];
   if (untilUs !== undefined && untilUs <= fromUs)
     report(lineOf("until"), "“until” must be later than “from”");
@@ -106,7 +128,7 @@ function readFigure(fence: Fence, reader: Reader): FigureBlock {
     fromUs,
     untilUs: untilUs ?? 0,
     speed: fields.number("speed", 0.01, 100) ?? 1,
-    button: fields.text("button"),
+    button: fields.text("button") ?? (named && fields.one("plan") && PLAY_LABEL),
     ...(code && { code }),
   };
   return withGoal(block, fields, report);

@@ -9,6 +9,9 @@ export const CODE_SCENARIO = "platform";
 /** The figure's own button. The editor above it already has one that says "Run". */
 export const PLAY_LABEL = "Watch it";
 
+/** The files that a figure can run. */
+export const CODE_ENDING = /\.(exs?|ts)$/i;
+
 const DEFAULT_UNTIL_US = 10_000_000;
 
 /** A script that only prints these words stays a script. */
@@ -17,17 +20,20 @@ export const hasAgents = (text: string): boolean =>
 
 /** Why a figure cannot run this code, if that shows without compiling it. */
 export function whyNoModel(code: FigureCode): string | undefined {
-  if (code.language !== "elixir" || runsOnPlatform([joinFile("", code)])) return undefined;
+  if (code.file !== undefined && code.text === "")
+    return `the file “${code.file}” did not come with this chapter; open the two together, or host it beside the chapter`;
+  if (code.file !== undefined || code.language !== "elixir" || runsOnPlatform([joinFile("", code)]))
+    return undefined;
   return "a figure without a “scenario:” needs code with “use MABEAM.Agent”, or a service with “def platform_feature”";
 }
 
 /** The editable code comes first, so that the line of a mistake is its line in the editor. */
 export function joinFile(
   id: string,
-  { language, text, given }: FigureCode,
+  { language, file, text, given }: FigureCode,
 ): { readonly fileName: string; readonly text: string } {
   return {
-    fileName: `${id}.${language === "elixir" ? "ex" : "ts"}`,
+    fileName: file?.replace(/.*[\\/]/, "") ?? `${id}.${language === "elixir" ? "ex" : "ts"}`,
     text: given === undefined ? text : `${text}\n\n${given}`,
   };
 }

@@ -153,7 +153,10 @@ export function withGoal(block: FigureBlock, fields: Fields, report: Report): Fi
   if (!isCoding && fields.all(...GOAL_KEYS.optional, ...GOAL_KEYS.repeated).length === 0) return block;
   const sliders = pairsOf(fields, "control", "ends", report);
   const goals = pairsOf(fields, "goal", "check", report);
-  const orCode = block.code === undefined || isCoding ? "" : `, or a block “${block.code.language} solution”`;
+  const orCode =
+    block.code === undefined || block.code.file || isCoding
+      ? ""
+      : `, or a block “${block.code.language} solution”`;
   if ((sliders.length === 0 && !isCoding) || sliders.length > CONTROLS_MAX)
     report(block.line, `a figure with a goal needs 1 or ${CONTROLS_MAX} lines of “control:”${orCode}`);
   if (goals.length === 0 || goals.length > CONDITIONS_MAX)

@@ -28,3 +28,19 @@ export function hostedPath(file: string, href: string): string | undefined {
 export function addressOf(path: string): string {
   return `./${path.toWellFormed().split("/").map(encodeURIComponent).join("/")}`;
 }
+
+/** It completes a sentence about a file that a chapter names. `path` comes from `hostedPath`. */
+export function whyNotFound(path: string | undefined): string {
+  return path === undefined
+    ? "is outside the course's folder, so the page will not open it"
+    : "is not beside the chapter";
+}
+
+/** A browser tells only the names of the files that the user chooses, and not their folders. */
+export function findByName<T extends { readonly name: string }>(
+  files: readonly T[],
+  path: string,
+): T | undefined {
+  const wanted = path.replace(/.*[\\/]/, "").normalize();
+  return files.find(({ name }) => name.normalize() === wanted);
+}

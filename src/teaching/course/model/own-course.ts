@@ -77,6 +77,11 @@ function linesOf(text: string): readonly { readonly line: number; readonly name:
     });
 }
 
+/** A name is quoted if it begins as a list item or a comment does. */
+export function writeCourseList(names: readonly string[]): string {
+  return names.map((name) => (linesOf(name)[0]?.name === name ? `${name}\n` : `"${name}"\n`)).join("");
+}
+
 const isInFolder = (path: string): boolean => !/^\/|:|(^|\/)\.\.\//.test(path);
 
 /** The paths that `readCourseList` will ask for. */

@@ -1,12 +1,13 @@
 /** Reads a chapter's Markdown file. Every mistake is reported, each as `FILE:LINE: cause`. */
 
 import { err, nearestName, normaliseText, ok, type Result } from "../../../engine/base/index.ts";
+import { attachCode, detachCode } from "./attached-code.ts";
 import type { Block, Chapter, Footnote, Heading, Report, Section, Warning } from "./chapter.ts";
 import { CHAPTER_ENDING } from "./chapter-file.ts";
 import { withoutCommentDependents } from "./comment-dependents.ts";
 import { mayHaveComments, withoutComments } from "./comments.ts";
-import { blocksOf, claimsOf, figuresOf, partsOf, withNested } from "./contents.ts";
-import { type Fence, readFence } from "./directives.ts";
+import { blocksOf, claimsOf, codeFilesOf, figuresOf, partsOf, withNested } from "./contents.ts";
+import { type Fence, type Reader, readFence } from "./directives.ts";
 import type { Field } from "./fields.ts";
 import { type Divided, readHeader, splitHeader } from "./header.ts";
 import { blockTokensOf, type Located } from "./markdown.ts";
@@ -33,6 +34,9 @@ export function createReport(file: string): { readonly report: Report; readonly 
 }
 
 type ChapterName = Pick<Chapter, "id" | "number">;
+type ChapterSource = ChapterName & Pick<Chapter, "file"> & Pick<Reader, "code">;
+
+const UNNAMED: ChapterSource = { file: "", id: "", number: 0, code: new Map() };
 
 function nameIn(file: string): ChapterName | undefined {
   const [, number, id] = /(?:^|\/)(\d+)-([a-z0-9-]+)\.md$/.exec(file) ?? [];
@@ -64,19 +68,24 @@ function withoutHeaderComments(header: string, report: Report): string {
   });
 }
 
-function publicParts({ header, body }: Divided, formerIds: FormerIds, report: Report): Divided {
+function publicParts(
+  { header, body }: Divided,
+  formerIds: FormerIds,
+  report: Report,
+  keepsNotes = false,
+): Divided {
   const linesAbove = header.split("\n").length - 1;
   const visible =
     withoutHeaderComments(header, report) +
-    withoutComments(body, (line, ...rest) => report(linesAbove + line, ...rest));
+    withoutComments(body, (line, ...rest) => report(linesAbove + line, ...rest), keepsNotes);
   const withComments = header + body;
   if (visible === withComments) return splitHeader(visible);
   const mistakenLinesOf = (text: string): readonly number[] => {
     const lines: number[] = [];
     const note: Report = (line, _cause, severity) => void (severity ?? lines.push(line));
     parse(
-      { file: "", id: "", number: 0 },
-      splitHeader(text),
+      UNNAMED,
+      splitHeader(keepsNotes && text !== withComments ? withoutComments(text, () => undefined) : text),
       text === withComments ? new Map() : formerIds,
       note,
     );
@@ -86,10 +95,13 @@ function publicParts({ header, body }: Divided, formerIds: FormerIds, report: Re
   return splitHeader(withoutCommentDependents({ visible, withComments }, mistakenLinesOf, report));
 }
 
-/** A chapter's file as students may see it: without comments, and without the header keys of other tools. */
-export function publicText(given: string): string {
-  const { header, body } = publicParts(splitHeader(normalised(given)), new Map(), () => undefined);
-  return header + body;
+/** A chapter's file as students may see it: without comments, the header keys of other tools, and code that no figure shows. */
+export function publicText(given: string, keepsNotes = false): string {
+  const { text, code } = detachCode(normaliseText(given));
+  const { header, body } = publicParts(splitHeader(normalised(text)), new Map(), () => undefined, keepsNotes);
+  const chapter = code.size === 0 ? undefined : readDraft("", text, UNNAMED).chapter;
+  const shown = [...code].filter(([name]) => chapter && codeFilesOf(chapter).has(name));
+  return attachCode({ text: header + body, code: new Map(shown) });
 }
 
 export function hasComments(given: string): boolean {
@@ -119,8 +131,9 @@ export function readDraft(file: string, given: string, name: ChapterName | undef
   const warnings: Warning[] = [];
   const report: Report = (line, cause, severity) =>
     severity === undefined ? mistakes.report(line, cause) : void warnings.push({ line, cause });
+  const { text, code } = detachCode(normaliseText(given));
   // Foreign keys go first, since their values may look like comments.
-  const whole = splitHeader(normalised(given));
+  const whole = splitHeader(normalised(text));
   const formerIds = idsWithComments(
     mayHaveComments(whole.body) ? whole.body : "",
     whole.header.split("\n").length,
@@ -131,14 +144,14 @@ export function readDraft(file: string, given: string, name: ChapterName | undef
     return refuse("the chapter has no text outside its header and comments");
   if (header === "" && /^\s*---\n\w+:/.test(body)) return refuse("the header has no closing line of ---");
   if (body.trim() === "") report(1, "all of the chapter's text is in comments", "warning");
-  const chapter = parse({ file, ...name }, { header, body }, formerIds, report);
+  const chapter = parse({ ...name, file, code }, { header, body }, formerIds, report);
   warnOfPlainParts(chapter, report);
   const footnotes = citedFootnotes(chapter, report);
   return { chapter: { ...chapter, footnotes, warnings }, mistakes: mistakes.list() };
 }
 
 function parse(
-  { file, id, number }: Pick<Chapter, "file" | "id" | "number">,
+  { file, id, number, code }: ChapterSource,
   { header, body }: Divided,
   formerIds: FormerIds,
   report: Report,
@@ -149,7 +162,7 @@ function parse(
   const opening = takeTitle(tokens, fields.text("title"), report);
   const title = opening || file.replace(/.*[\\/]/, "").replace(CHAPTER_ENDING, "");
   const summaryKey = ["summary", "description"].find(fields.text) ?? "subtitle";
-  const { lead, sections, moved } = readSections(tokens, { title, formerIds }, report);
+  const { lead, sections, moved } = readSections(tokens, { title, formerIds, code }, report);
   const chapter: Chapter = {
     file,
     id,
@@ -243,7 +256,11 @@ function fenceOf(located: Located | undefined): Fence | undefined {
 
 function readSections(
   tokens: readonly Located[],
-  { title, formerIds }: { readonly title: string; readonly formerIds: FormerIds },
+  {
+    title,
+    formerIds,
+    code,
+  }: { readonly title: string; readonly formerIds: FormerIds } & Pick<Reader, "code">,
   report: Report,
 ): Pick<Chapter, "lead" | "sections" | "moved"> {
   const coming = tokens.toReversed();
@@ -269,7 +286,7 @@ function readSections(
       continue;
     }
     if (fence !== undefined && isUnclosed(token.raw)) report(line, "this block has no closing ```");
-    const block = fence === undefined ? proseOf(next, report) : readFence(fence, { report, take });
+    const block = fence === undefined ? proseOf(next, report) : readFence(fence, { report, take, code });
     if (block === undefined) continue;
     if (
       block.kind === "listing" &&

@@ -24,12 +24,19 @@ import { Choice } from "../../../web/parts/choice.tsx";
 import type { TopicOutcome } from "../../../web/picture/contract.ts";
 import type { FigureBlock, FigureCode } from "../model/chapter.ts";
 import { figureNumber } from "../model/contents.ts";
-import { withCodeText } from "../model/figure-code.ts";
+import { whyNoModel, withCodeText } from "../model/figure-code.ts";
 import { goalKey } from "../model/progress.ts";
 import { useChapter } from "./chapter-context.ts";
 import { linkToEmbeddedGoal } from "./chapter-link.ts";
 import { changeChapter, courseStore, progressIn } from "./chapter-progress.ts";
-import { CodeEditor, FoldedCode, needsApproval, useModelRun } from "./code-editor.tsx";
+import {
+  Approval,
+  CodeEditor,
+  FoldedCode,
+  needsApproval,
+  useModelRun,
+  useNeedsApproval,
+} from "./code-editor.tsx";
 import { approvedOptions, listNotes } from "./figure-options.ts";
 import { GoalExplanation, GoalPanel, PrintedGoal, SOLUTION_PRESS } from "./goal-panel.tsx";
 import { withMaths } from "./maths-view.tsx";
@@ -51,7 +58,9 @@ function handleToCome() {
 export function ChapterFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
   return (
     <div className="chapter-figure" data-figure={block.id}>
-      {block.code ? (
+      {block.code?.file ? (
+        <FileFigure {...{ block, onEnd }} code={block.code} />
+      ) : block.code ? (
         <CodeFigure {...{ block, onEnd }} code={block.code} />
       ) : (
         <>
@@ -119,6 +128,33 @@ function CodeFigure({ block, code, onEnd }: ChapterFigureProps & { readonly code
         />
       )}
       {!isPrinting && <FoldedCode title="Show a solution" code={code.solution} />}
+    </>
+  );
+}
+
+/** Several figures share the file, so each only folds it away below its picture. */
+function FileFigure({ block, code, onEnd }: ChapterFigureProps & { readonly code: FigureCode }): ReactNode {
+  const { chapter, isPrinting } = useChapter();
+  const isWaiting = useNeedsApproval();
+  const card = useRef<HTMLElement>(null);
+  const cause = whyNoModel(code);
+  if (cause !== undefined) return <MistakeNote line={code.line} cause={cause} />;
+  // The button that had the focus disappears with its card.
+  const moveFocus = (): void => card.current?.parentElement?.querySelector("summary")?.focus();
+  return (
+    <>
+      <StillFigure block={block} />
+      {isWaiting ? (
+        <section ref={card} className="card figure" aria-label={block.title}>
+          <FigureTitle label={`Figure ${figureNumber(chapter, block.id)}`} title={withMaths(block.title)} />
+          <div className="figure-footer">
+            <Approval onApproved={moveFocus} />
+          </div>
+        </section>
+      ) : (
+        <LiveFigure {...{ block, onEnd }} />
+      )}
+      {!isPrinting && <FoldedCode title={code.file} code={code.text} />}
     </>
   );
 }

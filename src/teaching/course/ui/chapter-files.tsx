@@ -1,25 +1,84 @@
 /** A chapter as a file: opening one, downloading one, and removing one that was added. */
 
-import { type ReactNode, useRef } from "react";
+import { type ReactNode, useMemo, useRef } from "react";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
-import { decodeText, pluralize } from "../../../engine/base/index.ts";
+import { decodeText, err, normaliseText, ok, pluralize, type Result } from "../../../engine/base/index.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
+import { listCodeFiles, withCodeFiles } from "../host/code-files.ts";
+import { detachCode } from "../model/attached-code.ts";
 import type { Warning } from "../model/chapter.ts";
-import { CHAPTER_BYTES_MAX, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
+import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
+import { CODE_ENDING } from "../model/figure-code.ts";
+import { findByName } from "../model/hosted-files.ts";
 import { chapterIdOf, readOwnChapter, withUnusedId } from "../model/own-course.ts";
 import { publicText, whyUnreadable } from "../model/read-chapter.ts";
 import { assembleCourse, placeInCourse, setAddedChapter } from "./chapter-library.ts";
 import { packChapter } from "./chapter-link.ts";
 import { type CourseChapter, chaptersStore } from "./course-chapters.ts";
+import { PublishButton } from "./publish-button.tsx";
+
+async function readFile(file: File): Promise<Result<string>> {
+  if (file.size > CHAPTER_BYTES_MAX) return err(`it is larger than ${CHAPTER_BYTES_MAX / 1e6} MB`);
+  const bytes = await file.arrayBuffer().catch(() => undefined);
+  return bytes === undefined ? err("it cannot be read") : decodeText(new Uint8Array(bytes));
+}
+
+function namesAny(source: ChapterFile, files: readonly File[]): boolean {
+  return [...listCodeFiles(source).keys()].some((name) => findByName(files, name));
+}
+
+/** A chapter that is opened without one of its code files keeps the copy that its earlier version had. */
+async function addWithCode(source: ChapterFile, files: readonly File[]): Promise<void> {
+  const earlier = chaptersStore.getState().chapters.find(({ id }) => id === chapterIdOf(source))?.source;
+  const copies = new Map(
+    [earlier?.text ?? "", source.text].flatMap((text) => [...detachCode(normaliseText(text)).code]),
+  );
+  const whole = await withCodeFiles(source, async (_path, name) => {
+    const [file, copy] = [findByName(files, name), copies.get(name)];
+    return file ? readFile(file) : copy === undefined ? undefined : ok(copy);
+  });
+  addChapter(whole.source);
+  // A figure whose file was not given says so itself.
+  if (namesAny(source, files)) for (const mistake of whole.mistakes) addNotice(uiStore, "problem", mistake);
+}
+
+/** The added chapters that name one of these files. */
+function chaptersNaming(files: readonly File[]): readonly ChapterFile[] {
+  assembleCourse();
+  const { chapters } = chaptersStore.getState();
+  return chapters.flatMap(({ isAdded, source }) =>
+    isAdded && source && namesAny(source, files) ? source : [],
+  );
+}
+
+/** Takes dropped files if a chapter names one of them as its code: one among them, or one that was added before. */
+export async function takeCodeOfChapters(files: readonly File[]): Promise<boolean> {
+  const chapters = files.filter(({ name }) => CHAPTER_ENDING.test(name));
+  let isNamed = chapters.length === 0 && chaptersNaming(files).length > 0;
+  for (const file of chapters) {
+    const text = await readFile(file);
+    isNamed ||= text.ok && namesAny({ file: file.name, text: text.value }, files);
+  }
+  if (isNamed) await takeChapterFiles([...chapters, ...files.filter(({ name }) => CODE_ENDING.test(name))]);
+  return isNamed;
+}
 
 /** Adds the chapters in the order of their names, and opens the last. It stops at a file with mistakes, and shows those. */
-export async function takeChapterFiles(files: readonly File[]): Promise<void> {
+export async function takeChapterFiles(given: readonly File[]): Promise<void> {
   // The course may not have been opened yet in this visit.
   assembleCourse();
+  const code = given.filter(({ name }) => CODE_ENDING.test(name));
+  const files = given.filter((file) => !code.includes(file));
+  if (files.length === 0 && code.length > 0) {
+    const chapters = chaptersNaming(code);
+    for (const source of chapters) await addWithCode(source, code);
+    if (chapters.length === 0)
+      addNotice(uiStore, "problem", `${code[0]?.name} was not opened: no chapter of yours names it.`);
+  }
   for (const file of files.toSorted((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }))) {
     const refuse = (cause: string): void =>
       addNotice(uiStore, "problem", `${file.name} was not opened: ${cause}`);
@@ -27,10 +86,7 @@ export async function takeChapterFiles(files: readonly File[]): Promise<void> {
       refuse("a course list takes effect beside the index.html of a hosted page.");
       continue;
     }
-    if (file.size > CHAPTER_BYTES_MAX) return refuse(`it is larger than ${CHAPTER_BYTES_MAX / 1e6} MB.`);
-    const bytes = await file.arrayBuffer().catch(() => undefined);
-    if (bytes === undefined) return refuse("it cannot be read.");
-    const text = decodeText(new Uint8Array(bytes));
+    const text = await readFile(file);
     if (!text.ok) return refuse(`${text.error}.`);
     const source = { file: file.name, text: text.value };
     const obstacle = whyUnreadable(source.text);
@@ -38,7 +94,7 @@ export async function takeChapterFiles(files: readonly File[]): Promise<void> {
     const chapter = readOwnChapter(source);
     if (!chapter.ok) return openCourse({ file: packChapter(source) });
     const placed = placeInCourse(source, chapter.value.title, chaptersStore.getState().chapters);
-    addChapter(placed);
+    await addWithCode(placed, code);
     // Only the last chapter is opened, where its note says the same.
     const hidden = files.length > 1 && CHAPTERS.find(({ id }) => id === chapterIdOf(placed));
     if (hidden)
@@ -66,7 +122,7 @@ export function OpenChapterButton(): ReactNode {
       <input
         ref={picker}
         type="file"
-        accept=".md,.markdown,.qmd,.rmd,.txt"
+        accept=".md,.markdown,.qmd,.rmd,.txt,.ex,.exs,.ts"
         multiple
         hidden
         aria-label="Chapter file"
@@ -99,6 +155,7 @@ export function AddedNote({ id, source }: { readonly id: string; readonly source
     addChapter(withUnusedId(source, [...chaptersStore.getState().chapters, ...CHAPTERS]));
     setAddedChapter(id, undefined);
   };
+  const sources = useMemo(() => [source], [source]);
   const place = hidden ? `, in place of the built-in chapter “${hidden.title}”` : "";
   return (
     <div className="control-row course-actions">
@@ -106,6 +163,7 @@ export function AddedNote({ id, source }: { readonly id: string; readonly source
       <div className="control-row course-actions">
         {hidden && <Button onPress={keepBoth}>Keep both</Button>}
         <Button onPress={remove}>Remove</Button>
+        <PublishButton sources={sources} label="Publish" />
       </div>
     </div>
   );

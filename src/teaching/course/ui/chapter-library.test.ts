@@ -3,8 +3,9 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
+import { figuresOf } from "../model/contents.ts";
 import { readOwnChapter } from "../model/own-course.ts";
-import { takeChapterFiles } from "./chapter-files.tsx";
+import { takeChapterFiles, takeCodeOfChapters } from "./chapter-files.tsx";
 import { loadCourse, setAddedChapter } from "./chapter-library.ts";
 import { packChapter, placeToShare, unpackChapter } from "./chapter-link.ts";
 import { chaptersStore } from "./course-chapters.ts";
@@ -122,4 +123,30 @@ test("a link carries no comment, and leads to the same section", () => {
   setAddedChapter("a", { file: "a.md", text: "<!--\n## 旧\n-->\n## 新" });
   const { file, section } = placeToShare({ chapter: "a", section: "section-2" });
   expect([unpackChapter(file).text.trim(), section]).toEqual(["## 新", "section-1"]);
+});
+
+const FIGURE = "# Jobs\n\n```figure a\ntitle: A\ncode: lib/jobs.ex\nuntil: 2 s\n```\n";
+const sourceOf = (id) => chaptersStore.getState().chapters.find((chapter) => chapter.id === id).source;
+const codeOf = (source) => figuresOf(readOwnChapter(source).value)[0].code.text;
+
+test("a hosted chapter gets the code beside it, also during an outage", async () => {
+  const files = { "./course.txt": "week/jobs.md", "./week/jobs.md": FIGURE, "./week/lib/jobs.ex": "hosted" };
+  for (const [site, status] of [[files], [{}, 503]]) {
+    await visit(site, status);
+    expect(codeOf(sourceOf("jobs"))).toBe("hosted");
+  }
+});
+
+test("a chapter and its code can be opened together or one by one, and share a link", async () => {
+  await visit({});
+  const chapter = (more = "") => new File([FIGURE + more], "jobs.md");
+  const code = (content, name = "jobs.ex") => new File([content], name);
+  expect(await takeCodeOfChapters([chapter(), code("first")])).toBe(true);
+  await takeChapterFiles([chapter("An edit.")]);
+  expect([sourceOf("jobs").text.includes("An edit."), codeOf(sourceOf("jobs"))]).toEqual([true, "first"]);
+  expect(await takeCodeOfChapters([code("second")])).toBe(true);
+  expect(codeOf(unpackChapter(packChapter(sourceOf("jobs"))))).toBe("second");
+  // A project with its README belongs in the Playground.
+  expect(await takeCodeOfChapters([new File(["Read me."], "README.md"), code("third")])).toBe(false);
+  expect(await takeCodeOfChapters([code("other", "other.ex")])).toBe(false);
 });

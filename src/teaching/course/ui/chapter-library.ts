@@ -4,6 +4,7 @@ import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { ensure, err, ok, type Result } from "../../../engine/base/index.ts";
 import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { storedRecord, validItems } from "../../../web/storage/stored-record.ts";
+import { detachCode } from "../model/attached-code.ts";
 import { type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
 import { entryOf } from "../model/contents.ts";
 import { splitHeader } from "../model/header.ts";
@@ -18,6 +19,7 @@ import {
 import { publicText } from "../model/read-chapter.ts";
 import { isChapterFile } from "./chapter-link.ts";
 import { type CourseChapter, chaptersStore, SITE_FOLDER, STORAGE_KEYS } from "./course-chapters.ts";
+import { followRepublishing } from "./published-course.ts";
 import { hasSiteCopy, refreshSiteFiles, siteFile } from "./site-course.ts";
 
 /** How long a cached course waits for the site, so that a reader on a good network never sees it change. */
@@ -78,6 +80,7 @@ async function refreshCourse(): Promise<void> {
 
 /** For `useCode`, which calls it once in a visit. A cached course opens without a slow site's answer, and takes it over later. */
 export async function loadCourse(): Promise<true> {
+  void followRepublishing();
   const refreshed = refreshCourse();
   const isCached = hasSiteCopy() || Boolean(globalThis.navigator?.serviceWorker?.controller);
   await (isCached
@@ -90,7 +93,7 @@ export async function loadCourse(): Promise<true> {
 /** Headers, headings and fences do not count, since a template gives all of a teacher's notes the same ones. */
 function shareLine(first: string, second: string): boolean {
   const linesOf = (text: string): readonly string[] =>
-    splitHeader(publicText(text)).body.match(/^(?!#|```|~~~).*\p{L}.*/gmu) ?? [];
+    splitHeader(detachCode(publicText(text)).text).body.match(/^(?!#|```|~~~).*\p{L}.*/gmu) ?? [];
   const known = new Set(linesOf(first));
   return first === second || linesOf(second).some((line) => known.has(line));
 }

@@ -1,7 +1,10 @@
 /** Code that the reader can change and run in place. A script's output and processes are shown below it. */
 
 import { type CSSProperties, type ReactNode, use, useEffect, useRef, useState } from "react";
+import { useStore } from "zustand";
+import { createStore } from "zustand/vanilla";
 import { tryLoadCode } from "../../../host/load-code.ts";
+import { publishedVersion } from "../../../host/published.ts";
 import { Presses, useCue } from "../../../web/figures/clicker.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import { ErrorBoundary } from "../../../web/shell/error-boundary.tsx";
@@ -14,6 +17,7 @@ import { hasAgents, joinFile } from "../model/figure-code.ts";
 import { useChapter } from "./chapter-context.ts";
 import { ElixirCode } from "./elixir-code.tsx";
 import { Listing } from "./prose-view.tsx";
+import { isPublishedChapter } from "./published-course.ts";
 
 const ProgramPicture = lazyComponent(async () => (await import("./program-picture.tsx")).ProgramPicture, {
   subject: "The picture",
@@ -68,10 +72,18 @@ export function useModelRun(code: string, startsAtOnce = false): Model {
 }
 
 /** The texts of the teachers' chapters whose code the reader has agreed to run during this visit. */
-const approvedChapters = new Set<string>();
+const approvedChapters = createStore<readonly string[]>(() => []);
 
 export function needsApproval(ownText: string | undefined): boolean {
-  return ownText !== undefined && !approvedChapters.has(ownText);
+  return (
+    ownText !== undefined && !approvedChapters.getState().includes(ownText) && !isPublishedChapter(ownText)
+  );
+}
+
+/** One approval starts all figures of the open chapter that wait for it. */
+export function useNeedsApproval(): boolean {
+  const { ownText } = useChapter();
+  return useStore(approvedChapters, () => needsApproval(ownText));
 }
 
 async function runOwnCode(code: string, signal: AbortSignal): Promise<ProgramResult> {
@@ -96,7 +108,9 @@ function useProgram({ code, judge, figure, onModel, runsOnPress }: EditorProps) 
     if (isModel) return;
     const controller = new AbortController();
     setRunning(controller);
-    const answer = await (ownText === undefined ? runInWorker : runOwnCode)(code, controller.signal);
+    // A published site has Elixir only for the sandbox.
+    const hasWorker = ownText === undefined && publishedVersion() === undefined;
+    const answer = await (hasWorker ? runInWorker : runOwnCode)(code, controller.signal);
     setRunning(undefined);
     setResult({ ...answer, code, verdict: judge?.(answer) });
   };
@@ -108,10 +122,10 @@ function useProgram({ code, judge, figure, onModel, runsOnPress }: EditorProps) 
   return { result, running, isAsking, run };
 }
 
-function Approval({ onApproved }: { readonly onApproved: () => void }): ReactNode {
+export function Approval({ onApproved }: { readonly onApproved: () => void }): ReactNode {
   const { chapter, ownText = "" } = useChapter();
   const approve = (): void => {
-    approvedChapters.add(ownText);
+    approvedChapters.setState((texts) => [...texts, ownText], true);
     onApproved();
   };
   return (
@@ -127,7 +141,7 @@ function PlaygroundButton({ code, figure }: EditorProps): ReactNode {
   const source = figure?.code
     ? joinFile(figure.id, { ...figure.code, text: code })
     : { fileName: `chapter_${chapter.number}.exs`, text: code };
-  const file = { ...source, isTrusted: ownText === undefined };
+  const file = { ...source, isTrusted: ownText === undefined || isPublishedChapter(ownText) };
   return <Button onPress={() => void openPlayground(file)}>Open in Playground</Button>;
 }
 

@@ -1,10 +1,11 @@
 /** The course's first page: where to go on, each chapter with its goals and labs, and the progress record. */
 
-import { type ReactNode, useRef } from "react";
+import { type ReactNode, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { GALLERY } from "../../../catalog/gallery.ts";
 import { LABS } from "../../../catalog/labs.ts";
+import { publishedVersion } from "../../../host/published.ts";
 import { PersistenceText } from "../../../web/saved/persistence-text.tsx";
 import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
 import { writeLabPlace } from "../../../web/state/lab-place.ts";
@@ -16,6 +17,7 @@ import { FULL_MARKS, useStandings } from "./chapter-progress.ts";
 import { chaptersStore, useChapters } from "./course-chapters.ts";
 import { withMaths } from "./maths-view.tsx";
 import { ProgressActions } from "./progress-actions.tsx";
+import { PublishButton } from "./publish-button.tsx";
 import { useTeachOnCourseHome } from "./teach-figure.ts";
 import { useReadingPosition } from "./use-reading-position.ts";
 
@@ -83,6 +85,10 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
     : place.chapter && `chapter “${place.chapter}”`;
   const standingIn = useStandings();
   const { chapters, mistakes } = useStore(chaptersStore);
+  const added = useMemo(
+    () => chapters.flatMap(({ isAdded, source }) => (isAdded && source) || []),
+    [chapters],
+  );
   const article = useRef<HTMLElement>(null);
   useReadingPosition(article, place, () => article.current?.querySelector("h1")?.focus());
   useTeachOnCourseHome();
@@ -96,10 +102,12 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
         >{`There is no ${unknown}. Choose a chapter below, or open your teacher’s file or link.`}</p>
       )}
       {mistakes.length > 0 && <Mistakes mistakes={mistakes} />}
-      <p className="chapter-prose">
-        How to build systems that keep working when their parts fail, from one process to a cluster that
-        learns. Every figure is a simulation that you can run, break and rewind.
-      </p>
+      {publishedVersion() === undefined && (
+        <p className="chapter-prose">
+          How to build systems that keep working when their parts fail, from one process to a cluster that
+          learns. Every figure is a simulation that you can run, break and rewind.
+        </p>
+      )}
       <div className="control-row course-actions">
         <GoOn />
       </div>
@@ -121,6 +129,7 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
       </ol>
       <div className="control-row course-actions">
         <OpenChapterButton />
+        <PublishButton sources={added} label="Publish my chapters" />
       </div>
       <section className="card chapter-card">
         <h2>Your progress</h2>

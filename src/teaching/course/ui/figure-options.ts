@@ -1,6 +1,7 @@
 /** Turns a chapter's figure into the options of a `Figure`. */
 
 import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
+import { runsOnPlatform } from "../../../elixir/project/files.ts";
 import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
 import { fileNameOf } from "../../../engine/world/attachments.ts";
 import type { InputRecord } from "../../../engine/world/input.ts";
@@ -9,11 +10,17 @@ import { EXAMPLE_REFERENCES } from "../../../host/examples/references.ts";
 import { loadCode } from "../../../host/load-code.ts";
 import { loadFaults } from "../../../host/load-faults.ts";
 import { approveCode } from "../../../host/sandbox/approval.ts";
-import { CODE_PARAMETER, codeIn, EXAMPLE_PROJECTS, isExampleProject } from "../../../host/user-code.ts";
+import {
+  CODE_PARAMETER,
+  codeIn,
+  ELIXIR_APPLICATION,
+  EXAMPLE_PROJECTS,
+  isExampleProject,
+} from "../../../host/user-code.ts";
 import type { FigureOptions } from "../../../web/figures/spec.ts";
-import { firstPageOf, PAGE_IDS } from "../../../web/navigation/index.ts";
+import { firstPageOf, PAGE_IDS, type PageId } from "../../../web/navigation/index.ts";
 import type { FigureBlock, FigureCode } from "../model/chapter.ts";
-import { joinFile, PLAY_LABEL, whyNoModel } from "../model/figure-code.ts";
+import { hasAgents, joinFile, PLAY_LABEL, whyNoModel } from "../model/figure-code.ts";
 import { listFaultActions } from "./fault-functions.ts";
 
 export interface Mistake {
@@ -59,17 +66,25 @@ const NAMES_REQUESTS = /^[^#/\n]*\brequests:\s*[[{]\s*\w+:\s*"/m;
 /** By this time the nodes have started, and accept the action of a picture's button. */
 const STARTED_US = 1_500_000;
 
-/** A service gets the Overview's picture with its traffic button, and a team its own picture. The code is not approved here. */
+/** A service gets the Overview's picture, a team its own, and an application without agents its nodes and names. */
+function defaultPageOf(code: FigureCode, text: string): PageId {
+  if (NAMES_REQUESTS.test(text)) return "overview";
+  if (code.language !== "elixir" || hasAgents(text)) return "team";
+  return runsOnPlatform([{ text }]) ? "overview" : "distribution";
+}
+
+/** The code is not approved here. */
 async function codeOptions(block: FigureBlock, code: FigureCode): Promise<Partial<FigureOptions>> {
   const { fileName, text } = joinFile(block.id, code);
   const { attach } = await loadCode(() => import("../../../host/attachments/attach.ts"));
-  // Code with a fault function is about its own processes, which the Overview draws unless it is asked for the trials.
-  const hasFaults = code.language === "elixir" && listFaultActions(text).length > 0;
-  const page = PAGE_IDS.find((id) => id === block.page) ?? (NAMES_REQUESTS.test(text) ? "overview" : "team");
-  const showsTuning = page === "overview" && !hasFaults;
+  const page = PAGE_IDS.find((id) => id === block.page) ?? defaultPageOf(code, text);
+  // Elixir in a file, or with a fault function, is about its own processes, which the Overview draws unless it is asked for the trials.
+  const isOwnSystem = code.language === "elixir" && (code.file !== undefined || listFaultActions(text).length > 0);
+  const showsTuning = page === "overview" && !isOwnSystem;
   const button = block.button ?? (page === "team" ? PLAY_LABEL : undefined);
   return {
     ...(button === undefined && block.fromUs === 0 && { startUs: Math.min(STARTED_US, block.untilUs / 2) }),
+    ...(code.language === "elixir" && !runsOnPlatform([{ text }]) && { scenario: ELIXIR_APPLICATION }),
     preset: {},
     parameters: { ...block.parameters, [CODE_PARAMETER]: attach(fileName, text) },
     page,
@@ -90,6 +105,8 @@ export async function figureOptions(
   const page = PAGE_IDS.find((id) => id === block.page);
   if (block.page !== undefined && page === undefined)
     return err({ line: lines.page, cause: unknownName("page", block.page, PAGE_IDS) });
+  const cause = block.code && whyNoModel(block.code);
+  if (block.code && cause !== undefined) return err({ line: block.code.line, cause });
   const inputs = await inputsOf(block, allowsConsole);
   if (!inputs.ok) return inputs;
   const range = { startUs: fromUs, endUs: untilUs, speed };
@@ -104,11 +121,7 @@ export async function figureOptions(
     button,
     ...range,
   };
-  if (block.code !== undefined) {
-    const cause = whyNoModel(block.code);
-    if (cause !== undefined) return err({ line: block.code.line, cause });
-    return ok({ ...options, ...(await codeOptions(block, block.code)) });
-  }
+  if (block.code !== undefined) return ok({ ...options, ...(await codeOptions(block, block.code)) });
   if (AGENT_EXAMPLES.includes(scenario)) {
     // The first text stays, so that a chapter's claims still hold when the example changes.
     const code = EXAMPLE_REFERENCES.find((reference) => fileNameOf(reference) === scenario) ?? "";

@@ -3,10 +3,11 @@
 import { type ReactNode, use, useState } from "react";
 import { writeCoursePlace } from "../../../web/state/course-place.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
-import { addressOf, hostedPath, isRelative } from "../model/hosted-files.ts";
+import { hostedPath, isRelative } from "../model/hosted-files.ts";
 import { sectionAt } from "../model/section-ids.ts";
 import { ChapterContext, useChapter } from "./chapter-context.ts";
 import { useChapters } from "./course-chapters.ts";
+import { addressInCourse } from "./published-course.ts";
 
 interface LinkProps {
   readonly href: string;
@@ -22,7 +23,7 @@ function useHostedPath(href: string): string | undefined {
 export function HostedImage({ href, text }: { readonly href: string; readonly text: string }): ReactNode {
   const path = useHostedPath(href);
   const [hasFailed, setHasFailed] = useState(false);
-  const source = isRelative(href) ? path && addressOf(path) : href;
+  const source = isRelative(href) ? path && addressInCourse(path) : href;
   if (source && !hasFailed)
     // biome-ignore lint/a11y/noNoninteractiveElementInteractions: a failed load is no interaction
     return <img className="prose-image" src={source} alt={text} onError={() => setHasFailed(true)} />;
@@ -37,7 +38,7 @@ export function FileLink({ href, children }: LinkProps): ReactNode {
   if (path === undefined) return children;
   if (chapter !== undefined) return <a href={writeCoursePlace({ chapter: chapter.id })}>{children}</a>;
   return (
-    <a href={addressOf(path) + (/[?#].*/.exec(href)?.[0] ?? "")} target="_blank" rel="noreferrer">
+    <a href={addressInCourse(path) + (/[?#].*/.exec(href)?.[0] ?? "")} target="_blank" rel="noreferrer">
       {children}
     </a>
   );

@@ -2,6 +2,7 @@
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
 import { type ReactNode, use } from "react";
+import { publishedVersion } from "../../../host/published.ts";
 import { Presses } from "../../../web/figures/clicker.ts";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import type { Block, Inline, Prose } from "../model/chapter.ts";
@@ -57,6 +58,8 @@ function Part({
       if (part.parts.length > 0) return words;
       return <FigureName word={beginsSentence ? "Figure" : "figure"} id={part.figure} />;
     case "link":
+      // A published site does not have the manual.
+      if (/^manual\//i.test(part.href) && publishedVersion() !== undefined) return <LinkWords {...part} />;
       return (
         <a href={part.href} {...(!part.href.startsWith("#") && { target: "_blank", rel: "noreferrer" })}>
           <LinkWords {...part} />

@@ -2,6 +2,7 @@
 
 import { useCallback, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
+import { publishedVersion } from "../../../host/published.ts";
 import { loadRenderer } from "../../../web/figure-export/renderer-loader.ts";
 import { figureSpec } from "../../../web/figures/spec.ts";
 import { useCode } from "../../../web/loading/use-code.ts";
@@ -18,6 +19,8 @@ const FILES = import.meta.glob<Stills>("../chapters/stills/*.json", { import: "d
 
 /** Without the still of a figure whose directive has changed since it was drawn. */
 async function loadStills(chapter: Chapter): Promise<ReadonlyMap<string, Still>> {
+  // A published site leaves these files out.
+  if (publishedVersion() !== undefined) return new Map();
   const drawn = new Map(Object.entries((await FILES[`../chapters/stills/${chapter.id}.json`]?.()) ?? {}));
   const entries = figuresOf(chapter).map(async (block): Promise<readonly [string, Still][]> => {
     const still = drawn.get(block.id);

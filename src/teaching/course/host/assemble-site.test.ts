@@ -1,0 +1,139 @@
+// What a published site has, and above all what it lacks.
+import { expect, test } from "vitest";
+import { decodeBytes, ok } from "../../../engine/base/index.ts";
+import { attachmentOf } from "../../../host/attachments/reference.ts";
+import { assembleSite } from "./assemble-site.ts";
+import { collectCourse } from "./collect-course.ts";
+
+const TEMPLATE = {
+  page: '<html data-start="{{start}}" data-trusted="{{trusted}}"><title>{{title}}</title>{{summary}}',
+  worker: 'const version = "development";\nconst files = ["./"];',
+  files: ["assets/app.js", "licenses/libraries.txt"],
+  filesForCode: ["assets/optional.sandbox.js"],
+};
+const CODE = "defmodule Jobs do\n  def platform_feature, do: []\nend";
+const FIGURE = "```figure a\ntitle: A\ncode: jobs.ex\nuntil: 2 s\n```\n";
+const TALK = `---
+title: Jobs
+salary: secret
+---
+A paragraph. <!-- secret ![](secret.png) --> ![A queue](<assets/a queue.png>) [More](more.md) [Slides](slides.pdf)
+
+::: notes
+Say hello. %% secret %%
+:::
+
+${FIGURE}`;
+const FOLDER = {
+  "talk.md": TALK,
+  "jobs.ex": CODE,
+  "assets/a queue.png": "image",
+  "slides.pdf": "pdf",
+  "more.md": "More.\n\n%% secret %%",
+  "secret.png": "secret",
+};
+const encode = (text) => new TextEncoder().encode(text);
+
+function collect(list, folder, withNotes = false) {
+  const open = async (path) => (path in folder ? ok(encode(folder[path])) : undefined);
+  return collectCourse({ list: { file: "course.txt", text: list }, open, withNotes });
+}
+
+async function publish(list, folder, withNotes = false) {
+  const course = await collect(list, folder, withNotes);
+  expect(course.mistakes).toEqual([]);
+  const site = await assembleSite(course, async (path) =>
+    encode(path.endsWith(".json") ? JSON.stringify(TEMPLATE) : path),
+  );
+  return Object.fromEntries([...site].map(([path, bytes]) => [path, decodeBytes(bytes)]));
+}
+
+test("a site has the paragraphs and their files, never a comment, and speaker notes only on request", async () => {
+  const site = await publish("talk.md # secret", FOLDER);
+  expect(Object.keys(site).filter((path) => path.startsWith("course/"))).toEqual(
+    ["course.txt", "talk.md", "assets/a queue.png", "more.md", "slides.pdf"].map((path) => `course/${path}`),
+  );
+  expect(site["course/talk.md"]).toContain("A paragraph.");
+  expect(JSON.stringify(site)).not.toMatch(/secret|hello/);
+  const withNotes = await publish("talk.md", FOLDER, true);
+  expect(withNotes["course/talk.md"]).toContain("::: notes\nSay hello.\n:::");
+  expect(JSON.stringify(withNotes)).not.toContain("secret");
+});
+
+test("it trusts exactly the published chapter and its code", async () => {
+  const site = await publish("talk.md", FOLDER);
+  const hashes = [site["course/talk.md"], CODE].map((text) => attachmentOf("", text).reference.split("@")[1]);
+  expect(site["index.html"]).toContain(`data-start="#/course/talk" data-trusted="${hashes.join(" ")}"`);
+});
+
+test("the service worker caches what the page shows, under a version that follows the contents", async () => {
+  const site = await publish("talk.md", FOLDER);
+  expect(JSON.parse(/const files = ([^;]*)/.exec(site["sw.js"])[1])).toEqual([
+    ...["./", "assets/app.js", "assets/optional.sandbox.js"],
+    ...["course/course.txt", "course/talk.md", "course/assets/a%20queue.png"],
+  ]);
+  expect(
+    await publish("talk.md", { ...FOLDER, "talk.md": TALK.replace("<!-- secret", "<!-- other") }),
+  ).toEqual(site);
+  expect((await publish("talk.md", { ...FOLDER, "assets/a queue.png": "newer" }))["sw.js"]).not.toBe(
+    site["sw.js"],
+  );
+});
+
+test.each([
+  ["Only text.", false],
+  ["```figure a\ntitle: A\nscenario: raft-basics\nuntil: 2 s\n```", false],
+  ["```figure a\ntitle: A\nscenario: example-shop\nuntil: 2 s\n```", true],
+  ["```figure a\ntitle: A\nscenario: epidemic.ex\nuntil: 2 s\n```", true],
+  ["```elixir run\nIO.puts(1)\n```\n```output\n1\n```", true],
+  ["## Lab\n```lab supervised-counter\n```", true],
+])("the sandbox is there only if it is needed: %j", async (text, isNeeded) => {
+  expect("assets/optional.sandbox.js" in (await publish("a.md", { "a.md": text }))).toBe(isNeeded);
+});
+
+test("a title stays text", async () => {
+  const text = '---\ntitle: </title><script>$& {{summary}}\nsummary: a "b" & c\n---\nText.';
+  expect((await publish("a.md", { "a.md": text }))["index.html"]).toContain(
+    "<title>&lt;/title&gt;&lt;script&gt;$&amp; {{summary}}</title>a &quot;b&quot; &amp; c",
+  );
+});
+
+test("a list keeps its order, its built-in chapters and odd names, and opens on the course", async () => {
+  const site = await publish('raft\n"1. C#?.md"\nweek/b.md', {
+    "1. C#?.md": "A.",
+    "week/b.md": "![](../a.png)",
+    "a.png": "",
+  });
+  expect(site["course/course.txt"]).toBe('raft\n"1. C#?.md"\nweek/b.md\n');
+  expect([site["course/1. C#?.md"], site["course/a.png"]]).toEqual(["A.", ""]);
+  expect(site["index.html"]).toContain('data-start="#/course"');
+});
+
+test.each([
+  ["![](gone.png)", "a.md:1: “gone.png” is not beside the chapter"],
+  ["![](%2e%2e/up.png)", "is outside the course's folder"],
+  ["![](.private/a.png)", "hidden files and folders are not published"],
+  [FIGURE.replace("jobs.ex", "gone.ex"), "a.md:3: “gone.ex” is not beside the chapter"],
+  [FIGURE.replace("until: 2 s", ""), "a.md:1: “until:” is missing"],
+])("%j is a mistake", async (text, message) => {
+  const { mistakes } = await collect("a.md", {
+    "a.md": text,
+    "jobs.ex": CODE,
+    "../up.png": "",
+    ".private/a.png": "",
+  });
+  expect(mistakes).toEqual([expect.stringContaining(message)]);
+});
+
+test("a link that leaves the folder is only a warning, and its file stays behind", async () => {
+  const { mistakes, warnings, files } = await collect("a.md", {
+    "a.md": "[A](../a.pdf) [B](.env)",
+    "../a.pdf": "",
+    ".env": "",
+  });
+  expect([mistakes, warnings.length, [...files.keys()]]).toEqual([[], 2, ["course.txt", "a.md"]]);
+});
+
+test("an empty list is a mistake, and not the built-in course", async () => {
+  expect((await collect("# raft", {})).mistakes).toEqual(["course.txt:1: the list names no chapter"]);
+});

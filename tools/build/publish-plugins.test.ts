@@ -1,0 +1,24 @@
+// The build of a course in public/.
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { writePublicChapters } from "./publish-plugins.mjs";
+
+const NOTES = "A paragraph. <!-- secret -->\n\n::: notes\nSay hello. %% secret %%\n:::\n";
+
+test.each([
+  [false, "A paragraph."],
+  [true, "A paragraph.\n\n::: notes\nSay hello.\n:::"],
+])("listed or not, a chapter loses its comments (with notes: %s)", (withNotes, expected) => {
+  const top = mkdtempSync(join(tmpdir(), "mabeam-public-"));
+  onTestFinished(() => rmSync(top, { recursive: true }));
+  const [source, dist] = [join(top, "public"), join(top, "dist")];
+  mkdirSync(join(source, "week"), { recursive: true });
+  const files = { "course.txt": "a.md # secret\n# secret.md", "a.md": NOTES, "week/unlisted.qmd": NOTES };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(source, name), text);
+  cpSync(source, dist, { recursive: true });
+  writePublicChapters(source, dist, withNotes);
+  const built = Object.keys(files).map((name) => readFileSync(join(dist, name), "utf8").trim());
+  expect(built).toEqual(["a.md", expected, expected]);
+});
