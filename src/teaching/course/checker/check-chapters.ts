@@ -10,6 +10,9 @@ import { missingParts, unknownNames } from "./review-chapter.ts";
 import { earlyUses } from "./terms.ts";
 import { describeFacts, verifyChapter } from "./verify-chapter.tsx";
 
+// The command line reaches the page's code only through the checker.
+export { listFigureMistakes } from "../ui/figure-options.ts";
+
 interface CheckOptions {
   /** The ids of the whole course. A term that an earlier chapter has explained counts as known. */
   readonly order: readonly string[];

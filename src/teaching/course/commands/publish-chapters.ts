@@ -55,7 +55,8 @@ export async function publishChapters(
   if (!found.ok) return fail(found.error);
   const { folder, list } = found.value;
   const open = async (path: string) => readInFolder(folder, path, ATTACHMENT_BYTES_MAX);
-  const course = await collectCourse({ list, open, withNotes });
+  const { listFigureMistakes: review } = await import("../checker/check-chapters.ts");
+  const course = await collectCourse({ list, open, withNotes, review });
   for (const line of new Set([...course.warnings, ...course.mistakes])) print(line);
   if (course.mistakes.length > 0) {
     print("nothing was published");

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { decodeBytes, ok } from "../../../engine/base/index.ts";
 import { attachmentOf } from "../../../host/attachments/reference.ts";
+import { listFigureMistakes } from "../ui/figure-options.ts";
 import { assembleSite } from "./assemble-site.ts";
 import { collectCourse } from "./collect-course.ts";
 
@@ -36,7 +37,12 @@ const encode = (text) => new TextEncoder().encode(text);
 
 function collect(list, folder, withNotes = false) {
   const open = async (path) => (path in folder ? ok(encode(folder[path])) : undefined);
-  return collectCourse({ list: { file: "course.txt", text: list }, open, withNotes });
+  return collectCourse({
+    list: { file: "course.txt", text: list },
+    open,
+    withNotes,
+    review: listFigureMistakes,
+  });
 }
 
 async function publish(list, folder, withNotes = false) {
@@ -114,6 +120,8 @@ test.each([
   ["![](%2e%2e/up.png)", "is outside the course's folder"],
   ["![](.private/a.png)", "hidden files and folders are not published"],
   [FIGURE.replace("jobs.ex", "gone.ex"), "a.md:3: “gone.ex” is not beside the chapter"],
+  [FIGURE.replace("code: jobs.ex", "scenario: rafd"), "a.md:3: there is no scenario “rafd”"],
+  [FIGURE.replace("until:", "plan: at 1 s: explode n1\nuntil:"), "a.md:4: "],
   [FIGURE.replace("until: 2 s", ""), "a.md:1: “until:” is missing"],
 ])("%j is a mistake", async (text, message) => {
   const { mistakes } = await collect("a.md", {

@@ -3,10 +3,8 @@
 import { escapeUTF8 } from "entities/escape";
 import { decodeBytes } from "../../../engine/base/index.ts";
 import { hashBytes, hashText } from "../../../host/attachments/reference.ts";
-import { CODE_PARAMETER, isExampleProject } from "../../../host/user-code.ts";
-import type { Block, Chapter } from "../model/chapter.ts";
-import { blocksOf, figuresOf } from "../model/contents.ts";
-import { CODE_ENDING, joinFile } from "../model/figure-code.ts";
+import { figuresOf } from "../model/contents.ts";
+import { joinFile } from "../model/figure-code.ts";
 import { addressOf } from "../model/hosted-files.ts";
 import {
   COURSE_FOLDER,
@@ -18,25 +16,13 @@ import {
   TEMPLATE_FILE,
 } from "../model/published-site.ts";
 import type { PublicCourse } from "./collect-course.ts";
+import { needsSandbox } from "./needs-sandbox.ts";
 
 /** Each file's contents, by its path. */
 export type Site = ReadonlyMap<string, Uint8Array>;
 
 /** A browser refuses a page's requests once too many are waiting. */
 const READS_AT_ONCE = 50;
-
-/** Whether any part of the chapter runs in the sandbox. */
-function hasCode(chapter: Chapter): boolean {
-  const isProgram = (block: Block): boolean =>
-    block.kind === "elixir" || block.kind === "lab" || (block.kind === "exercise" && !!block.coding);
-  return (
-    blocksOf(chapter).some(isProgram) ||
-    figuresOf(chapter).some(
-      ({ code, scenario, parameters }) =>
-        code || CODE_PARAMETER in parameters || isExampleProject(scenario) || CODE_ENDING.test(scenario),
-    )
-  );
-}
 
 /** A figure's code is trusted on its own too, so that its run opens in the dashboard without a question. */
 function listTrustedHashes({ chapters, texts }: PublicCourse): readonly string[] {
@@ -66,7 +52,7 @@ export async function assembleSite(
   readApp: (path: string) => Promise<Uint8Array>,
 ): Promise<Site> {
   const template = JSON.parse(decodeBytes(await readApp(TEMPLATE_FILE))) as SiteTemplate;
-  const appFiles = [...template.files, ...(course.chapters.some(hasCode) ? template.filesForCode : [])];
+  const appFiles = [...template.files, ...(course.chapters.some(needsSandbox) ? template.filesForCode : [])];
   const site = new Map<string, Uint8Array>();
   for (let first = 0; first < appFiles.length; first += READS_AT_ONCE) {
     const paths = appFiles.slice(first, first + READS_AT_ONCE);

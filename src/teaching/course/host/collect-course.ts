@@ -8,8 +8,7 @@ import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { decodeText, err, ok, type Result } from "../../../engine/base/index.ts";
 import type { Chapter } from "../model/chapter.ts";
 import { CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
-import { figuresOf, partsOf } from "../model/contents.ts";
-import { whyNoModel } from "../model/figure-code.ts";
+import { partsOf } from "../model/contents.ts";
 import { hostedPath, isRelative, whyNotFound } from "../model/hosted-files.ts";
 import { filesInList, readCourseList, readOwnChapter, writeCourseList } from "../model/own-course.ts";
 import { publicText, readChapter, whyUnreadable } from "../model/read-chapter.ts";
@@ -20,6 +19,8 @@ export interface CourseSource {
   /** It takes a path from the course's folder, and answers undefined if there is no such file. */
   readonly open: (path: string) => Promise<Result<Uint8Array> | undefined>;
   readonly withNotes: boolean;
+  /** The mistakes of a chapter's figures that show without a run, such as an unknown scenario. */
+  readonly review: (chapter: Chapter) => Promise<readonly string[]>;
 }
 
 export interface CourseFile {
@@ -121,11 +122,10 @@ export async function collectCourse(source: CourseSource): Promise<PublicCourse>
     const chapter = readChapter(file, text, { id, number: chapters.length + 1 });
     if (!chapter.ok) throw new Error(chapter.error);
     chapters.push(chapter.value);
-    if (own) await addNamedFiles(collection, chapter.value);
-    for (const { code } of hasAllCode ? figuresOf(chapter.value) : []) {
-      const cause = code && whyNoModel(code);
-      if (code && cause) mistakes.push(`${file}:${code.line}: ${cause}`);
-    }
+    if (own === undefined) continue;
+    await addNamedFiles(collection, chapter.value);
+    // A figure would name its missing file again.
+    if (hasAllCode) mistakes.push(...(await source.review(chapter.value)));
   }
   return { chapters, texts: listed.flatMap(({ source: own }) => own?.text ?? []), files, mistakes, warnings };
 }

@@ -19,7 +19,8 @@ import {
 } from "../../../host/user-code.ts";
 import type { FigureOptions } from "../../../web/figures/spec.ts";
 import { firstPageOf, PAGE_IDS, type PageId } from "../../../web/navigation/index.ts";
-import type { FigureBlock, FigureCode } from "../model/chapter.ts";
+import type { Chapter, FigureBlock, FigureCode } from "../model/chapter.ts";
+import { figuresOf } from "../model/contents.ts";
 import { hasAgents, joinFile, PLAY_LABEL, whyNoModel } from "../model/figure-code.ts";
 import { listFaultActions } from "./fault-functions.ts";
 
@@ -137,6 +138,12 @@ export async function figureOptions(
     page: page ?? firstPageOf(scenario),
   };
   return ok({ ...options, ...example, ...own });
+}
+
+/** Those of an author's chapter that show without a run, each as `FILE:LINE: cause`. */
+export async function listFigureMistakes(chapter: Chapter): Promise<readonly string[]> {
+  const all = await Promise.all(figuresOf(chapter).map((block) => figureOptions(block)));
+  return all.flatMap((one) => (one.ok ? [] : `${chapter.file}:${one.error.line}: ${one.error.cause}`));
 }
 
 /** Call it only once the chapter's code is approved. */

@@ -10,6 +10,7 @@ import { type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
 import { CODE_ENDING } from "../model/figure-code.ts";
 import { addressOf, findByName } from "../model/hosted-files.ts";
 import { chapterIdOf, writeCourseList } from "../model/own-course.ts";
+import { listFigureMistakes } from "./figure-options.ts";
 import { fetchSiteFile } from "./site-course.ts";
 
 export interface ZipRequest {
@@ -31,7 +32,7 @@ export async function downloadSite({ sources, chosen, withNotes }: ZipRequest): 
     return bytes && ok(bytes);
   };
   const list = { file: LIST_FILE, text: writeCourseList(sources.map(({ file }) => file)) };
-  const course = await collectCourse({ list, open, withNotes });
+  const course = await collectCourse({ list, open, withNotes, review: listFigureMistakes });
   if (course.mistakes.length > 0) return [...course.mistakes, ...course.warnings];
   const site = await assembleSite(course, (path) => loadBytes(addressOf(path)));
   // The lowest level of compression blocks the page for the shortest time.

@@ -10,8 +10,10 @@ import { openCourse } from "../../../../web/state/open-course.ts";
 import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { Icon } from "../../../../web/widgets/icon.tsx";
 import { currentClass } from "../../../class/ui/live/current-class.ts";
+import { needsSandbox } from "../../host/needs-sandbox.ts";
 import type { Chapter } from "../../model/chapter.ts";
 import { writeSlideSection } from "../../model/chapter-views.ts";
+import { formulasOf } from "../../model/contents.ts";
 import { cutSlides } from "../../model/slides.ts";
 import { readSpeakerNotes } from "../../model/speaker-notes.ts";
 import { ChapterContext, usePresentedChapter } from "../chapter-context.ts";
@@ -20,7 +22,6 @@ import { Words } from "../prose-view.tsx";
 import { takeOverStaticPage } from "../static-page.ts";
 import { useTeachOnCourseHome } from "../teach-figure.ts";
 import { Deck } from "./deck.ts";
-import { listOfflineParts } from "./offline-parts.ts";
 import { SlideNotes } from "./slide-notes.tsx";
 import { SlideView } from "./slide-view.tsx";
 import "./slides.css";
@@ -36,6 +37,14 @@ interface SlideShowProps {
 }
 
 const CURRENT = ".slide:not([inert])";
+
+/** The large optional parts are cached when the talk opens, so that no later slide needs the network. */
+function listOfflineParts(chapter: Chapter): readonly string[] {
+  return [
+    ...(needsSandbox(chapter) ? ["elixir", "sandbox", "sandbox_elixir"] : []),
+    ...(formulasOf(chapter).length > 0 ? ["maths"] : []),
+  ];
+}
 
 /** Scrolls what is too long for the slide, and returns whether there was more of it. */
 function scrollSlide(by: 1 | -1): boolean {
