@@ -117,7 +117,7 @@ test("Search opens on places, Teach on presenting, and Help has the theme", asyn
 
   await page.keyboard.press("e");
   const teach = page.getByRole("complementary", { name: "Teach" });
-  await expect(teach.getByRole("tab")).toHaveText(["Present", "Quiz", "Live", "Talk"]);
+  await expect(teach.getByRole("tab")).toHaveText(["Present", "Quiz", "Live"]);
   expect(await axeFindings(page)).toEqual([]);
   await teach.getByRole("button", { name: /^SVG/ }).press("Enter");
   await expect(page.getByRole("dialog", { name: "Save as SVG" })).toBeVisible();

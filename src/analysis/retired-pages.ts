@@ -1,7 +1,7 @@
 /**
  * The ids of pages that no longer exist, each with the page that replaced it.
  *
- * A page id is stored in two forms: `lens` in a link, and `page:` in a chapter's figure. Embeds, talks and saved runs keep
+ * A page id is stored in two forms: `lens` in a link, and `page:` in a chapter's figure. Embeds and saved runs keep
  * links. The readers of those two forms migrate the id, so no other code knows a retired one.
  */
 

@@ -112,7 +112,7 @@ export const pageChunks = [
   // Added as soon as the shell is drawn.
   { name: "strip", test: /^src\/web\/shell\/(strip-|trouble-)/ },
   { name: "why", test: /^src\/web\/(widgets\/why-|shell\/(inspector-|why-))/ },
-  { name: "frame", test: /^src\/(web\/shell\/frame-|teaching\/class\/ui\/teach\/talk-bar)/ },
+  { name: "frame", test: /^src\/web\/shell\/frame-/ },
 ];
 
 /**

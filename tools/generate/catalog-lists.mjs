@@ -153,12 +153,4 @@ export const catalogLists = [
     type: "T",
     item: ["FeatureGlossary", "analysis/glossary/term.ts"],
   },
-  {
-    output: "moments.ts",
-    name: "MOMENT_LISTS",
-    file: "moments.ts",
-    exported: "MOMENTS",
-    type: "readonly T[]",
-    item: ["NamedMoment", "analysis/moment.ts"],
-  },
 ];

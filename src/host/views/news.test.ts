@@ -1,7 +1,6 @@
-// The ticker keeps its news for the whole run, and named moments show on the page what their text says.
+// The ticker keeps its news for the whole run.
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { MOMENTS } from "../../catalog/moments.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { readVariableValues } from "../../platform/cluster/index.ts";
 import { createNews } from "./news.ts";
@@ -25,10 +24,8 @@ test("the first election outlives any amount of routine events, played, sought o
 });
 
 test("ten agents change their mind: some use the value already", () => {
-  const moment = MOMENTS.find(({ id }) => id === "nobody-moves-alone");
-  if (moment === undefined) throw new Error("the moment is gone");
-  const run = new Run(optionsFor(moment.scenario, moment.seed, {}));
-  run.advance(moment.atUs, ALL);
+  const run = new Run(optionsFor("partition-3-2", 42, {}));
+  run.advance(3_510_000, ALL);
   const rate = readVariableValues(run.world.nodes).find(({ name }) => name === "learning_rate");
   expect(rate).toMatchObject({ appliedBy: 4, agents: 10 });
 });

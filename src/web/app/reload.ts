@@ -6,7 +6,7 @@
 
 import type { Client } from "../../host/client.ts";
 import { prefetchCode } from "../../host/load-code.ts";
-import { randomId, setAtRisk, tabId } from "../saved/tab.ts";
+import { isInnerPage, randomId, setAtRisk, tabId } from "../saved/tab.ts";
 import type { RunState, RunStore } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
 import type { ResumePoint } from "../state/session-address.ts";
@@ -23,6 +23,7 @@ interface Saved extends ResumePoint {
 }
 
 export function saveOnLeaving(resumePoint: () => ResumePoint | undefined): void {
+  if (isInnerPage()) return;
   addEventListener("pagehide", () => {
     const point = resumePoint();
     try {

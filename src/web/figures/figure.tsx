@@ -49,6 +49,8 @@ interface FigureProps {
   readonly onEnd?: (() => void) | undefined;
   /** With the message, when its code does not compile. */
   readonly onCompileError?: ((problem: string) => void) | undefined;
+  /** When the run has opened, and its page turns out to have no picture. */
+  readonly onNoPicture?: (() => void) | undefined;
   /** For a figure with a goal, the address that embeds it with that goal. */
   readonly goalLink?: (() => string) | undefined;
   /** Further controls, between the picture and the bar. */
@@ -138,6 +140,9 @@ function Contents(
   const compileError = hasCompileError(state) ? state.problem : undefined;
   const reportCompileError = useEffectEvent((text: string) => props.onCompileError?.(text));
   useEffect(() => void (compileError && reportCompileError(compileError)), [compileError]);
+  const lacksPicture = state.frame !== undefined && topic === null;
+  const reportNoPicture = useEffectEvent(() => props.onNoPicture?.());
+  useLayoutEffect(() => void (lacksPicture && reportNoPicture()), [lacksPicture]);
   if (compileError !== undefined)
     return (
       <>

@@ -1,5 +1,6 @@
 /** Links to what a figure shows. */
 
+import type { Parameters } from "../../host/protocol.ts";
 import { type Display, WHOLE_PAGE } from "../state/display.ts";
 import { uiStore } from "../state/hooks.ts";
 import { withEndCheck } from "../state/link-fields.ts";
@@ -12,9 +13,14 @@ function isSetting(entry: [string, unknown]): entry is [string, string | number 
   return entry[1] !== "" && ["string", "number", "boolean"].includes(typeof entry[1]);
 }
 
+/** Those of a page's parameters that a link can hold. */
+export function listSettings(params: FigureSpec["params"]): Parameters {
+  return Object.fromEntries(Object.entries(params).filter(isSetting));
+}
+
 function linkTo(spec: FigureSpec, view: Pick<Address, "atUs" | "untilUs" | "display">): string {
   const { scenario, seed, page: lens, speed, inputs, parameters, defects } = spec;
-  const viewParams = Object.fromEntries(Object.entries(spec.params).filter(isSetting));
+  const viewParams = listSettings(spec.params);
   const address = {
     scenario,
     seed,

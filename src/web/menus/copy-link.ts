@@ -26,11 +26,16 @@ export async function copyLink(
   uiStore: UiStore,
   deliver: DeliverLink = copy,
 ): Promise<void> {
-  const link = await withProject(session, await withCellEdits(session.linkHash()));
+  const link = await linkWithFiles(session, session.linkHash());
   const { hash } = link;
   const atUs = runStore.getState().scrub?.us ?? session.drawTimeUs();
   if (withoutCode(hash).length > LINK_LENGTH_MAX) return addNotice(uiStore, "problem", TOO_LONG);
   await deliver(linkOf(hash), `It opens this run at ${formatTime(atUs)}, paused.${fileNote(link)}`, uiStore);
+}
+
+/** The link with all of the user's code that may be shared. */
+export async function linkWithFiles(session: Session, hash: string): Promise<ProjectLink> {
+  return withProject(session, await withCellEdits(hash));
 }
 
 /** The address bar has a notebook's cells only as they were last run. */

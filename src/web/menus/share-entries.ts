@@ -143,6 +143,17 @@ export function shareGroups(session: Session): readonly MenuGroup[] {
 /** The ways to use the open page's figure, which Share and Teach offer. */
 export function listFigureEntries(session: Session): readonly MenuEntry[] {
   return [
+    {
+      title: "Add to my chapter",
+      description: "This page and moment as a figure, to present",
+      keywords: ["talk", "lecture"],
+      run: () =>
+        withCode(
+          "Your chapter",
+          () => import("../../teaching/course/ui/add-open-run.ts"),
+          ({ addOpenRun }) => addOpenRun(session),
+        ),
+    },
     { ...EMBED_ENTRY, run: () => embed(session) },
     ...FIGURE_FILES.map(({ kind, ...entry }) => ({
       ...entry,

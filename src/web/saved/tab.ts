@@ -17,11 +17,15 @@ export function randomId(): string {
   return Array.from(crypto.getRandomValues(new Uint32Array(3)), (part) => part.toString(36)).join("");
 }
 
+/** A page in a frame of its own site, such as a chapter's figure, shares the session storage of the page around it. */
+export const isInnerPage = (): boolean => Boolean(globalThis.frameElement);
+
 /**
  * The first call must come at the start of the page. Duplicating a tab copies its session storage, so the id is stored
  * only between two loads, and a duplicate gets one of its own.
  */
 export function tabId(): string {
+  if (isInnerPage()) id ??= randomId();
   if (id !== undefined) return id;
   id = read(TAB_KEY) ?? randomId();
   write(TAB_KEY, undefined);

@@ -17,7 +17,7 @@ const Demo = lazyComponent(
 
 export function DemoSlot(): ReactNode {
   const isOpen = useUi(({ demoOpen, display }) => demoOpen && display.frame === "present");
-  // However the demo was left, a later talk or presentation must not start it again.
+  // However the demo was left, a later presentation must not start it again.
   useEffect(() => {
     if (!isOpen) uiStore.setState({ demoOpen: false });
   }, [isOpen]);

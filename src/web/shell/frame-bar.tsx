@@ -1,43 +1,27 @@
 /** The presentation frame: a highlight ring around the pointer, and the keys of a presenter's remote. */
 
 import { useEffect, useRef } from "react";
-import { lazyComponent } from "../loading/lazy-component.tsx";
 import { NOTHING_CARRIED } from "../state/carried.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
-import { uiStore, useRun, useUi } from "../state/hooks.ts";
-import { addNotice } from "../state/ui-store.ts";
+import { uiStore, useRun } from "../state/hooks.ts";
 import { IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { useSession } from "./session-context.tsx";
 import { TYPING } from "./use-shortcuts.ts";
 import "./frame-bar.css";
 
-const TalkBar = lazyComponent(
-  async () => (await import("../../teaching/class/ui/teach/talk-bar.tsx")).TalkBar,
-  {
-    subject: "The talk",
-    place: "floating",
-  },
-);
-const SlideStory = lazyComponent(async () => (await import("./slide-story.tsx")).SlideStory);
-
-/** Leaves the frame. If the link carried a talk, a way back to it stays until it is dismissed. */
 function leave(): void {
-  const { display, carried } = uiStore.getState();
   uiStore.setState({ display: WHOLE_PAGE, carried: NOTHING_CARRIED });
-  if (carried.deck === undefined) return;
-  const press = () => uiStore.setState({ display, carried });
-  addNotice(uiStore, "info", "You have left the talk.", { label: "Back to the talk", press });
 }
 
-/** Escape first closes what is open over the run, and clears a selection that is not a slide's own. */
+/** Escape first closes what is open over the run, and clears the selection. */
 function mayLeave({ key, target }: KeyboardEvent): boolean {
   const isInField = target instanceof Element && target.matches(TYPING);
   if (key !== "Escape" || isInField) return false;
-  const { breakOpen, teachOpen, demoOpen, selection, carried } = uiStore.getState();
+  const { breakOpen, teachOpen, demoOpen, selection } = uiStore.getState();
   const hasDialog = document.querySelector("dialog[open], [role=dialog], .popover") !== null;
   const isAnythingOpen = hasDialog || breakOpen || teachOpen || demoOpen;
-  return !isAnythingOpen && (selection === null || carried.deck !== undefined);
+  return !isAnythingOpen && selection === null;
 }
 
 /** Returns the function that stops listening. */
@@ -63,7 +47,6 @@ function leaveOnEscape(): () => void {
 export function Presenter() {
   const session = useSession();
   const ring = useRef<HTMLDivElement>(null);
-  const deck = useUi((state) => state.carried.deck);
   const title = useRun((run) => run.scenarioTitle) ?? "";
   useEffect(leaveOnEscape, []);
   useEffect(() => {
@@ -93,7 +76,7 @@ export function Presenter() {
     <>
       <div ref={ring} className="pointer-ring" aria-hidden="true" />
       <header className="present-leave">
-        {deck === undefined ? <h1 className="visually-hidden">{title}</h1> : null}
+        <h1 className="visually-hidden">{title}</h1>
         <IconButton
           label="Exit to the full dashboard"
           shortcut="Esc"
@@ -101,12 +84,6 @@ export function Presenter() {
           onPress={leave}
         />
       </header>
-      {deck === undefined ? null : (
-        <>
-          <TalkBar deck={deck} />
-          <SlideStory deck={deck} />
-        </>
-      )}
     </>
   );
 }

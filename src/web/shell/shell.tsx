@@ -60,9 +60,9 @@ export function Shell({ session }: { readonly session: Session }) {
 }
 
 /** Presentation mode has no inspector, except to answer "Why?" about an action or an event. Events answers that itself. */
-function showsWhyWhilePresenting({ display, selection, lens, demoOpen, carried }: UiState): boolean {
+function showsWhyWhilePresenting({ display, selection, lens, demoOpen }: UiState): boolean {
   if (display.frame !== "present" || display.hide.includes("inspector")) return false;
-  if (demoOpen || carried.deck !== undefined || selection === null) return false;
+  if (demoOpen || selection === null) return false;
   return selection.startsWith(ACTION_TARGET) || (isEventId(selection) && lens !== "events");
 }
 

@@ -1,11 +1,11 @@
 /**
- * URL parameters that lazily loaded modules parse, kept here as text: a teacher's questions (`ask`), a talk's slides
- * (`deck`), the current `slide`, and the progress of an `incident`.
+ * URL parameters that lazily loaded modules parse, kept here as text: a teacher's questions (`ask`), a `slide` of
+ * the Roadmap, and the progress of an `incident`.
  *
  * They come last in a link, so truncation damages them first, and their parsers detect that.
  */
 
-export const CARRIED_KEYS = ["ask", "deck", "slide", "incident"] as const;
+export const CARRIED_KEYS = ["ask", "slide", "incident"] as const;
 
 export type Carried = Readonly<Partial<Record<(typeof CARRIED_KEYS)[number], string>>>;
 
@@ -20,7 +20,7 @@ export function parseCarried(fields: ReadonlyMap<string, string>): { readonly ca
   return found.length === 0 ? {} : { carried: Object.fromEntries(found) };
 }
 
-/** Released links to the Roadmap name a slide of its former tour. With a `deck`, the slide belongs to a talk. */
+/** Released links to the Roadmap name a slide of its former tour. */
 export function namesTourSlide(carried: Carried | undefined): carried is Carried {
-  return carried?.slide !== undefined && carried.deck === undefined;
+  return carried?.slide !== undefined;
 }

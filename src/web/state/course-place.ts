@@ -9,9 +9,12 @@ export interface CoursePlace {
   readonly file?: string;
   /** In place of a chapter and a section. */
   readonly lesson?: LessonLink;
+  /** The talk of a link from a release up to 0.7.0, until the course has made a chapter of it. */
+  readonly talk?: { readonly deck: string; readonly slide: number };
 }
 
-export function writeCoursePlace({ chapter, section, file, lesson }: CoursePlace): string {
+export function writeCoursePlace({ chapter, section, file, lesson, talk }: CoursePlace): string {
+  if (talk !== undefined) return `#/course?deck=${talk.deck}&slide=${talk.slide}`;
   if (lesson !== undefined) return writeLessonLink(lesson);
   return (
     ["#/course", chapter, section].filter(Boolean).join("/") +

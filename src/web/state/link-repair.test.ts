@@ -5,7 +5,7 @@ import type { TimedAction } from "./input-codec.ts";
 import { withEndCheck } from "./link-fields.ts";
 import { linkIn } from "./link-repair.ts";
 import { defaultAddress } from "./session-address.ts";
-import { readDeck, writeDeck } from "./teach/deck.ts";
+import { readDeck } from "./teach/deck.ts";
 import { readSheet, writeSheet } from "./teach/sheet.ts";
 import { parseAddress, withPlainSeparators, writeAddress } from "./url-state.ts";
 
@@ -28,10 +28,8 @@ const SHEET = writeSheet({
     },
   ],
 });
-const DECK = writeDeck([
-  { caption: "Slow: n3", hash: `${RUN}&do=1:do:slow_node:n3=factor~10;2:kill:n1` },
-  { caption: "", hash: `${RUN}&lock=time,seed` },
-]);
+const DECK =
+  "1.2;Slow%3A_n3:partition-3-2?v=4%26seed=7%26lens=stage%26do=1:do:slow_node:n3=factor%7E10%3B2:kill:n1~J2;:partition-3-2?v=4%26seed=7%26lens=stage%26lock=time,seed~91";
 const LINKS = [
   "#/run/partition-3-2",
   "#/?lesson=let-it-crash",
@@ -54,8 +52,10 @@ function meaning(hash: string) {
     SCENARIOS,
     FALLBACK,
   );
-  const { ask, deck, ...rest } = address.carried ?? {};
-  return { ...address, carried: rest, ask: ask && readSheet(ask), deck: deck && readDeck(deck), problems };
+  const { ask, ...rest } = address.carried ?? {};
+  const { talk } = address.course ?? {};
+  const ofTalk = talk && { course: { talk: talk.slide }, deck: readDeck(talk.deck) };
+  return { ...address, carried: rest, ask: ask && readSheet(ask), ...ofTalk, problems };
 }
 
 const hex = (char: string): string => `%${char.charCodeAt(0).toString(16).toUpperCase()}`;

@@ -1,4 +1,4 @@
-// A link that is rewritten, as for a slide or a quiz, still means the same run.
+// A link that is rewritten, as for a quiz, still means the same run.
 
 import { expect, test } from "vitest";
 import { changedHash } from "./run-spec.ts";

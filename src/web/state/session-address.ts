@@ -237,6 +237,8 @@ export function withoutDefaults(address: Address, { runStore }: SessionOptions):
 
 /** Whether the change is a navigation, which Back should undo. Time and interventions have their own controls. */
 function isElsewhere(one: Address, other: Address): boolean {
+  // Back to a talk's link would lead forward again.
+  if (other.course?.talk) return false;
   if (one.course || other.course)
     return !one.course || !other.course || one.course.chapter !== other.course.chapter;
   // A lab file that waited for approval is not a place to return to.

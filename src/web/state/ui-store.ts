@@ -110,7 +110,7 @@ export interface UiState {
    * Playground is also shown while this is null, if the open run is an `iex -S mix` run.
    */
   readonly playground: "draft" | "opening" | null;
-  /** Whether the teacher's panel (questions, answers, talks) is open. */
+  /** Whether the teacher's panel (questions, answers, live class) is open. */
   readonly teachOpen: boolean;
   /** This tab presents a live class. */
   readonly isClassLive: boolean;
@@ -119,7 +119,7 @@ export interface UiState {
   readonly codeOffer: CodeOffer | null;
   readonly consoleOpen: boolean;
   readonly lineOffer: LineOffer | null;
-  /** Questions and talks that came with the link. */
+  /** The questions or the incident that came with the link. */
   readonly carried: Carried;
   /** Counts the times that a screen could not show what a link names. */
   readonly linkRefusals: number;

@@ -127,7 +127,7 @@ const address: fc.Arbitrary<Address> = fc
       .constantFrom(
         {},
         { carried: { ask: "1.2;Who?~0A" } },
-        { carried: { deck: "1.1;a/b%26c~Q2", slide: "2" } },
+        { carried: { slide: "2" } },
         { carried: { incident: "7!open!0!n3.mail" } },
       )
       .map((carried) => ({ ...address, ...carried })),

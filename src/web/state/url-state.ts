@@ -70,7 +70,7 @@ export interface Address {
   readonly course?: CoursePlace;
   /** The Playground with the user's last file. Once that runs, the address is the run's. */
   readonly playground?: "draft" | undefined;
-  /** Omitted when the link has no questions, talk or incident. */
+  /** Omitted when the link has no questions or incident. */
   readonly carried?: Carried;
   /** Set where another engine version has saved the run, and says in what. It is never written. */
   readonly otherVersionOf?: "link" | "journal";
@@ -116,7 +116,7 @@ export const LINK_LENGTH_MAX = 2_000;
  *
  * In a value of `set`, a blank is written `~_`, and a tilde or other white space as `~` and four hexadecimal digits.
  *
- * The page adds further fields for class questions and talks. Questions travel in `ask`, which starts with
+ * The page adds further fields for class questions. They travel in `ask`, which starts with
  * the lowest version that can hold them: 1, 2 with an introduction, 3 with an explanation, or 4 if “none of them” is correct.
  *
  * `#/playground` opens the [Playground](docs/playground.md). A link that is copied there is a run's, with its code and entries.
@@ -127,7 +127,7 @@ export const LINK_LENGTH_MAX = 2_000;
  * `embed.FIGURE` shows only that figure, with its goal.
  *
  * A link with `lesson=ID`, from a release up to 0.7.0, opens the section that took that lesson's place. The section shows
- * the link's guesses, and offers its run.
+ * the link's guesses, and offers its run. One with `deck=`, which holds a talk, adds that talk to the course as a chapter, and presents it.
  *
  * @format Link
  */
@@ -137,6 +137,7 @@ const KEYS: readonly string[] = [
   ...["needs", "since"],
   ...DISPLAY_KEYS,
   ...LESSON_KEYS,
+  "deck",
   ...CARRIED_KEYS,
 ];
 /** More interventions than a person reads at a glance. */
@@ -187,6 +188,8 @@ export function parseAddress(hash: string, scenarios: readonly string[], fallbac
     address: { ...fallback, ...BEHIND_SCREEN, course },
     problems,
   });
+  const deck = fields.get("deck");
+  if (deck) return inCourse({ talk: { deck, slide: Number(fields.get("slide")) || 1 } });
   const course = parseCoursePlace(path, fields.get("file"));
   if (course !== undefined) return inCourse(lesson ? { lesson } : course);
   if (/^\/playground\/?$/.test(path))

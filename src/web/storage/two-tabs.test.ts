@@ -66,16 +66,15 @@ test("a lab keeps only unseen code as a spare draft", async () => {
   });
 });
 
-test("Teach keeps both tabs' quizzes, answers and slides, and each tab its panel", async () => {
+test("Teach keeps both tabs' quizzes and answers, and each tab its panel", async () => {
   const { a, b, deliver } = await twoTabs(() => import("../../teaching/class/ui/teach/bench-store.ts"));
   const work = (name: string) => ({
     title: name,
     pasted: name,
     sent: [name],
-    talk: [{ caption: name, hash: "" }],
   });
   b.benchStore.setState({ ...work("b"), intro: "only b" });
-  a.benchStore.setState({ ...work("a"), tab: "talk" });
+  a.benchStore.setState({ ...work("a"), tab: "live" });
   deliver();
   expect(b.benchStore.getState()).toMatchObject({
     tab: "present",
@@ -84,7 +83,6 @@ test("Teach keeps both tabs' quizzes, answers and slides, and each tab its panel
     earlier: [{ draft: { title: "b" } }],
     pasted: "a\nb",
     sent: ["a", "b"],
-    talk: [{ caption: "a" }, { caption: "b" }],
   });
   expect(a.uiStore.getState().notices[0].text).toContain("Earlier drafts");
 });

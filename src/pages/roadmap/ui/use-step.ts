@@ -18,9 +18,9 @@ export function changeParams(changes: Params): void {
 
 /** The arrows turn steps wherever they would otherwise step the run. A presenter's remote sends Page Up and Page Down. */
 function isTurn(event: KeyboardEvent): boolean {
-  const { display, carried, demoOpen } = uiStore.getState();
+  const { display, demoOpen } = uiStore.getState();
   const hasModifier = event.shiftKey || event.ctrlKey || event.metaKey || event.altKey;
-  if (hasModifier || event.defaultPrevented || demoOpen || carried.deck !== undefined) return false;
+  if (hasModifier || event.defaultPrevented || demoOpen) return false;
   if (event.key.startsWith("Page")) return display.frame === "present";
   const isCovered = event.target instanceof Element && event.target.closest(".popover, dialog") !== null;
   const shortcut = shortcutFor(event);

@@ -28,6 +28,8 @@ export interface HeadlessFigure {
   simulation(): Run;
   /** Where it would stop now; a press may have moved that. */
   endUs(): number;
+  hasPicture(): boolean;
+  /** It throws if the page has no picture. */
   read(): FigureReading;
   /** What the run knows now, beyond its picture. */
   facts(): Promise<RunFacts>;
@@ -76,7 +78,7 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
   const effects: Effect[] = [];
   const { features } = driver.run.world.scenario;
   const topicOf = await loadTopic(spec.page, { ...spec, features });
-  const read = (): FigureReading => {
+  const find = (): FigureReading | undefined => {
     const { page, params, button } = spec;
     const driving = { ...driver.driving(), ...inputFacts(driver.run) };
     const run = createView("run")?.render(driver.run, driving, {}, driver.timeline) as RunAssigns;
@@ -93,10 +95,12 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
       select: (target) => (selection = target),
       setParams: (next) => (spec = { ...spec, params: next }),
     });
-    const parts = ensure(topic ?? undefined, `the page ${page} has no picture of ${spec.scenario}`);
-    const action = button === undefined ? parts.action : { label: button, onPress: () => undefined };
-    return { ...parts, action, steps: parts.steps ?? [], run, assigns, params };
+    if (!topic) return undefined;
+    const action = button === undefined ? topic.action : { label: button, onPress: () => undefined };
+    return { ...topic, action, steps: topic.steps ?? [], run, assigns, params };
   };
+  const read = (): FigureReading =>
+    ensure(find(), `the page ${spec.page} has no picture of ${spec.scenario}`);
   const seek = (us: number): FigureReading => {
     goTo(driver, us);
     return read();
@@ -122,12 +126,15 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
     spec = after.spec;
     return seek(forUs === undefined ? spec.endUs : after.nowUs + forUs);
   };
+  const facts = (): Promise<RunFacts> => readFacts(driver);
+  const hasPicture = (): boolean => find() !== undefined;
   return {
     spec,
     simulation: () => driver.run,
     endUs: () => spec.endUs,
+    hasPicture,
     read,
-    facts: () => readFacts(driver),
+    facts,
     seek,
     press,
   };

@@ -20,7 +20,7 @@ import { AGENTS_RUN, judgeCondition, type Verdict } from "../model/judge-goal.ts
 import { isSameOutput } from "../model/output.ts";
 import { createReport } from "../model/read-chapter.ts";
 import { COLUMN_PX } from "../model/still.ts";
-import { figureOptions, listNotes } from "../ui/figure-options.ts";
+import { figureOptions, listNotes, WHOLE_PAGE_CAUSE } from "../ui/figure-options.ts";
 import { type FigureReading, type HeadlessFigure, openFigure } from "./figure-run.ts";
 import { verifyGoal } from "./verify-goal.ts";
 
@@ -88,12 +88,18 @@ async function verifyRun(
   { isBuiltIn, allowsCode, onFacts, onEnd, onRemark }: VerifyOptions,
 ): Promise<{ readonly scenario: Scenario; readonly verdicts: readonly Verdict[] } | undefined> {
   const options = await figureOptions(block, isBuiltIn);
+  const refuseClaims = (): undefined => {
+    for (const { line } of claims) report(line, WHOLE_PAGE_CAUSE);
+    return undefined;
+  };
+  if (!options.ok && options.error.isWholePage) return refuseClaims();
   if (!options.ok) return void report(options.error.line, options.error.cause);
   // The file's name decides how it runs, and a `set:` or `control:` line can give any block's text another name.
   const code = codeIn(options.value.parameters);
   if (code && !isElixirFile(fileNameOf(code)) && !allowsCode)
     return void report(block.code?.line ?? block.line, NEEDS_ALLOW_CODE);
   const figure = await openFigure(options.value);
+  if (block.link !== undefined && !figure.hasPicture()) return refuseClaims();
   await figure.press(0);
   const endUs = figure.endUs();
   const timeOf = ({ check }: Pick<Claim, "check">): number => check.atUs ?? endUs;
@@ -117,7 +123,7 @@ async function verifyRun(
       report(block.line, `“${describeAction(action, run.world.actions)}” is skipped: ${reason}`);
     const violated = facts.violated.find((id) => reading.run.invariants[id]?.violation);
     if (block.code !== undefined) reviewCode(block.code.line, reading, report, onRemark);
-    else if (violated !== undefined && block.defects.length === 0)
+    else if (violated !== undefined && figure.spec.defects.length === 0 && !(block.link && code))
       report(block.line, `the run violates the invariant ${violated} without a seeded bug`);
   }
   const verdicts = conditions.map((one) => judgeCondition(one, factsByTime.get(one.atUs) as Facts));

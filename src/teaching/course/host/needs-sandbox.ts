@@ -9,7 +9,8 @@ function isProgram(block: Block): boolean {
   return block.kind === "elixir" || block.kind === "lab" || (block.kind === "exercise" && !!block.coding);
 }
 
-function runsCode({ code, scenario, parameters }: FigureBlock): boolean {
+function runsCode({ code, scenario, parameters, link = "" }: FigureBlock): boolean {
+  if (/(set=|;|%3B)code(:|%3A)/i.test(link)) return true;
   return !!code || CODE_PARAMETER in parameters || isExampleProject(scenario) || CODE_ENDING.test(scenario);
 }
 

@@ -131,6 +131,8 @@ export interface FigureBlock extends Directive {
   /** With a goal, `parameters` and `plan` are those of its starting values. */
   readonly goal?: Goal;
   readonly code?: FigureCode;
+  /** The fragment of a link that gives the run and the page. `lines.scenario` is its line. */
+  readonly link?: string;
 }
 
 /** A model that is written in the chapter or in a file beside it, and that a figure runs in place of a built-in scenario. */

@@ -74,13 +74,40 @@ function readCodeFile({ text: file, line }: Field, { report, code }: Reader): Fi
   return { line, language: /\.ts$/i.test(file) ? "ts" : "elixir", file, text: code.get(file) ?? "" };
 }
 
+const KEYS_IN_LINK = ["scenario", "code", "seed", "page", "set", "show", "bug", "plan"];
+
+/**
+ * With `link:`, a figure shows the run and the page of **a link** from Share → Copy link. **Add to my chapter** writes such figures.
+ * The link takes the place of `scenario`, `seed`, `page`, `show`, `set`, `bug` and `plan`, and the figure can have no goal.
+ * `from` is the link's moment unless it is given. The figure's button only plays the run.
+ *
+ * A page without a picture is shown whole, as an embed. So is a run with console entries or of a lab, and one that needs
+ * a file which the link lacks. Such a figure can have no claims, and `chapter check` does not test it.
+ *
+ * @format Chapter
+ */
+function readLink(
+  fields: Fields,
+  report: Report,
+): Pick<FigureBlock, "link" | "scenario" | "fromUs"> | undefined {
+  const field = fields.one("link");
+  if (field === undefined) return undefined;
+  for (const { key, line } of fields.all(...KEYS_IN_LINK, ...GOAL_KEYS.optional, ...GOAL_KEYS.repeated))
+    report(line, `a figure with “link:” cannot have “${key}:”`);
+  const link = field.text.replaceAll("\n", "").replace(/^[^#]*/, "");
+  if (link === "") report(field.line, "“link” must be a link to a run, from Share → Copy link");
+  const atS = Number(/[?&]t=(\d+(?:\.\d+)?)/.exec(link)?.[1] ?? 0);
+  const scenario = /^#\/run\/([^?]*)/.exec(link)?.[1] ?? "";
+  return { link, scenario, fromUs: fields.timeUs("from") ?? Math.round(atS * 1e6) };
+}
+
 /**
  * A directive is a fenced block of `key: value` lines, in which an indented line continues the value above it. Text values
  * are Markdown and may have claims. **`figure ID`** has these keys:
  *
  * | key | value |
  * |---|---|
- * | `title`, `scenario`, `until` | required, unless `code` or code blocks take the place of `scenario`. `title` is its heading, and names its files. `scenario` may also be `example-shop` or `example-shop-repaired`, for that example project's diagnosis, or an Elixir example of [your own agents](docs/agents.md), such as `epidemic.ex` |
+ * | `title`, `scenario`, `until` | required, unless `code`, `link` or code blocks take the place of `scenario`. `title` is its heading, and names its files. `scenario` may also be `example-shop` or `example-shop-repaired`, for that example project's diagnosis, or an Elixir example of [your own agents](docs/agents.md), such as `epidemic.ex` |
  * | `seed`, `from`, `speed` | 1, 0 s and 1 unless given; `speed` is in virtual seconds per second |
  * | `page` | the page whose picture is shown, if not the scenario's first |
  * | `show` | a setting of that page, such as `picture = search`. The page `decision-log` needs `picture = log`, and `telemetry` needs its rows, as in `rows = requests, latency, failed`. `tuning` takes `variable = NAME` and `fixed = VALUE`, and has its band and totals in the scenario `tuning-day` |
@@ -96,11 +123,11 @@ function readCodeFile({ text: file, line }: Field, { report, code }: Reader): Fi
  */
 function readFigure(fence: Fence, reader: Reader): FigureBlock {
   const { report } = reader;
-  const inline = /^(scenario|code):/m.test(fence.body) ? undefined : readCode(reader);
-  const hasCode = inline !== undefined || /^code:/m.test(fence.body);
+  const inline = /^(scenario|code|link):/m.test(fence.body) ? undefined : readCode(reader);
+  const hasOwnRun = inline !== undefined || /^(code|link):/m.test(fence.body);
   const keys = {
-    required: hasCode ? ["title", "until"] : ["title", "scenario", "until"],
-    optional: ["seed", "from", "speed", "page", "button", ...GOAL_KEYS.optional, "scenario", "code"],
+    required: hasOwnRun ? ["title", "until"] : ["title", "scenario", "until"],
+    optional: ["seed", "from", "speed", "page", "button", ...GOAL_KEYS.optional, "scenario", "code", "link"],
     repeated: ["set", "show", "bug", "plan", ...GOAL_KEYS.repeated],
   };
   const fields = readFields(fence.body, fence.line, keys, report);
@@ -108,7 +135,8 @@ function readFigure(fence: Fence, reader: Reader): FigureBlock {
   const named = fields.one("code");
   if (named && fields.one("scenario")) report(named.line, "a figure has either “scenario:” or “code:”");
   const code = named ? readCodeFile(named, reader) : inline;
-  const [fromUs = 0, untilUs] = [fields.timeUs("from"), fields.timeUs("until")];
+  const linked = readLink(fields, report);
+  const [fromUs = 0, untilUs] = [linked?.fromUs ?? fields.timeUs("from"), fields.timeUs("until")];
   if (untilUs !== undefined && untilUs <= fromUs)
     report(lineOf("until"), "“until” must be later than “from”");
   const page = fields.text("page");
@@ -120,7 +148,7 @@ function readFigure(fence: Fence, reader: Reader): FigureBlock {
     scenario: fields.text("scenario") ?? (code === undefined ? "" : CODE_SCENARIO),
     seed: fields.number("seed", 0, SEED_MAX, true) ?? 1,
     page: page && migratePageId(page),
-    lines: { scenario: lineOf("scenario"), page: lineOf("page") },
+    lines: { scenario: lineOf(linked ? "link" : "scenario"), page: lineOf("page") },
     parameters: parametersOf(fields.all("set"), report),
     params: parametersOf(fields.all("show"), report),
     defects: fields.all("bug").map(({ text }) => text),
@@ -131,7 +159,7 @@ function readFigure(fence: Fence, reader: Reader): FigureBlock {
     button: fields.text("button") ?? (named && fields.one("plan") && PLAY_LABEL),
     ...(code && { code }),
   };
-  return withGoal(block, fields, report);
+  return linked ? { ...block, ...linked } : withGoal(block, fields, report);
 }
 
 function orderOf(given: Field | undefined, count: number, report: Report): readonly number[] {

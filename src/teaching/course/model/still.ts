@@ -25,7 +25,7 @@ export function runKeyOf(block: FigureBlock): string {
   const { scenario, seed, page, parameters, params, defects, plan, fromUs, untilUs, button } = block;
   const settings = Object.entries({ ...parameters, ...params }).map(([name, value]) => `${name}=${value}`);
   const faults = plan.map(({ text }) => text);
-  const code = [block.code?.text, block.code?.given];
+  const code = [block.code?.text, block.code?.given, block.link];
   const parts = [scenario, seed, page, ...settings, ...defects, ...faults, fromUs, untilUs, button, ...code];
   return parts.filter((part) => part !== undefined).join("; ");
 }

@@ -12,10 +12,13 @@ import {
 } from "react";
 import { useStore } from "zustand";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
+import { approveCode, isApproved } from "../../../host/sandbox/approval.ts";
+import { codeIn } from "../../../host/user-code.ts";
 import { Presses, useCue } from "../../../web/figures/clicker.ts";
 import { Figure } from "../../../web/figures/figure.tsx";
 import { FigureOutcome, FigureTitle } from "../../../web/figures/figure-parts.tsx";
 import type { FigureHandle } from "../../../web/figures/handle.ts";
+import { PageFrame } from "../../../web/figures/page-frame.tsx";
 import type { Player } from "../../../web/figures/player.ts";
 import { figureSpec } from "../../../web/figures/spec.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
@@ -39,6 +42,7 @@ import {
 } from "./code-editor.tsx";
 import { approvedOptions, listNotes } from "./figure-options.ts";
 import { GoalExplanation, GoalPanel, PrintedGoal, SOLUTION_PRESS } from "./goal-panel.tsx";
+import { readLinkedRun } from "./linked-run.ts";
 import { withMaths } from "./maths-view.tsx";
 import { Listing, MistakeNote } from "./prose-view.tsx";
 
@@ -57,8 +61,10 @@ function handleToCome() {
 
 export function ChapterFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
   return (
-    <div className="chapter-figure" data-figure={block.id}>
-      {block.code?.file ? (
+    <div className="chapter-figure" data-figure={block.id} tabIndex={-1}>
+      {block.link !== undefined ? (
+        <LinkFigure {...{ block, onEnd }} />
+      ) : block.code?.file ? (
         <FileFigure {...{ block, onEnd }} code={block.code} />
       ) : block.code ? (
         <CodeFigure {...{ block, onEnd }} code={block.code} />
@@ -87,7 +93,7 @@ function useDraft({ id }: FigureBlock, code: FigureCode): readonly [string, (tex
 }
 
 function CodeFigure({ block, code, onEnd }: ChapterFigureProps & { readonly code: FigureCode }): ReactNode {
-  const { chapter, ownText, isPrinting } = useChapter();
+  const { ownText, isPrinting } = useChapter();
   const [draft, onChange] = useDraft(block, code);
   const { text, count, editor, figure } = useModelRun(draft, true);
   const running = useMemo(() => withCodeText(block, text), [block, text]);
@@ -113,10 +119,9 @@ function CodeFigure({ block, code, onEnd }: ChapterFigureProps & { readonly code
       />
       <StillFigure block={block} />
       {text === undefined ? (
-        <section className="card figure" aria-label={block.title}>
-          <FigureTitle label={`Figure ${figureNumber(chapter, block.id)}`} title={withMaths(block.title)} />
+        <FigureCard block={block}>
           <p className="hint figure-footer">Press Run to see it.</p>
-        </section>
+        </FigureCard>
       ) : (
         <LiveFigure
           key={count}
@@ -134,28 +139,72 @@ function CodeFigure({ block, code, onEnd }: ChapterFigureProps & { readonly code
 
 /** Several figures share the file, so each only folds it away below its picture. */
 function FileFigure({ block, code, onEnd }: ChapterFigureProps & { readonly code: FigureCode }): ReactNode {
-  const { chapter, isPrinting } = useChapter();
+  const { isPrinting } = useChapter();
   const isWaiting = useNeedsApproval();
-  const card = useRef<HTMLElement>(null);
   const cause = whyNoModel(code);
   if (cause !== undefined) return <MistakeNote line={code.line} cause={cause} />;
-  // The button that had the focus disappears with its card.
-  const moveFocus = (): void => card.current?.parentElement?.querySelector("summary")?.focus();
   return (
     <>
       <StillFigure block={block} />
-      {isWaiting ? (
-        <section ref={card} className="card figure" aria-label={block.title}>
-          <FigureTitle label={`Figure ${figureNumber(chapter, block.id)}`} title={withMaths(block.title)} />
-          <div className="figure-footer">
-            <Approval onApproved={moveFocus} />
-          </div>
-        </section>
-      ) : (
-        <LiveFigure {...{ block, onEnd }} />
-      )}
+      {isWaiting ? <ApprovalCard block={block} /> : <LiveFigure {...{ block, onEnd }} />}
       {!isPrinting && <FoldedCode title={code.file} code={code.text} />}
     </>
+  );
+}
+
+/** Code that the user has run in this tab needs no second approval. */
+function LinkFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
+  const isWaiting = useNeedsApproval();
+  const [lacksPicture, setLacksPicture] = useState(false);
+  const { code: run, failure } = useCode(useCallback(() => readLinkedRun(block), [block]));
+  const code = run?.ok ? codeIn(run.value.address.parameters) : undefined;
+  // The figure and the frame ask for the approval only later, when they open the run.
+  useLayoutEffect(() => void (code && !isWaiting && approveCode(code)), [code, isWaiting]);
+  if (failure !== undefined) return <LoadFailure subject="The figure" failure={failure} />;
+  if (run === undefined) return <div className="chapter-figure-waiting" />;
+  if (!run.ok) return <MistakeNote line={block.lines.scenario} cause={run.error} />;
+  if (isWaiting && code !== undefined && !isApproved(code)) return <ApprovalCard block={block} />;
+  if (run.value.needsPage || lacksPicture)
+    return (
+      <FigureCard block={block}>
+        <PageFrame address={run.value.address} title={block.title} />
+      </FigureCard>
+    );
+  return (
+    <>
+      <StillFigure block={block} />
+      <LiveFigure {...{ block, onEnd }} onNoPicture={() => setLacksPicture(true)} />
+    </>
+  );
+}
+
+/** In the place of a live figure. */
+function FigureCard({
+  block,
+  children,
+}: {
+  readonly block: FigureBlock;
+  readonly children: ReactNode;
+}): ReactNode {
+  const { chapter } = useChapter();
+  return (
+    <section className="card figure" aria-label={block.title}>
+      <FigureTitle label={`Figure ${figureNumber(chapter, block.id)}`} title={withMaths(block.title)} />
+      {children}
+    </section>
+  );
+}
+
+function ApprovalCard({ block }: Pick<ChapterFigureProps, "block">): ReactNode {
+  const footer = useRef<HTMLDivElement>(null);
+  // The button that had the focus disappears with its card.
+  const moveFocus = (): void => footer.current?.closest<HTMLElement>(".chapter-figure")?.focus();
+  return (
+    <FigureCard block={block}>
+      <div ref={footer} className="figure-footer">
+        <Approval onApproved={moveFocus} />
+      </div>
+    </FigureCard>
   );
 }
 
@@ -234,12 +283,13 @@ interface LiveFigureProps extends ChapterFigureProps {
   /** The editor above it shows other code by now, so it stands still until the next Run. */
   readonly isOutdated?: boolean;
   readonly onCompileError?: (problem: string) => void;
+  readonly onNoPicture?: () => void;
 }
 
 /** It runs the block's code, so render it only once the chapter's code is approved. */
 export function LiveFigure(props: LiveFigureProps): ReactNode {
   const { block, onEnd, isRequested = false, isEdited = false, isUnnumbered = false } = props;
-  const { isOutdated = false, onCompileError } = props;
+  const { isOutdated = false, onCompileError, onNoPicture } = props;
   const { chapter, ownText, figures } = useChapter();
   const { code: options, failure } = useCode(
     useCallback(() => approvedOptions(block, ownText === undefined), [block, ownText]),
@@ -280,7 +330,7 @@ export function LiveFigure(props: LiveFigureProps): ReactNode {
       title={block.title}
       heading={withMaths(block.title)}
       goalLink={goal && (() => linkToEmbeddedGoal(chapter.id, block.id))}
-      {...{ label, origin, ref, onEnd, onCompileError, controls, footer }}
+      {...{ label, origin, ref, onEnd, onCompileError, onNoPicture, controls, footer }}
     />
   );
   return block.code ? (

@@ -16,6 +16,7 @@ import { CODE_ENDING } from "../model/figure-code.ts";
 import { findByName } from "../model/hosted-files.ts";
 import { chapterIdOf, readOwnChapter, withUnusedId } from "../model/own-course.ts";
 import { publicText, whyUnreadable } from "../model/read-chapter.ts";
+import { setDraft } from "./chapter-drafts.ts";
 import { assembleCourse, placeInCourse, setAddedChapter } from "./chapter-library.ts";
 import { packChapter } from "./chapter-link.ts";
 import { type CourseChapter, chaptersStore } from "./course-chapters.ts";
@@ -102,11 +103,12 @@ export async function takeChapterFiles(given: readonly File[]): Promise<void> {
   }
 }
 
-function addChapter(source: ChapterFile): void {
+/** It opens the chapter. An earlier version may have notes and edits that exist nowhere else, so it can be brought back. */
+export function addChapter(source: ChapterFile, section?: string): void {
   const id = chapterIdOf(source);
   const earlier = chaptersStore.getState().chapters.find((one) => one.id === id && one.isAdded)?.source;
   setAddedChapter(id, source);
-  openCourse({ chapter: id });
+  openCourse({ chapter: id, section });
   if (earlier !== undefined && earlier.text !== source.text)
     addNotice(uiStore, "info", `${source.file} has replaced its earlier version.`, {
       label: "Undo",
@@ -162,6 +164,7 @@ export function AddedNote({ id, source }: { readonly id: string; readonly source
       <span className="hint">{`Added to this browser from ${source.file}${place}.`}</span>
       <div className="control-row course-actions">
         {hidden && <Button onPress={keepBoth}>Keep both</Button>}
+        <Button onPress={() => setDraft(id, { base: source, text: source.text })}>Edit</Button>
         <Button onPress={remove}>Remove</Button>
         <PublishButton sources={sources} label="Publish" />
       </div>

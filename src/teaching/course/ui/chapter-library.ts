@@ -119,6 +119,21 @@ export function placeInCourse(
   return earlier.id === chapterIdOf(source) ? source : { ...source, id: earlier.id };
 }
 
+/** As it is stored now, also if another tab has just changed it. */
+export function findAddedChapter(id: string): ChapterFile | undefined {
+  return addedChapters().find((chapter) => chapter.id === id)?.source;
+}
+
+/** Exchanges the places of two added chapters in the course. */
+export function swapAddedChapters(...ids: readonly [string, string]): void {
+  const files = added.read() ?? [];
+  const [one, other] = ids.map((id) =>
+    files.find((file) => isInThisCourse(file) && chapterIdOf(file) === id),
+  );
+  if (one && other) added.write(files.map((file) => (file === one ? other : file === other ? one : file)));
+  assembleCourse();
+}
+
 /** Adds or replaces the user's chapter with this id, or removes it if there is no `source`. */
 export function setAddedChapter(id: string, source: ChapterFile | undefined): void {
   const files = added.read() ?? [];

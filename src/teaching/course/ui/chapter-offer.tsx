@@ -7,8 +7,8 @@ import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
 import { publicText } from "../model/read-chapter.ts";
-import { OpenChapterButton } from "./chapter-files.tsx";
-import { placeInCourse, setAddedChapter } from "./chapter-library.ts";
+import { addChapter, OpenChapterButton } from "./chapter-files.tsx";
+import { placeInCourse } from "./chapter-library.ts";
 import { unpackChapter } from "./chapter-link.ts";
 import { findChapter, useChapters } from "./course-chapters.ts";
 import { withMaths } from "./maths-view.tsx";
@@ -25,7 +25,7 @@ export function Mistakes({ mistakes }: { readonly mistakes: readonly string[] })
   );
 }
 
-function WritingGuideLink(): ReactNode {
+export function WritingGuideLink(): ReactNode {
   return (
     <a href="./manual/writing-chapters.html" target="_blank" rel="noreferrer">
       How to write a chapter
@@ -75,7 +75,7 @@ export function ChapterOffer({ place: { file = "", section } }: { readonly place
             its code runs.
           </p>
           <div className="control-row course-actions">
-            <Button variant="primary" onPress={() => id && setAddedChapter(id, placed)}>
+            <Button variant="primary" onPress={() => placed && addChapter(placed, section)}>
               Add this chapter
             </Button>
             <Button onPress={() => openCourse()}>Cancel</Button>

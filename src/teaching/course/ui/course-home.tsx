@@ -3,18 +3,21 @@
 import { type ReactNode, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
+import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { GALLERY } from "../../../catalog/gallery.ts";
 import { LABS } from "../../../catalog/labs.ts";
 import { publishedVersion } from "../../../host/published.ts";
 import { PersistenceText } from "../../../web/saved/persistence-text.tsx";
 import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
 import { writeLabPlace } from "../../../web/state/lab-place.ts";
+import { Button } from "../../../web/widgets/button.tsx";
 import { keptStore, progressOf } from "../../labs/ui/storage.ts";
 import { OpenChapterButton } from "./chapter-files.tsx";
+import { swapAddedChapters } from "./chapter-library.ts";
 import { Mistakes } from "./chapter-offer.tsx";
 import { lengthOf } from "./chapter-page.tsx";
 import { FULL_MARKS, useStandings } from "./chapter-progress.ts";
-import { chaptersStore, useChapters } from "./course-chapters.ts";
+import { type CourseChapter, chaptersStore, useChapters } from "./course-chapters.ts";
 import { withMaths } from "./maths-view.tsx";
 import { ProgressActions } from "./progress-actions.tsx";
 import { PublishButton } from "./publish-button.tsx";
@@ -55,6 +58,24 @@ function Practice({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
 function Thumbnail({ chapter }: { readonly chapter: ChapterEntry }): ReactNode {
   const first = GALLERY.find(({ id }) => id === chapter.id)?.entries[0];
   return first && <img src={`./thumbnails/${first.scenario.id}.webp`} alt="" loading="lazy" />;
+}
+
+/** An added chapter that takes the place of a built-in one keeps that place. */
+function MoveEarlier({
+  chapter,
+  previous,
+}: {
+  readonly chapter: CourseChapter;
+  readonly previous: CourseChapter | undefined;
+}): ReactNode {
+  const isMovable = ({ id, isAdded }: CourseChapter): boolean =>
+    !!isAdded && !CHAPTERS.some((one) => one.id === id);
+  if (previous === undefined || ![chapter, previous].every(isMovable)) return null;
+  return (
+    <Button
+      onPress={() => swapAddedChapters(chapter.id, previous.id)}
+    >{`Move before chapter ${previous.number}`}</Button>
+  );
 }
 
 /** The first open section of the furthest chapter with a finished section or a met goal, or else the first chapter that is not done. */
@@ -112,7 +133,7 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
         <GoOn />
       </div>
       <ol className="course-overview">
-        {chapters.map((chapter) => (
+        {chapters.map((chapter, index) => (
           <li key={chapter.id} className="card">
             <span className="course-number" data-done={standingIn(chapter).isDone}>
               {chapter.number}
@@ -124,6 +145,7 @@ export function CourseHome({ place }: { readonly place: CoursePlace }): ReactNod
             <span className="hint">{standingIn(chapter).isDone ? "Done" : lengthOf(chapter)}</span>
             <Practice chapter={chapter} />
             <Thumbnail chapter={chapter} />
+            <MoveEarlier chapter={chapter} previous={chapters[index - 1]} />
           </li>
         ))}
       </ol>

@@ -9,16 +9,19 @@ import { compareStore } from "../../../web/state/compare-store.ts";
 import type { CoursePlace } from "../../../web/state/course-place.ts";
 import { experimentStore } from "../../../web/state/experiment-store.ts";
 import { uiStore, useUi } from "../../../web/state/hooks.ts";
-import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
+import { reportLinkRefusal, useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { releaseWorker } from "../host/program-client.ts";
 import { readChapterView } from "../model/chapter-views.ts";
 import { findLesson } from "../model/migrate-lessons.ts";
+import { draftsStore } from "./chapter-drafts.ts";
+import { ChapterEditor } from "./chapter-editor.tsx";
 import { loadCourse } from "./chapter-library.ts";
 import { readLinkedChapter } from "./chapter-link.ts";
 import { ChapterOffer } from "./chapter-offer.tsx";
 import { ChapterPage } from "./chapter-page.tsx";
 import { type CourseChapter, chaptersStore, findChapter, useChapters } from "./course-chapters.ts";
 import { CourseHome } from "./course-home.tsx";
+import { migrateLinkedTalk, migrateStoredTalk } from "./migrate-talks.ts";
 import { Outline } from "./outline.tsx";
 import { takeOverStaticPage } from "./static-page.ts";
 import "./course.css";
@@ -66,6 +69,15 @@ function hasSection({ sections }: CourseChapter, wanted: string): boolean {
   return sections.some(({ id, formerIds = [] }) => [id, ...formerIds].includes(wanted));
 }
 
+function useTalkMigration({ talk }: CoursePlace): void {
+  useEffect(migrateStoredTalk, []);
+  useEffect(() => {
+    const course = talk && migrateLinkedTalk(talk);
+    if (course) uiStore.setState({ course });
+    else if (talk) reportLinkRefusal();
+  }, [talk]);
+}
+
 export function CourseScreen(): ReactNode {
   const { place, entry } = usePlace();
   const [section, onSection] = useState<string>();
@@ -82,6 +94,10 @@ export function CourseScreen(): ReactNode {
   const isLoaded = useCode(loadCourse).code === true && !awaitsSite;
   useLinkRefusal(isLoaded && (namesChapter || !!place.lesson) && entry === undefined && place);
   usePausedRun();
+  useTalkMigration(place);
+  const draft = useStore(draftsStore, (drafts) =>
+    namesChapter && !isView ? drafts.get(place.chapter ?? "") : undefined,
+  );
   // Back and links leave Teach open behind the course, where its button would only close it.
   useEffect(() => uiStore.setState({ teachOpen: false }), []);
   useEffect(closeWhenDashboardIsWanted, []);
@@ -91,6 +107,8 @@ export function CourseScreen(): ReactNode {
   const isHome = place.file === undefined && (isLoaded ? entry === undefined : !namesChapter);
   const page = (): ReactNode => {
     if (!isLoaded) return <p className="page-waiting">Loading the course…</p>;
+    // It stays open if another tab changes or removes the chapter.
+    if (draft && place.chapter) return <ChapterEditor id={place.chapter} draft={draft} />;
     if (place.file !== undefined && entry === undefined) return <ChapterOffer place={place} />;
     return entry ? <ChapterPage {...{ entry, place, onSection }} /> : <CourseHome place={place} />;
   };

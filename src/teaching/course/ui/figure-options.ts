@@ -23,11 +23,16 @@ import type { Chapter, FigureBlock, FigureCode } from "../model/chapter.ts";
 import { figuresOf } from "../model/contents.ts";
 import { hasAgents, joinFile, PLAY_LABEL, whyNoModel } from "../model/figure-code.ts";
 import { listFaultActions } from "./fault-functions.ts";
+import { readLinkedRun } from "./linked-run.ts";
 
 export interface Mistake {
   readonly line: number;
   readonly cause: string;
+  /** The chapter is right, but shows this figure as a whole page, which cannot be computed without a browser or be printed. */
+  readonly isWholePage?: true;
 }
+
+export const WHOLE_PAGE_CAUSE = "this link is shown as a whole page, so no claim about it can be checked";
 
 /** The examples of a user's own agents that a figure can run, by their files' names. */
 const AGENT_EXAMPLES = ["traders.ex", "average.ex", "contract-net.ex", "ring-election.ex", "epidemic.ex"];
@@ -94,11 +99,23 @@ async function codeOptions(block: FigureBlock, code: FigureCode): Promise<Partia
   };
 }
 
+async function linkOptions(
+  block: FigureBlock,
+  allowsConsole: boolean,
+): Promise<Result<FigureOptions, Mistake>> {
+  const line = block.lines.scenario;
+  const run = await readLinkedRun(block);
+  if (!run.ok) return err({ line, cause: run.error });
+  if (run.value.needsPage && !allowsConsole) return err({ line, cause: WHOLE_PAGE_CAUSE, isWholePage: true });
+  return ok(run.value.options);
+}
+
 /** A console line would run outside the sandbox, so only a built-in chapter may have one. It rejects if the reader of plans cannot be fetched. */
 export async function figureOptions(
   block: FigureBlock,
   allowsConsole = false,
 ): Promise<Result<FigureOptions, Mistake>> {
+  if (block.link !== undefined) return linkOptions(block, allowsConsole);
   const { lines, scenario, seed, parameters, defects, params, fromUs, untilUs, speed, button } = block;
   const scenarios = [...SCENARIO_OUTLINES.map(({ id }) => id), ...EXAMPLE_PROJECTS, ...AGENT_EXAMPLES];
   if (!scenarios.includes(scenario))
@@ -143,7 +160,9 @@ export async function figureOptions(
 /** Those of an author's chapter that show without a run, each as `FILE:LINE: cause`. */
 export async function listFigureMistakes(chapter: Chapter): Promise<readonly string[]> {
   const all = await Promise.all(figuresOf(chapter).map((block) => figureOptions(block)));
-  return all.flatMap((one) => (one.ok ? [] : `${chapter.file}:${one.error.line}: ${one.error.cause}`));
+  return all.flatMap((one) =>
+    one.ok || one.error.isWholePage ? [] : `${chapter.file}:${one.error.line}: ${one.error.cause}`,
+  );
 }
 
 /** Call it only once the chapter's code is approved. */

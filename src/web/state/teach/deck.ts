@@ -1,13 +1,11 @@
 /**
- * Encodes a talk in a link as an ordered list of slides, each a caption and a link: `deck=1.2;caption:run~..`.
+ * Reads the talk in a link of a release up to 0.7.0: a list of slides, each a caption and a link, as in `deck=1.2;caption:run~..`.
  *
- * Invariants
- * - read(write(slides)) equals the slides.
- * - A damaged slide is read as null; the others can still be shown.
+ * Invariant: a damaged slide is read as null, and the others are still read.
  */
 
 import type { Parsed } from "../input-codec.ts";
-import { readParts, readWords, writeParts, writeWords } from "./checked-parts.ts";
+import { readParts, readWords } from "./checked-parts.ts";
 
 export interface Slide {
   readonly caption: string;
@@ -16,31 +14,14 @@ export interface Slide {
 }
 
 const DECK_VERSION = 1;
-export const SLIDES_MAX = 40;
 const START = "#/run/";
-/** Escapes for the characters that delimit a caption, a slide or a URL parameter. */
-const ESCAPES: Readonly<Record<string, string>> = {
-  "%": "%25",
-  "&": "%26",
-  ";": "%3B",
-  "~": "%7E",
-  "#": "%23",
-};
-
-export function writeDeck(slides: readonly Slide[]): string {
-  const parts = slides.map(({ caption, hash }) => {
-    const run = hash.replace(START, "").replace(/[%&;~#]/g, (char) => ESCAPES[char] ?? char);
-    return `${writeWords(caption)}:${run}`;
-  });
-  return writeParts(DECK_VERSION, parts);
-}
 
 export function readDeck(text: string): Parsed<readonly (Slide | null)[]> {
   const parts = readParts(DECK_VERSION, text);
   if (!parts.ok) return { ok: false, error: `The slides of this talk cannot be read: ${parts.error}.` };
   return {
     ok: true,
-    value: parts.value.slice(0, SLIDES_MAX).map((part) => (part === null ? null : readSlide(part))),
+    value: parts.value.map((part) => (part === null ? null : readSlide(part))),
   };
 }
 

@@ -1,10 +1,12 @@
 /** Keeps a live class in session storage: it survives a reload, and its nicknames go when the tab does. */
 
+import { isInnerPage } from "../../../../web/saved/tab.ts";
+
 const STORAGE_KEY = "mabeam.class";
 
 export function readSavedClass(): string | null {
   try {
-    return sessionStorage.getItem(STORAGE_KEY);
+    return isInnerPage() ? null : sessionStorage.getItem(STORAGE_KEY);
   } catch {
     return null;
   }

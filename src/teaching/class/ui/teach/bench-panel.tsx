@@ -1,11 +1,12 @@
 /**
- * The teacher's panel: presenting, a quiz on moments of the run, a live class and talks. It is not modal.
+ * The teacher's panel: presenting, a quiz on moments of the run, and a live class. It is not modal.
  *
  * Invariants: focus moves to the panel when it opens and returns when it closes; Escape closes it.
  */
 import { type ReactNode, useEffect } from "react";
 import { useStore } from "zustand";
 import { TabList, TabPanel, Tabs } from "../../../../web/aria/tabs.tsx";
+import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
 import { listFigureEntries } from "../../../../web/menus/share-entries.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore, useRun } from "../../../../web/state/hooks.ts";
@@ -21,15 +22,20 @@ import { type BenchTab, benchStore } from "./bench-store.ts";
 import { LinkTab } from "./link-tab.tsx";
 import { QuestionsTab } from "./questions-tab.tsx";
 import { useQuizInterventions } from "./quiz-run.tsx";
-import { TalkTab } from "./talk-tab.tsx";
 import "./panel.css";
 import "./bench.css";
+
+const ChapterChoice = lazyComponent(
+  async () => (await import("../../../course/ui/chapter-choice.tsx")).ChapterChoice,
+  {
+    subject: "Your chapters",
+  },
+);
 
 const TABS = [
   ["present", "Present"],
   ["quiz", "Quiz"],
   ["live", "Live"],
-  ["talk", "Talk"],
 ] as const;
 
 const QUIZ_TABS = [
@@ -46,7 +52,7 @@ const close = () => uiStore.setState({ teachOpen: false });
 
 export function BenchPanel() {
   const tab = useStore(benchStore, (state) => state.tab);
-  const outer = tab === "present" || tab === "live" || tab === "talk" ? tab : "quiz";
+  const outer = tab === "present" || tab === "live" ? tab : "quiz";
   const panel = usePanelFocus(close, "#page");
   useEffect(() => keepFocus(panel.current as HTMLElement, SELECTED_TAB), [panel]);
   useQuizInterventions();
@@ -62,7 +68,6 @@ export function BenchPanel() {
           {outer === "quiz" ? <QuizTabs tab={tab} /> : null}
           {outer === "live" ? <LiveTab /> : null}
           {outer === "live" ? <PastClasses /> : null}
-          {outer === "talk" ? <TalkTab /> : null}
         </TabPanel>
       </Tabs>
       <footer className="control-row bench-footer">
@@ -110,6 +115,7 @@ function PresentTab(): ReactNode {
           </li>
         ))}
       </ul>
+      <ChapterChoice />
     </>
   );
 }

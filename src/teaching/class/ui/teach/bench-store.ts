@@ -15,7 +15,7 @@ import { addNotice } from "../../../../web/state/ui-store.ts";
 import { changedFields, createSharedStore, type Versions } from "../../../../web/storage/shared-store.ts";
 import { fieldsOf, isText, validItems } from "../../../../web/storage/stored-record.ts";
 
-const TABS = ["present", "questions", "link", "answers", "live", "talk"] as const;
+const TABS = ["present", "questions", "link", "answers", "live"] as const;
 export type BenchTab = (typeof TABS)[number];
 
 /** The raw form fields of a question, which draft.ts parses. */
@@ -61,7 +61,7 @@ export interface Bench {
   readonly pasted: string;
   /** The sheets that were shared, encoded as in their links, newest last. */
   readonly sent: readonly string[];
-  /** Moments to present, in their order. */
+  /** The talk of a release up to 0.7.0, until the course has made a chapter of it. */
   readonly talk: readonly Slide[];
 }
 
@@ -104,6 +104,7 @@ const SLIDE = v.object({ caption: text, hash: text });
 export const benchStore: StoreApi<Bench> = createSharedStore<Bench>("mabeam.teach", {
   initial: EMPTY_BENCH,
   salvage: salvageBench,
+  upgrade: (json) => (fieldsOf(json)["tab"] === "talk" ? { ...fieldsOf(json), tab: "present" } : json),
   perTab: ["tab"],
   merge: keepBoth,
 });
@@ -132,7 +133,6 @@ function keepBoth({ base, own, stored }: Versions<Bench>): Partial<Bench> {
     }),
     ...(conflicts("pasted") && { pasted: joined(({ pasted }) => pasted.split("\n")).join("\n") }),
     ...(conflicts("sent") && { sent: joined(({ sent }) => sent) }),
-    ...(conflicts("talk") && { talk: joined(({ talk }) => talk) }),
   };
 }
 

@@ -1,52 +1,11 @@
-// A talk made of moments, from the gallery to presentation mode, and a run printed on one sheet.
+// Presentation mode, and a run printed on one sheet.
 
 import { expect } from "playwright/test";
-import { anotherPerson, closeOthers } from "./another-person.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";
 import { expectWholeLabels } from "./labels.ts";
 import { openPage, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
-
-test.afterEach(closeOthers);
-
-test("moments are put in order, presented with arrow keys, and the address leads back into the talk", async ({
-  page,
-  browser,
-}) => {
-  await openPage(page, "#/run/learning-cluster?seed=42&t=2");
-  await waitForRun(page, (run) => !run.playing && run.nowUs === 2_000_000);
-  await page.keyboard.press("e");
-  const panel = page.getByRole("complementary", { name: "Teach" });
-  await panel.getByRole("tab", { name: "Talk" }).click();
-  await panel.getByRole("button", { name: /^Add t 2\.000 s/ }).click();
-  await panel.getByLabel("Add a featured moment").selectOption("A stale leader after a GC pause");
-  await panel.getByRole("button", { name: "Add slide" }).click();
-  await panel.getByRole("button", { name: "Move up" }).nth(1).click();
-  await panel.getByLabel("Caption of slide 2").fill("Nothing is wrong: a day in the life");
-  expect(await axeFindings(page)).toEqual([]);
-  await panel.getByRole("button", { name: "Present", exact: true }).click();
-  const talk = page.getByRole("region", { name: "Talk" });
-  await expect(talk).toContainText("A stale leader after a GC pause");
-  await expect(page.getByText(/still considers itself the leader/)).toBeVisible();
-  const { hash } = await waitForRun(page, (run) => !run.playing && run.nowUs === 5_000_300);
-  await page.keyboard.press("ArrowRight");
-  await expect(talk).toContainText("Nothing is wrong: a day in the life2 / 2");
-  await waitForRun(page, (run) => !run.playing && run.nowUs === 2_000_000);
-  await page.keyboard.press("PageUp");
-  await expect(page).toHaveURL(/gc-pause-leader.*&slide=1$/);
-  expect(await axeFindings(page)).toEqual([]);
-  const other = await anotherPerson(browser);
-  await openPage(other, page.url());
-  expect((await waitForRun(other, (run) => run.nowUs === 5_000_300)).hash).toBe(hash);
-  await expect(other.getByRole("region", { name: "Talk" })).toContainText("1 / 2");
-  await other.getByRole("button", { name: "Exit to the full dashboard" }).click();
-  await other.getByRole("button", { name: "Back to the talk" }).click();
-  await expect(other.getByRole("region", { name: "Talk" })).toBeVisible();
-  await other.keyboard.press("Escape");
-  await expect(other.getByRole("button", { name: "Back to the talk" })).toBeVisible();
-  await expect(other.getByRole("navigation", { name: "Pages" })).toBeVisible();
-});
 
 test("a run on one page: what was done, what came of it, and the link", async ({ page }) => {
   await page.addInitScript(() => {

@@ -1,0 +1,117 @@
+/** Changes a chapter's text, and leaves all else in it as it is, including the comments and the attached code. */
+
+import { normaliseText } from "../../../engine/base/index.ts";
+import { attachCode, detachCode } from "./attached-code.ts";
+import { splitHeader } from "./header.ts";
+import { blockTokensOf, type Located } from "./markdown.ts";
+import { readInline, wordsOf } from "./prose.ts";
+import { publicText } from "./read-chapter.ts";
+
+export interface LinkedFigure {
+  /** Plain text. */
+  readonly title: string;
+  readonly link: string;
+  readonly fromUs: number;
+  readonly untilUs: number;
+  readonly speed: number;
+}
+
+/** What Markdown, maths or a comment could begin with. A backslash would not do, since `\[` begins a formula. */
+const MARKS = /[\\`*[<$~{]|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}])|%(?=%)|&(?=#?\w+;)/gu;
+
+function escapeText(text: string): string {
+  return text
+    .replace(/[\s\p{Cc}]+/gu, " ")
+    .trim()
+    .replace(MARKS, (mark) => `&#${mark.charCodeAt(0)};`);
+}
+
+function appendText(whole: string, added: string): string {
+  const { text, code } = detachCode(normaliseText(whole));
+  return attachCode({ text: `${text.trimEnd()}\n\n${added.trim()}\n`, code });
+}
+
+export function appendFigure(text: string, { title, link, fromUs, untilUs, speed }: LinkedFigure): string {
+  let number = 1;
+  while (new RegExp(`figure +run-${number}\\b`).test(text)) number++;
+  const rows = [
+    `\`\`\`figure run-${number}`,
+    `title: ${escapeText(title)}`,
+    `from: ${fromUs / 1e6} s`,
+    `until: ${untilUs / 1e6} s`,
+    ...(speed === 1 ? [] : [`speed: ${speed}`]),
+    `link: ${link.replace(/\s/g, encodeURIComponent)}`,
+    "```",
+  ];
+  return appendText(text, rows.join("\n"));
+}
+
+/** `own` and `stored` are two edits of `base`. They can be merged only if `stored` has just added to its end. */
+export function mergeEdits(base: string, own: string, stored: string): string | undefined {
+  if (stored === base || stored === own) return own;
+  const [before, after] = [detachCode(normaliseText(base)), detachCode(normaliseText(stored))];
+  const start = `${before.text.trimEnd()}\n\n`;
+  const isAppended =
+    after.text.startsWith(start) &&
+    attachCode({ ...after, text: "" }) === attachCode({ ...before, text: "" });
+  return isAppended ? appendText(own, after.text.slice(start.length)) : undefined;
+}
+
+/** A figure with what belongs to it, as indexes of lines. `end` is the first line after it. */
+export interface FigurePassage {
+  readonly title: string;
+  readonly start: number;
+  readonly end: number;
+}
+
+const fenceOf = ({ token }: Located): string => (token.type === "code" ? (token.lang ?? "") : "");
+
+/** As on slides, a figure has the text above it, up to a heading or another figure, and the comments and notes below it. */
+export function listFigurePassages(whole: string): readonly FigurePassage[] {
+  const { text } = detachCode(normaliseText(whole));
+  const { header, body } = splitHeader(publicText(text));
+  const tokens = blockTokensOf(body, header.split("\n").length - 1).filter(
+    ({ token }) => token.type !== "space",
+  );
+  const passages: FigurePassage[] = [];
+  // The text above the first section introduces the chapter, and stays there.
+  let start: number | undefined;
+  for (const [index, located] of tokens.entries()) {
+    const { token, line } = located;
+    if (token.type === "heading" && token.depth > 1) start = tokens[index + 1]?.line;
+    if (token.type !== "code" || !/^figure\b/.test(fenceOf(located))) continue;
+    const hasCode = !/^(scenario|code|link):/m.test(token.text);
+    const isItsCode = (one: Located): boolean => hasCode && /^\w+ +(run|given|solution)\b/.test(fenceOf(one));
+    const end = tokens.slice(index + 1).find((one) => !isItsCode(one))?.line ?? text.split("\n").length;
+    const title = wordsOf(readInline(/^title: *(.*)/m.exec(token.text)?.[1] ?? "", line, () => undefined));
+    passages.push({ title, start: start ?? line, end });
+    start = end;
+  }
+  return passages;
+}
+
+const listPublicLines = (text: string): string =>
+  publicText(text).split("\n").filter(Boolean).sort().join("\n");
+
+/** Exchanges a figure with the next one. Undefined if that would cut through a comment, and so change what readers see. */
+export function swapFigures(whole: string, index: number): string | undefined {
+  const [first, second] = listFigurePassages(whole).slice(index);
+  if (first === undefined || second === undefined) return undefined;
+  const { text, code } = detachCode(normaliseText(whole));
+  const rows = text.split("\n");
+  const parts = [
+    [0, first.start],
+    [second.start, second.end],
+    [first.end, second.start],
+    [first.start, first.end],
+    [second.end],
+  ];
+  const pieces = parts.map((range) =>
+    rows
+      .slice(...range)
+      .join("\n")
+      .trimEnd(),
+  );
+  const swapped = `${pieces.filter(Boolean).join("\n\n")}\n`;
+  return listPublicLines(swapped) === listPublicLines(text) ? attachCode({ text: swapped, code }) : undefined;
+}

@@ -1,0 +1,30 @@
+/** "Add to my chapter" for the dashboard's open run. */
+
+import { listSettings } from "../../../web/figures/links.ts";
+import { linkWithFiles } from "../../../web/menus/copy-link.ts";
+import { PAGE_ENTRIES } from "../../../web/navigation/index.ts";
+import { NOTHING_CARRIED } from "../../../web/state/carried.ts";
+import { WHOLE_PAGE } from "../../../web/state/display.ts";
+import { runStore, uiStore } from "../../../web/state/hooks.ts";
+import type { Session } from "../../../web/state/session.ts";
+import { CATALOG_IDS, resolveLink } from "../../../web/state/session-address.ts";
+import { addNotice } from "../../../web/state/ui-store.ts";
+import { writeAddress } from "../../../web/state/url-state.ts";
+import { migrateStoredTalk } from "./migrate-talks.ts";
+import { addToMyChapter } from "./my-chapter.ts";
+
+/** The figure has what Copy link would share and the page's settings, but no quiz and no locks. */
+export async function addOpenRun(session: Session): Promise<void> {
+  const { lens, params } = uiStore.getState();
+  const title = `${runStore.getState().assigns.run?.scenarioTitle}: ${PAGE_ENTRIES[lens].title}`;
+  const { hash } = await linkWithFiles(session, session.runHash());
+  const { address, problems } = resolveLink(hash, CATALOG_IDS);
+  if (problems.length > 0) return addNotice(uiStore, "problem", `The figure was not added. ${problems[0]}`);
+  const view = {
+    display: WHOLE_PAGE,
+    carried: NOTHING_CARRIED,
+    viewParams: listSettings(params[lens] ?? {}),
+  };
+  migrateStoredTalk();
+  addToMyChapter(title, writeAddress({ ...address, ...view }));
+}

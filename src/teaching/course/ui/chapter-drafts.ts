@@ -1,0 +1,53 @@
+/**
+ * The added chapters that are being edited in this tab. A draft stays while the user looks at other pages.
+ *
+ * Invariant: saving never overwrites what another tab has stored meanwhile.
+ */
+
+import { createStore, type StoreApi } from "zustand/vanilla";
+import { askBeforeLeaving } from "../../../web/saved/tab.ts";
+import { uiStore } from "../../../web/state/hooks.ts";
+import { addNotice } from "../../../web/state/ui-store.ts";
+import type { ChapterFile } from "../model/chapter-file.ts";
+import { mergeEdits } from "../model/edit-chapter.ts";
+import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
+import { findAddedChapter, setAddedChapter } from "./chapter-library.ts";
+import { nameChapterFile } from "./my-chapter.ts";
+
+export interface ChapterDraft {
+  /** The chapter as it was when the editing began. */
+  readonly base: ChapterFile;
+  readonly text: string;
+}
+
+type Drafts = ReadonlyMap<string, ChapterDraft | undefined>;
+
+/** By the id of the chapter. */
+export const draftsStore: StoreApi<Drafts> = createStore((): Drafts => new Map());
+askBeforeLeaving(draftsStore, (drafts) =>
+  [...drafts.values()].some((draft) => draft && draft.text !== draft.base.text),
+);
+
+/** Undefined ends the editing. */
+export function setDraft(id: string, draft: ChapterDraft | undefined): void {
+  draftsStore.setState((drafts) => new Map(drafts).set(id, draft), true);
+}
+
+/** Returns the chapter that is now stored, or the draft's mistakes. Figures that were added meanwhile stay at its end. */
+export function saveDraft(id: string, { base, text }: ChapterDraft): ReturnType<typeof readOwnChapter> {
+  const own = readOwnChapter({ ...base, text });
+  if (!own.ok) return own;
+  const stored = findAddedChapter(id) ?? base;
+  const merged = text === base.text ? stored.text : mergeEdits(base.text, text, stored.text);
+  const isMerged = merged !== undefined && readOwnChapter({ ...stored, text: merged }).ok;
+  const source = isMerged ? { ...stored, text: merged } : { file: nameChapterFile(), text };
+  setAddedChapter(chapterIdOf(source), source);
+  setDraft(id, undefined);
+  if (!isMerged)
+    addNotice(
+      uiStore,
+      "problem",
+      "This chapter was changed elsewhere meanwhile, so your version was saved as a new chapter.",
+    );
+  return readOwnChapter(source);
+}

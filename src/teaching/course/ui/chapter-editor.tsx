@@ -1,0 +1,97 @@
+/** Edits an added chapter: the order of its figures, and its Markdown. */
+
+import { type ReactNode, useDeferredValue, useEffect, useMemo, useRef, useState } from "react";
+import { saveFile } from "../../../web/shell/save-file.ts";
+import { openCourse } from "../../../web/state/open-course.ts";
+import { Button, IconButton } from "../../../web/widgets/button.tsx";
+import { Icon } from "../../../web/widgets/icon.tsx";
+import { listFigurePassages, swapFigures } from "../model/edit-chapter.ts";
+import { whyUnreadable } from "../model/read-chapter.ts";
+import { type ChapterDraft, saveDraft, setDraft } from "./chapter-drafts.ts";
+import { Mistakes, WritingGuideLink } from "./chapter-offer.tsx";
+
+const CUTS_COMMENT = "A comment reaches into one of these two figures. Move them in the text below.";
+
+export function ChapterEditor({
+  id,
+  draft,
+}: {
+  readonly id: string;
+  readonly draft: ChapterDraft;
+}): ReactNode {
+  const { base, text } = draft;
+  const [mistakes, setMistakes] = useState<readonly string[]>([]);
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus(), []);
+  const change = (next: string): void => setDraft(id, { base, text: next });
+  const swap = (index: number): void => {
+    const swapped = swapFigures(text, index);
+    setMistakes(swapped === undefined ? [CUTS_COMMENT] : []);
+    if (swapped !== undefined) change(swapped);
+  };
+  const save = (): void => {
+    const saved = saveDraft(id, draft);
+    if (saved.ok) openCourse({ chapter: saved.value.id });
+    else setMistakes(saved.error.split("\n"));
+  };
+  const download = (): void =>
+    saveFile(base.file.replace(/.*\//, ""), new Blob([text], { type: "text/markdown" }));
+  return (
+    <article className="reading-frame chapter chapter-editor">
+      <h1 ref={heading} tabIndex={-1}>{`Edit ${base.file}`}</h1>
+      <div className="control-row course-actions">
+        <Button variant="primary" onPress={save}>
+          Save
+        </Button>
+        <Button onPress={() => setDraft(id, undefined)}>
+          {text === base.text ? "Cancel" : "Discard changes"}
+        </Button>
+        <Button hint="Your own copy, with your comments and speaker notes" onPress={download}>
+          Download with notes
+        </Button>
+        <WritingGuideLink />
+      </div>
+      {mistakes.length > 0 && <Mistakes mistakes={mistakes} />}
+      <FigureOrder text={useDeferredValue(text)} onSwap={swap} />
+      <textarea
+        aria-label="Markdown"
+        value={text}
+        spellCheck={false}
+        onChange={({ currentTarget }) => change(currentTarget.value)}
+      />
+    </article>
+  );
+}
+
+interface OrderProps {
+  readonly text: string;
+  /** Exchanges this figure with the next. */
+  readonly onSwap: (index: number) => void;
+}
+
+function FigureOrder({ text, onSwap }: OrderProps): ReactNode {
+  const figures = useMemo(() => (whyUnreadable(text) === undefined ? listFigurePassages(text) : []), [text]);
+  if (figures.length < 2) return null;
+  return (
+    <ol aria-label="Order of the figures">
+      {figures.map(({ title }, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two figures may have the same title
+        <li key={index}>
+          <span dir="auto">{`${index + 1}. ${title}`}</span>
+          <IconButton
+            label={`Move figure ${index + 1} up`}
+            icon={<Icon name="chevronUp" />}
+            disabled={index === 0}
+            onPress={() => onSwap(index - 1)}
+          />
+          <IconButton
+            label={`Move figure ${index + 1} down`}
+            icon={<Icon name="chevronDown" />}
+            disabled={index === figures.length - 1}
+            onPress={() => onSwap(index)}
+          />
+        </li>
+      ))}
+    </ol>
+  );
+}
