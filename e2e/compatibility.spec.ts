@@ -51,11 +51,7 @@ interface ReleasedLink {
 
 interface Slide {
   readonly caption: string;
-  readonly scenario: string;
-  readonly seed: number;
   readonly nowUs: number;
-  readonly lens: string;
-  readonly code?: string;
 }
 
 interface Branches {
@@ -163,21 +159,22 @@ async function expectView(page: Page, { view, search, roadmapStep }: ReleasedLin
   await expect(steps.nth(roadmapStep - 1)).toHaveAttribute("aria-current", "step");
 }
 
-/** The first slide is open already. Only the last one carries code of the user's. */
-async function expectSlides(page: Page, { slides = [] }: ReleasedLink): Promise<void> {
-  for (const [index, { caption, code, lens, ...run }] of slides.entries()) {
-    if (index > 0) await page.keyboard.press("PageDown");
-    if (index === slides.length - 1)
-      await page.getByRole("button", { name: worded("Run this code") }).click();
-    await expect
-      .poll(() => readShown(page))
-      .toMatchObject({
-        ...run,
-        lens: migratePageId(lens),
-        parameters: code === undefined ? {} : { code },
-        problems: [],
-      });
-    await expect(page.getByText(caption).first()).toBeVisible();
+/** A talk is a chapter now. Only the last of these `slides` carries code of the user's. */
+async function expectTalk(page: Page, { link, mustShow, slides = [] }: ReleasedLink): Promise<void> {
+  await page.goto(`./${link}`);
+  const shown = page.locator(".slide:not([inert])");
+  await expect(shown.getByRole("heading", { level: 1 })).toHaveText(mustShow.texts[0] ?? "");
+  await expect(shown.locator(".picture, iframe")).toBeVisible();
+  await expect(page).toHaveURL(/slide\.2$/);
+  for (const [index, { caption, nowUs }] of slides.entries()) {
+    await page.evaluate((number) => location.assign(location.hash.replace(/\d+$/, `${number}`)), index + 2);
+    await expect(shown.getByRole("heading", { level: 1 })).toHaveText(caption);
+    if (index === slides.length - 1) await shown.getByRole("button", { name: /^Allow this chapter/ }).click();
+    await expect(shown.locator(".picture, iframe")).toBeVisible();
+    // A page without a picture is shown whole.
+    const frame = shown.locator("iframe");
+    const figure = (await frame.count()) > 0 ? frame.contentFrame() : shown;
+    await expect(figure.locator(".figure-time")).toContainText(`${Math.floor(nowUs / 1e6)}.0`);
   }
 }
 
@@ -227,6 +224,7 @@ for (const release of RELEASES)
     const { name, link, mustShow, firstPress, file } = released;
     test(`a link of ${release} opens: ${name}`, { tag: index === 0 ? "@gate" : [] }, async ({ page }) => {
       test.slow(released.scores !== undefined);
+      if (link.includes("&deck=")) return expectTalk(page, released);
       const { leader: _leader, term: _term, outcome: _outcome, notices: _notices, ...promised } = mustShow;
       const { lensRailVisible, texts, lesson, ...state } = {
         ...promised,
@@ -257,7 +255,6 @@ for (const release of RELEASES)
       }
       await expectSweep(page, released);
       await expectView(page, released);
-      await expectSlides(page, released);
       if (released.telemetry === undefined) return;
       await expect(page.getByLabel(worded("Time range"))).toHaveValue(released.telemetry.range);
       const rows = page.getByRole("main").getByRole("figure");
@@ -732,13 +729,12 @@ test("local storage of 44ec04b5f is read", async ({ page }) => {
   );
   await page.getByRole("tab", { name: worded("Answers") }).click();
   await expectQuizAnswers(page);
-  await page.getByRole("tab", { name: worded("Talk") }).click();
+  await page.getByRole("tab", { name: worded("Present") }).click();
+  await expect(page.getByLabel("My chapter").locator("option:checked")).toHaveText(/ Talk$/);
   const { slides = [] } =
     readReleased<ReleasedLink[]>("44ec04b5f/links.json").find((one) => one.slides) ?? {};
-  const captions = page.getByRole("complementary", { name: worded("Teach") }).getByRole("textbox");
-  await expect
-    .poll(() => captions.evaluateAll((fields) => fields.map((field) => (field as HTMLInputElement).value)))
-    .toEqual(expect.arrayContaining(slides.map(({ caption }) => caption)));
+  const chapters = await page.evaluate(() => localStorage.getItem("mabeam.chapters"));
+  for (const { caption } of slides) expect(chapters).toContain(`title: ${caption}`);
   await page.keyboard.press("Escape");
 
   await openCodeEditor(page);

@@ -74,6 +74,16 @@ test.describe("with a service worker", () => {
       await playOutage(page);
       await expect(page.getByAltText("The queue")).not.toHaveJSProperty("naturalWidth", 0);
 
+      await page.getByRole("button", { name: "Present", exact: true }).click();
+      const slide = page.locator(".slide:not([inert])");
+      await expect(slide).toContainText(TITLE);
+      await page.keyboard.press("PageDown");
+      await expect(slide.locator(".picture")).toBeInViewport({ ratio: 1 });
+      await page.keyboard.press("PageDown");
+      await expect(slide.locator(".figure-outcome")).toContainText("ended at 4.5");
+      await page.keyboard.press("Escape");
+      await playOutage(page);
+
       await outage(page).getByRole("button", { name: "Use this figure" }).click();
       const [tab] = await Promise.all([
         context.waitForEvent("page"),

@@ -14,6 +14,7 @@ import { findLesson } from "../../teaching/course/model/migrate-lessons.ts";
 import { standingIn } from "../../teaching/course/model/progress.ts";
 import { readChapter } from "../../teaching/course/model/read-chapter.ts";
 import { readLinkFile } from "../../web/state/link-files.ts";
+import { readDeck } from "../../web/state/teach/deck.ts";
 import { parseAddress, writeAddress } from "../../web/state/url-state.ts";
 import { planOf } from "../run-plan.ts";
 import { CHANGED_DEFAULTS, RETIRED_PARAMETERS, withProcessNames } from "./testkit/fields.ts";
@@ -28,7 +29,9 @@ const parse = (link) =>
 
 describe.each(RELEASES)("a link of release %s", (release) => {
   it.each(readReleased(release, "links.json"))("$name", ({ link, mustShow }) => {
-    const { address, problems } = parse(link);
+    // A talk's link opens one of its slides.
+    const { talk } = parse(link).address.course ?? {};
+    const { address, problems } = parse(talk ? readDeck(talk.deck).value[talk.slide - 1].hash : link);
     const { scenario, seed, selection, inputs, lesson, parameters: set = {} } = mustShow;
     const lens = migratePageId(mustShow.lens);
     expect(problems).toEqual([]);

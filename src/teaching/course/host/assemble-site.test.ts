@@ -72,6 +72,14 @@ test("it trusts exactly the published chapter and its code", async () => {
   expect(site["index.html"]).toContain(`data-start="#/course/talk" data-trusted="${hashes.join(" ")}"`);
 });
 
+test("it has the sandbox for the code in a figure's link, and trusts that code", async () => {
+  const { reference } = attachmentOf("jobs.ex", CODE);
+  const link = `#/run/platform?set=code:${encodeURIComponent(reference)}&file=${Buffer.from(CODE).toString("base64url")}`;
+  const site = await publish("a.md", { "a.md": FIGURE.replace("code: jobs.ex", `link: ${link}`) });
+  expect(site["index.html"]).toContain(` ${reference.split("@")[1]}"`);
+  expect("assets/optional.sandbox.js" in site).toBe(true);
+});
+
 test("the service worker caches what the page shows, under a version that follows the contents", async () => {
   const site = await publish("talk.md", FOLDER);
   expect(JSON.parse(/const files = ([^;]*)/.exec(site["sw.js"])[1])).toEqual([

@@ -4,7 +4,7 @@ import { escapeUTF8 } from "entities/escape";
 import { decodeBytes } from "../../../engine/base/index.ts";
 import { hashBytes, hashText } from "../../../host/attachments/reference.ts";
 import { figuresOf } from "../model/contents.ts";
-import { joinFile } from "../model/figure-code.ts";
+import { findLinkedCodeHash, joinFile } from "../model/figure-code.ts";
 import { addressOf } from "../model/hosted-files.ts";
 import {
   COURSE_FOLDER,
@@ -26,8 +26,10 @@ const READS_AT_ONCE = 50;
 
 /** A figure's code is trusted on its own too, so that its run opens in the dashboard without a question. */
 function listTrustedHashes({ chapters, texts }: PublicCourse): readonly string[] {
-  const code = chapters.flatMap(figuresOf).flatMap(({ id, code }) => (code ? joinFile(id, code).text : []));
-  return [...new Set([...texts, ...code].map(hashText))];
+  const figures = chapters.flatMap(figuresOf);
+  const code = figures.flatMap(({ id, code }) => (code ? joinFile(id, code).text : []));
+  const linked = figures.flatMap((figure) => findLinkedCodeHash(figure) ?? []);
+  return [...new Set([...[...texts, ...code].map(hashText), ...linked])];
 }
 
 function fillPage(template: string, course: PublicCourse, version: string): string {

@@ -3,14 +3,15 @@
 import { CODE_PARAMETER, isExampleProject } from "../../../host/user-code.ts";
 import type { Block, Chapter, FigureBlock } from "../model/chapter.ts";
 import { blocksOf, figuresOf } from "../model/contents.ts";
-import { CODE_ENDING } from "../model/figure-code.ts";
+import { CODE_ENDING, findLinkedCodeHash } from "../model/figure-code.ts";
 
 function isProgram(block: Block): boolean {
   return block.kind === "elixir" || block.kind === "lab" || (block.kind === "exercise" && !!block.coding);
 }
 
-function runsCode({ code, scenario, parameters, link = "" }: FigureBlock): boolean {
-  if (/(set=|;|%3B)code(:|%3A)/i.test(link)) return true;
+function runsCode(figure: FigureBlock): boolean {
+  const { code, scenario, parameters } = figure;
+  if (findLinkedCodeHash(figure) !== undefined) return true;
   return !!code || CODE_PARAMETER in parameters || isExampleProject(scenario) || CODE_ENDING.test(scenario);
 }
 

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { detachCode } from "./attached-code.ts";
 import { figuresOf } from "./contents.ts";
-import { appendFigure, listFigurePassages, mergeEdits, swapFigures } from "./edit-chapter.ts";
+import { appendFigure, listFigurePassages, mergeEdits, removeFigure, swapFigures } from "./edit-chapter.ts";
 import { readOwnChapter } from "./own-course.ts";
 import { publicText } from "./read-chapter.ts";
 
@@ -48,10 +48,11 @@ test("a figure moves with the text above it, its code and its notes, while the i
     `${["---\ntitle: T\nsalary: 1\n---", "Introduction.", ...first, "## Next", ...second, "The end."].join("\n\n")}\n`;
   expect(listFigurePassages(chapter(a, b)).map(({ title }) => title)).toEqual(["a", "b"]);
   expect(swapFigures(chapter(a, b), 0)).toBe(chapter(b, a));
+  expect(removeFigure(chapter(a, b), 1)).toBe(chapter(a, ["Before b."]));
 });
 
-test("a move that would cut through a comment is refused", () => {
+test("a move or removal that would cut through a comment is refused", () => {
   const text = [figure("a"), "<!-- private\n\nsecret --> Before b.", figure("b")].join("\n\n");
   expect(publicText(text)).not.toContain("secret");
-  expect(swapFigures(text, 0)).toBeUndefined();
+  expect([swapFigures(text, 0), removeFigure(text, 0)]).toEqual([undefined, undefined]);
 });

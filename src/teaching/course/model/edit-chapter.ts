@@ -61,6 +61,8 @@ export function mergeEdits(base: string, own: string, stored: string): string | 
 export interface FigurePassage {
   readonly title: string;
   readonly start: number;
+  /** Where the figure itself begins. */
+  readonly line: number;
   readonly end: number;
 }
 
@@ -84,34 +86,42 @@ export function listFigurePassages(whole: string): readonly FigurePassage[] {
     const isItsCode = (one: Located): boolean => hasCode && /^\w+ +(run|given|solution)\b/.test(fenceOf(one));
     const end = tokens.slice(index + 1).find((one) => !isItsCode(one))?.line ?? text.split("\n").length;
     const title = wordsOf(readInline(/^title: *(.*)/m.exec(token.text)?.[1] ?? "", line, () => undefined));
-    passages.push({ title, start: start ?? line, end });
+    passages.push({ title, start: start ?? line, line, end });
     start = end;
   }
   return passages;
 }
 
-const listPublicLines = (text: string): string =>
-  publicText(text).split("\n").filter(Boolean).sort().join("\n");
+const listPublicLines = (text: string): readonly string[] => publicText(text).split("\n").filter(Boolean);
 
-/** Exchanges a figure with the next one. Undefined if that would cut through a comment, and so change what readers see. */
-export function swapFigures(whole: string, index: number): string | undefined {
-  const [first, second] = listFigurePassages(whole).slice(index);
-  if (first === undefined || second === undefined) return undefined;
+/** Joins these ranges of lines. Undefined if a range begins or ends inside a comment, so that readers would see other text. */
+function joinRanges(whole: string, ranges: readonly (readonly number[])[]): string | undefined {
   const { text, code } = detachCode(normaliseText(whole));
-  const rows = text.split("\n");
-  const parts = [
-    [0, first.start],
-    [second.start, second.end],
-    [first.end, second.start],
-    [first.start, first.end],
-    [second.end],
-  ];
-  const pieces = parts.map((range) =>
-    rows
-      .slice(...range)
-      .join("\n")
-      .trimEnd(),
+  const join = (source: string): string => {
+    const rows = source.split("\n");
+    const pieces = ranges.map((range) =>
+      rows
+        .slice(...range)
+        .join("\n")
+        .trimEnd(),
+    );
+    return `${pieces.filter(Boolean).join("\n\n")}\n`;
+  };
+  const isSafe =
+    listPublicLines(join(text)).join("\n") === listPublicLines(join(publicText(text))).join("\n");
+  return isSafe ? attachCode({ text: join(text), code }) : undefined;
+}
+
+/** Exchanges a figure with the next one. */
+export function swapFigures(text: string, index: number): string | undefined {
+  const [a, b] = listFigurePassages(text).slice(index);
+  return (
+    a && b && joinRanges(text, [[0, a.start], [b.start, b.end], [a.end, b.start], [a.start, a.end], [b.end]])
   );
-  const swapped = `${pieces.filter(Boolean).join("\n\n")}\n`;
-  return listPublicLines(swapped) === listPublicLines(text) ? attachCode({ text: swapped, code }) : undefined;
+}
+
+/** The text above the figure stays. */
+export function removeFigure(text: string, index: number): string | undefined {
+  const figure = listFigurePassages(text)[index];
+  return figure && joinRanges(text, [[0, figure.line], [figure.end]]);
 }

@@ -27,6 +27,11 @@ export function whyNoModel(code: FigureCode): string | undefined {
   return "a figure without a “scenario:” needs code with “use MABEAM.Agent”, or a service with “def platform_feature”";
 }
 
+/** The content hash of the code that a figure's link runs, if it has any. */
+export function findLinkedCodeHash({ link = "" }: FigureBlock): string | undefined {
+  return /[=;]code:[^;&]*(?:@|%40)([\da-f]{32})/.exec(link)?.[1];
+}
+
 /** The editable code comes first, so that the line of a mistake is its line in the editor. */
 export function joinFile(
   id: string,

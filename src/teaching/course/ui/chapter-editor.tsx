@@ -5,12 +5,12 @@ import { saveFile } from "../../../web/shell/save-file.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
-import { listFigurePassages, swapFigures } from "../model/edit-chapter.ts";
+import { listFigurePassages, removeFigure, swapFigures } from "../model/edit-chapter.ts";
 import { whyUnreadable } from "../model/read-chapter.ts";
 import { type ChapterDraft, saveDraft, setDraft } from "./chapter-drafts.ts";
 import { Mistakes, WritingGuideLink } from "./chapter-offer.tsx";
 
-const CUTS_COMMENT = "A comment reaches into one of these two figures. Move them in the text below.";
+const CUTS_COMMENT = "That would cut through a comment. Make the change in the text below.";
 
 export function ChapterEditor({
   id,
@@ -24,10 +24,10 @@ export function ChapterEditor({
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   const change = (next: string): void => setDraft(id, { base, text: next });
-  const swap = (index: number): void => {
-    const swapped = swapFigures(text, index);
-    setMistakes(swapped === undefined ? [CUTS_COMMENT] : []);
-    if (swapped !== undefined) change(swapped);
+  const apply: OrderProps["onEdit"] = (edit, index) => {
+    const edited = edit(text, index);
+    setMistakes(edited === undefined ? [CUTS_COMMENT] : []);
+    if (edited !== undefined) change(edited);
   };
   const save = (): void => {
     const saved = saveDraft(id, draft);
@@ -52,7 +52,7 @@ export function ChapterEditor({
         <WritingGuideLink />
       </div>
       {mistakes.length > 0 && <Mistakes mistakes={mistakes} />}
-      <FigureOrder text={useDeferredValue(text)} onSwap={swap} />
+      <FigureOrder text={useDeferredValue(text)} onEdit={apply} />
       <textarea
         aria-label="Markdown"
         value={text}
@@ -65,13 +65,12 @@ export function ChapterEditor({
 
 interface OrderProps {
   readonly text: string;
-  /** Exchanges this figure with the next. */
-  readonly onSwap: (index: number) => void;
+  readonly onEdit: (edit: typeof swapFigures, index: number) => void;
 }
 
-function FigureOrder({ text, onSwap }: OrderProps): ReactNode {
+function FigureOrder({ text, onEdit }: OrderProps): ReactNode {
   const figures = useMemo(() => (whyUnreadable(text) === undefined ? listFigurePassages(text) : []), [text]);
-  if (figures.length < 2) return null;
+  if (figures.length === 0) return null;
   return (
     <ol aria-label="Order of the figures">
       {figures.map(({ title }, index) => (
@@ -82,13 +81,18 @@ function FigureOrder({ text, onSwap }: OrderProps): ReactNode {
             label={`Move figure ${index + 1} up`}
             icon={<Icon name="chevronUp" />}
             disabled={index === 0}
-            onPress={() => onSwap(index - 1)}
+            onPress={() => onEdit(swapFigures, index - 1)}
           />
           <IconButton
             label={`Move figure ${index + 1} down`}
             icon={<Icon name="chevronDown" />}
             disabled={index === figures.length - 1}
-            onPress={() => onSwap(index)}
+            onPress={() => onEdit(swapFigures, index)}
+          />
+          <IconButton
+            label={`Remove figure ${index + 1}`}
+            icon={<Icon name="close" />}
+            onPress={() => onEdit(removeFigure, index)}
           />
         </li>
       ))}

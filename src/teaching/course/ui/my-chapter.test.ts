@@ -2,6 +2,7 @@
 // Chapters that are written in the browser, and the talks of earlier releases that become such chapters.
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
+import { migratePageId } from "../../../analysis/retired-pages.ts";
 import { codeIn } from "../../../host/user-code.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { CATALOG_IDS, resolveLink } from "../../../web/state/session-address.ts";
@@ -108,7 +109,7 @@ test("the figures of a talk's link have the runs, pages and code of its slides",
       return { caption: block.title, scenario, seed, nowUs: startUs, lens: page, code: codeIn(parameters) };
     }),
   );
-  expect(shown).toEqual(expected);
+  expect(shown).toEqual(expected.map((slide) => ({ ...slide, lens: migratePageId(slide.lens) })));
   expect(needsSandbox(chapterOf(stored()[0]))).toBe(true);
 });
 
@@ -149,7 +150,7 @@ test("the check runs a link's figure, and refuses a claim about a whole page", a
   };
   const run = "#/run/gc-pause-leader?v=7&t=0.1";
   const whole = [expect.stringMatching(/^a.md:7: this link is shown as a whole page/)];
-  expect(await check(`${run}&lens=consensus`)).toEqual([expect.stringMatching(/^a.md:7: .*unheard of/)]);
+  expect(await check(`${run}&lens=raft`)).toEqual([expect.stringMatching(/^a.md:7: .*unheard of/)]);
   expect(await check(`${run}&lens=events`)).toEqual(whole);
   expect(
     await check(

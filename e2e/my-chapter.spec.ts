@@ -1,0 +1,95 @@
+// A chapter that is written in the page: runs are added from the dashboard, edited, reordered, presented and downloaded.
+
+import { readFileSync } from "node:fs";
+import { expect, type Locator, type Page } from "playwright/test";
+import { axeFindings } from "./axe.ts";
+import { chooseFromMenu } from "./frame.ts";
+import { openPage, waitForRun } from "./page.ts";
+import { test } from "./test.ts";
+
+const LEADERS = "#/run/gc-pause-leader?v=7&seed=42&lens=raft&t=5.0003";
+const EVENTS = "#/run/supervision-basics?v=7&seed=42&lens=events&t=1&until=1.5&speed=1";
+
+const button = (page: Page, name: string): Locator => page.getByRole("button", { name, exact: true });
+const slide = (page: Page): Locator => page.locator(".slide:not([inert])");
+const markdown = (page: Page): Locator => page.getByRole("textbox", { name: "Markdown" });
+
+async function add(page: Page, link: string, number: number): Promise<void> {
+  await page.goto("about:blank");
+  await openPage(page, link);
+  await waitForRun(page, (run) => !run.playing && run.nowUs > 0 && run.seekPercent === null);
+  await chooseFromMenu(page, "Share", /^Add to my chapter/);
+  await expect(page.getByText(`Added figure ${number} to “My chapter”.`).first()).toBeVisible();
+}
+
+async function rewrite(page: Page, change: (text: string) => string): Promise<void> {
+  await markdown(page).fill(change(await markdown(page).inputValue()));
+}
+
+async function download(page: Page, name: string): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
+  return readFileSync(await file.path(), "utf8");
+}
+
+test("two runs become slides, of which a page without a picture is shown whole and played by the clicker", async ({
+  page,
+}) => {
+  await add(page, EVENTS, 1);
+  await add(page, LEADERS, 2);
+  await button(page, "Open the chapter").click();
+  await button(page, "Edit").click();
+  await rewrite(
+    page,
+    (text) => `${text.replace(/(?<=run-2\ntitle: ).*/, "Two leaders")}\n::: notes\nTell the joke.\n:::\n`,
+  );
+  await button(page, "Move figure 2 up").click();
+  await expect(page.getByRole("list", { name: "Order of the figures" })).toHaveText(/^1\. Two leaders2\. /);
+  expect(await axeFindings(page)).toEqual([]);
+  expect(await download(page, "Download with notes")).toContain("Tell the joke.");
+  await button(page, "Save").click();
+  expect(await download(page, "Download")).not.toContain("joke");
+
+  await expect(page).toHaveURL(/#\/course\/my-chapter-\w+$/);
+  await page.reload();
+  await button(page, "Present").click();
+  await expect(slide(page)).toContainText("My chapter");
+  await page.keyboard.press("PageDown");
+  await expect(slide(page).getByRole("heading", { level: 1 })).toHaveText("Two leaders");
+  await expect(slide(page).locator(".picture")).toBeVisible();
+  await expect(slide(page).locator(".figure-time")).toContainText("5.000");
+  await page.evaluate(() => location.assign(location.href.replace(/(\/slide\.\d+)?$/, "/slide.3")));
+  const whole = slide(page).locator("iframe").contentFrame();
+  await expect(whole.locator(".event-sentence").first()).toBeVisible();
+  await expect(slide(page).locator("iframe")).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press("PageDown");
+  await expect(whole.locator(".figure-time")).toContainText("1.5");
+  await whole.getByRole("slider", { name: "Time" }).press("PageUp");
+  await expect(whole.locator(".figure-time")).toContainText("1.0");
+});
+
+test("a figure that another tab adds stays when a draft is saved, and Teach begins a second chapter", async ({
+  page,
+  context,
+}) => {
+  await add(page, LEADERS, 1);
+  await button(page, "Open the chapter").click();
+  await button(page, "Edit").click();
+  await rewrite(page, (text) => `${text}\nA paragraph of mine.\n`);
+  const other = await context.newPage();
+  await add(other, new URL(LEADERS, page.url()).href, 2);
+  await button(page, "Save").click();
+  await expect(page.getByText("A paragraph of mine.")).toBeVisible();
+  await expect(page.locator(".chapter-figure")).toHaveCount(2);
+
+  await other.keyboard.press("e");
+  await other.getByRole("combobox", { name: "My chapter" }).selectOption("A new chapter");
+  await other.getByRole("button", { name: /^Add to my chapter/ }).click();
+  await expect(other.getByText("Added figure 1 to “My chapter”.").first()).toBeVisible();
+  await other.close();
+  await page.goto("./#/course");
+  const links = page.locator(".course-overview h2 a", { hasText: "My chapter" });
+  await expect(links).toHaveCount(2);
+  const second = await links.last().getAttribute("href");
+  await page.getByRole("button", { name: /^Move before chapter/ }).click();
+  await expect(links.first()).toHaveAttribute("href", second ?? "");
+});
