@@ -117,7 +117,7 @@ test("a link that was cut off keeps its whole slides, and one of a newer version
   expect(migrateLinkedTalk({ deck: "99.1", slide: 1 })).toBeUndefined();
   migrateLinkedTalk(placeOf(linkOf("0e92253").slice(0, -30)).talk);
   expect(titles()).toEqual([["Before the cut: all is well"]]);
-  expect(notices()).toMatch(/cannot be read[^]*1 of 2 slides/);
+  expect(notices()).toMatch(/cannot be read.*1 of 2 slides/s);
 });
 
 test("a long talk becomes several chapters, and stays stored while a slide does not fit or the storage is full", () => {
