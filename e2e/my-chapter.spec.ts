@@ -44,6 +44,7 @@ test("two runs become slides, of which a page without a picture is shown whole a
   );
   await button(page, "Move figure 2 up").click();
   await expect(page.getByRole("list", { name: "Order of the figures" })).toHaveText(/^1\. Two leaders2\. /);
+  await expect(button(page, "Move figure 1 down")).toBeFocused();
   expect(await axeFindings(page)).toEqual([]);
   expect(await download(page, "Download with notes")).toContain("Tell the joke.");
   await button(page, "Save").click();

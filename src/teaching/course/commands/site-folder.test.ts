@@ -70,6 +70,12 @@ test.each(["index.html", "course/new.md", "course/NEW.md", "course"])(
   },
 );
 
+test("a record that an editor has saved with a byte order mark still counts", () => {
+  publish({ "index.html": "1" });
+  put("published.json", `\uFEFF${read("published.json")}`);
+  expect([publish({ "index.html": "2" }), read("index.html")]).toEqual([[], "2"]);
+});
+
 test("neither a record nor a symbolic link makes it touch a file outside the folder", () => {
   put("../outside/a.md", "mine");
   put(

@@ -7,7 +7,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { decodeText, err, ok, type Result } from "../../../engine/base/index.ts";
 import { hashBytes } from "../../../host/attachments/reference.ts";
 import type { Site } from "../host/assemble-site.ts";
 import { SITE_FORMAT, SITE_RECORD_FILE } from "../model/published-site.ts";
@@ -45,7 +45,8 @@ export function planFolderChange(folder: string, site: Site): Result<FolderChang
   const entries = new Map(existsSync(folder) ? listEntries(folder) : []);
   if (entries.size === 0) return ok({ replaced: [], kept: [] });
   const hasRecord = entries.get(SITE_RECORD_FILE) === "file";
-  const record = v.safeParse(RECORD, hasRecord && readFileSync(join(folder, SITE_RECORD_FILE), "utf8"));
+  const text = hasRecord ? decodeText(readFileSync(join(folder, SITE_RECORD_FILE))) : undefined;
+  const record = v.safeParse(RECORD, text?.ok && text.value);
   if (!record.success)
     return err(`it holds other files, such as ${[...entries.keys()][0]}; name a new or empty folder`);
   const [replaced, kept] = [[SITE_RECORD_FILE], [] as string[]];

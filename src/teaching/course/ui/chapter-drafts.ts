@@ -7,11 +7,13 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { askBeforeLeaving } from "../../../web/saved/tab.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
+import { openCourse } from "../../../web/state/open-course.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import type { ChapterFile } from "../model/chapter-file.ts";
 import { mergeEdits } from "../model/edit-chapter.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
 import { findAddedChapter, setAddedChapter } from "./chapter-library.ts";
+import { dismissChapterNotice, showChapterNotice } from "./chapter-notice.ts";
 import { nameChapterFile } from "./my-chapter.ts";
 
 export interface ChapterDraft {
@@ -30,7 +32,19 @@ askBeforeLeaving(draftsStore, (drafts) =>
 
 /** Undefined ends the editing. */
 export function setDraft(id: string, draft: ChapterDraft | undefined): void {
+  if (draft !== undefined) dismissChapterNotice(id);
   draftsStore.setState((drafts) => new Map(drafts).set(id, draft), true);
+}
+
+/** Changes can be brought back until the chapter is edited again. */
+export function discardDraft(id: string, draft: ChapterDraft): void {
+  setDraft(id, undefined);
+  if (draft.text === draft.base.text) return;
+  const press = (): void => {
+    setDraft(id, draft);
+    openCourse({ chapter: id });
+  };
+  showChapterNotice(id, `Your changes to ${draft.base.file} were discarded.`, { label: "Undo", press });
 }
 
 /** Returns the chapter that is now stored, or the draft's mistakes. Figures that were added meanwhile stay at its end. */

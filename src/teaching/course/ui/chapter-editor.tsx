@@ -7,7 +7,7 @@ import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { listFigurePassages, removeFigure, swapFigures } from "../model/edit-chapter.ts";
 import { whyUnreadable } from "../model/read-chapter.ts";
-import { type ChapterDraft, saveDraft, setDraft } from "./chapter-drafts.ts";
+import { type ChapterDraft, discardDraft, saveDraft, setDraft } from "./chapter-drafts.ts";
 import { Mistakes, WritingGuideLink } from "./chapter-offer.tsx";
 
 const CUTS_COMMENT = "That would cut through a comment. Make the change in the text below.";
@@ -28,6 +28,7 @@ export function ChapterEditor({
     const edited = edit(text, index);
     setMistakes(edited === undefined ? [CUTS_COMMENT] : []);
     if (edited !== undefined) change(edited);
+    return edited !== undefined;
   };
   const save = (): void => {
     const saved = saveDraft(id, draft);
@@ -43,7 +44,7 @@ export function ChapterEditor({
         <Button variant="primary" onPress={save}>
           Save
         </Button>
-        <Button onPress={() => setDraft(id, undefined)}>
+        <Button onPress={() => discardDraft(id, draft)}>
           {text === base.text ? "Cancel" : "Discard changes"}
         </Button>
         <Button hint="Your own copy, with your comments and speaker notes" onPress={download}>
@@ -65,14 +66,31 @@ export function ChapterEditor({
 
 interface OrderProps {
   readonly text: string;
-  readonly onEdit: (edit: typeof swapFigures, index: number) => void;
+  /** Returns whether the edit was made. */
+  readonly onEdit: (edit: typeof swapFigures, index: number) => boolean;
 }
 
 function FigureOrder({ text, onEdit }: OrderProps): ReactNode {
   const figures = useMemo(() => (whyUnreadable(text) === undefined ? listFigurePassages(text) : []), [text]);
+  const list = useRef<HTMLOListElement>(null);
   if (figures.length === 0) return null;
+  const findButtons = (index: number): readonly HTMLButtonElement[] => [
+    ...(list.current?.children[index]?.querySelectorAll("button") ?? []),
+  ];
+  // The focus follows the figure, so that the next press moves it further.
+  const move = (from: number, to: number): void => {
+    if (!onEdit(swapFigures, Math.min(from, to))) return;
+    const [up, down] = findButtons(to);
+    (to < from ? [up, down] : [down, up]).find((button) => !button?.disabled)?.focus();
+  };
+  const remove = (index: number): void => {
+    if (onEdit(removeFigure, index) && index === figures.length - 1)
+      findButtons(index - 1)
+        .at(-1)
+        ?.focus();
+  };
   return (
-    <ol aria-label="Order of the figures">
+    <ol ref={list} aria-label="Order of the figures">
       {figures.map(({ title }, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two figures may have the same title
         <li key={index}>
@@ -81,18 +99,18 @@ function FigureOrder({ text, onEdit }: OrderProps): ReactNode {
             label={`Move figure ${index + 1} up`}
             icon={<Icon name="chevronUp" />}
             disabled={index === 0}
-            onPress={() => onEdit(swapFigures, index - 1)}
+            onPress={() => move(index, index - 1)}
           />
           <IconButton
             label={`Move figure ${index + 1} down`}
             icon={<Icon name="chevronDown" />}
             disabled={index === figures.length - 1}
-            onPress={() => onEdit(swapFigures, index)}
+            onPress={() => move(index, index + 1)}
           />
           <IconButton
             label={`Remove figure ${index + 1}`}
             icon={<Icon name="close" />}
-            onPress={() => onEdit(removeFigure, index)}
+            onPress={() => remove(index)}
           />
         </li>
       ))}

@@ -19,6 +19,7 @@ import { publicText, whyUnreadable } from "../model/read-chapter.ts";
 import { setDraft } from "./chapter-drafts.ts";
 import { assembleCourse, placeInCourse, setAddedChapter } from "./chapter-library.ts";
 import { packChapter } from "./chapter-link.ts";
+import { showChapterNotice } from "./chapter-notice.ts";
 import { type CourseChapter, chaptersStore } from "./course-chapters.ts";
 import { PublishButton } from "./publish-button.tsx";
 
@@ -110,7 +111,7 @@ export function addChapter(source: ChapterFile, section?: string): void {
   setAddedChapter(id, source);
   openCourse({ chapter: id, section });
   if (earlier !== undefined && earlier.text !== source.text)
-    addNotice(uiStore, "info", `${source.file} has replaced its earlier version.`, {
+    showChapterNotice(id, `${source.file} has replaced its earlier version.`, {
       label: "Undo",
       press: () => setAddedChapter(id, earlier),
     });
@@ -147,7 +148,7 @@ export function AddedNote({ id, source }: { readonly id: string; readonly source
   const remove = (): void => {
     openCourse();
     setAddedChapter(id, undefined);
-    addNotice(uiStore, "info", `${source.file} was removed. Your progress in it is kept.`, {
+    showChapterNotice(id, `${source.file} was removed. Your progress in it is kept.`, {
       label: "Undo",
       press: () => setAddedChapter(id, source),
     });

@@ -18,6 +18,7 @@ import {
 } from "../model/own-course.ts";
 import { publicText } from "../model/read-chapter.ts";
 import { isChapterFile } from "./chapter-link.ts";
+import { dismissChapterNotice } from "./chapter-notice.ts";
 import { type CourseChapter, chaptersStore, SITE_FOLDER, STORAGE_KEYS } from "./course-chapters.ts";
 import { followRepublishing } from "./published-course.ts";
 import { hasSiteCopy, refreshSiteFiles, siteFile } from "./site-course.ts";
@@ -143,6 +144,7 @@ export function setAddedChapter(id: string, source: ChapterFile | undefined): vo
   added.write(
     earlier === undefined ? [...files, ...next] : files.flatMap((file) => (file === earlier ? next : file)),
   );
+  dismissChapterNotice(id);
   noteDeliberateSave();
   assembleCourse();
 }

@@ -85,7 +85,8 @@ async function codeOptions(block: FigureBlock, code: FigureCode): Promise<Partia
   const { attach } = await loadCode(() => import("../../../host/attachments/attach.ts"));
   const page = PAGE_IDS.find((id) => id === block.page) ?? defaultPageOf(code, text);
   // Elixir in a file, or with a fault function, is about its own processes, which the Overview draws unless it is asked for the trials.
-  const isOwnSystem = code.language === "elixir" && (code.file !== undefined || listFaultActions(text).length > 0);
+  const isOwnSystem =
+    code.language === "elixir" && (code.file !== undefined || listFaultActions(text).length > 0);
   const showsTuning = page === "overview" && !isOwnSystem;
   const button = block.button ?? (page === "team" ? PLAY_LABEL : undefined);
   return {

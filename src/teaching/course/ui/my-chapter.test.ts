@@ -13,7 +13,8 @@ import { verifyChapter } from "../checker/verify-chapter.tsx";
 import { needsSandbox } from "../host/needs-sandbox.ts";
 import { figuresOf } from "../model/contents.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
-import { saveDraft } from "./chapter-drafts.ts";
+import { discardDraft, draftsStore, saveDraft } from "./chapter-drafts.ts";
+import { addChapter } from "./chapter-files.tsx";
 import { setAddedChapter, swapAddedChapters } from "./chapter-library.ts";
 import { figureOptions, listFigureMistakes } from "./figure-options.ts";
 import { migrateLinkedTalk, migrateStoredTalk } from "./migrate-talks.ts";
@@ -80,6 +81,22 @@ test("saving keeps what another tab has added, changed or removed meanwhile", ()
   save("third");
   expect(save("\nwrong: key").error).toContain("there is no key “wrong”");
   expect(titles()).toEqual([["second"], ["third"]]);
+});
+
+test("a discarded draft can be brought back, and no Undo outlives a later change", () => {
+  const base = { file: "a.md", text: "# A" };
+  addChapter(base);
+  for (const text of ["# First", "# Second"]) discardDraft("a", { base, text });
+  uiStore.getState().notices[0].action.press();
+  expect([draftsStore.getState().get("a").text, notices()]).toEqual(["# Second", ""]);
+  const replaced = { ...base, text: "# B" };
+  addChapter(replaced);
+  expect(notices()).toContain("has replaced");
+  saveDraft("a", { base: replaced, text: "# C" });
+  expect(notices()).toBe("");
+  chooseTarget("a");
+  for (const title of ["x", "y"]) addToMyChapter(title, LINK);
+  expect(notices()).toBe("Added figure 2 to “C”.");
 });
 
 test.each(["0e92253", "44ec04b5f"])(

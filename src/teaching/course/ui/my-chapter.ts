@@ -16,6 +16,7 @@ import { figuresOf } from "../model/contents.ts";
 import { appendFigure, type LinkedFigure } from "../model/edit-chapter.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
 import { findAddedChapter, setAddedChapter } from "./chapter-library.ts";
+import { showChapterNotice } from "./chapter-notice.ts";
 import { STORAGE_KEYS } from "./course-chapters.ts";
 
 const readTarget = (): string => readText(STORAGE_KEYS.target) ?? "";
@@ -66,7 +67,7 @@ export function addToMyChapter(title: string, link: string): void {
   setAddedChapter(id, source);
   chooseTarget(id);
   const press = (): void => openCourse({ chapter: id });
-  addNotice(uiStore, "info", `Added figure ${figures.length} to “${chapter.value.title}”.`, {
+  showChapterNotice(id, `Added figure ${figures.length} to “${chapter.value.title}”.`, {
     label: "Open the chapter",
     press,
   });

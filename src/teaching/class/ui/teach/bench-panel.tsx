@@ -106,6 +106,7 @@ function PresentTab(): ReactNode {
         Presentation mode
       </Button>
       <h3>Use this figure</h3>
+      <ChapterChoice />
       <ul className="bench-figure" aria-label="Use this figure">
         {listFigureEntries(session).map(({ title, description, run }) => (
           <li key={title}>
@@ -115,7 +116,6 @@ function PresentTab(): ReactNode {
           </li>
         ))}
       </ul>
-      <ChapterChoice />
     </>
   );
 }

@@ -16,7 +16,7 @@ import { writeSlideSection } from "../../model/chapter-views.ts";
 import { formulasOf } from "../../model/contents.ts";
 import { cutSlides } from "../../model/slides.ts";
 import { readSpeakerNotes } from "../../model/speaker-notes.ts";
-import { ChapterContext, usePresentedChapter } from "../chapter-context.ts";
+import { ChapterContext, useChapter, usePresentedChapter } from "../chapter-context.ts";
 import { withMaths } from "../maths-view.tsx";
 import { Words } from "../prose-view.tsx";
 import { takeOverStaticPage } from "../static-page.ts";
@@ -178,6 +178,7 @@ interface BarProps {
 
 function SlideBar({ deck, chapter, index, controls }: BarProps): ReactNode {
   const { notesPlace, toggleNotes, turn, end } = controls;
+  const { ownText } = useChapter();
   const slide = deck.slides[index];
   const section = chapter.sections.find(({ id }) => id === slide?.section)?.heading.parts;
   // A figure has a title of its own. Any other slide has its heading as the title, which the bar does not repeat.
@@ -186,7 +187,7 @@ function SlideBar({ deck, chapter, index, controls }: BarProps): ReactNode {
     <header className="slide-bar dark-frame">
       <p className="brand">
         <span>
-          {`${chapter.number} `}
+          {ownText === undefined && `${chapter.number} `}
           <bdi>{withMaths(chapter.title)}</bdi>
         </span>
       </p>
