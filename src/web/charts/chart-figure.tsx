@@ -6,7 +6,6 @@ import "./chart.css";
 interface ChartFigureProps {
   readonly title: string;
   readonly hint?: string | undefined;
-  readonly className?: string;
   /** Shown above both the plot and the table. */
   readonly legend?: ReactNode;
   /** The same data as a table. Without one there is no button. */
@@ -14,17 +13,10 @@ interface ChartFigureProps {
   readonly children: ReactNode;
 }
 
-export function ChartFigure({
-  title,
-  hint,
-  className,
-  legend,
-  table = null,
-  children,
-}: ChartFigureProps): ReactNode {
+export function ChartFigure({ title, hint, legend, table = null, children }: ChartFigureProps): ReactNode {
   const [asTable, setAsTable] = useState(false);
   return (
-    <figure className={className === undefined ? "card chart" : `chart ${className}`} aria-label={title}>
+    <figure className="card chart" aria-label={title}>
       <figcaption className="control-row chart-head">
         <h3 className="chart-title">{title}</h3>
         {table === null ? null : (

@@ -14,8 +14,6 @@ import { type StoryCard, StoryCards } from "./story-cards.tsx";
 interface IncidentCardsProps {
   /** The label of the page's main fault button, which the cards suggest until something has happened. */
   readonly suggestion?: string | undefined;
-  /** Buttons or links for the result card, beside "Why?". */
-  readonly resultActions?: (incident: Incident) => ReactNode;
   /** With it, an action's first card offers "Replay". */
   readonly onReplay?: (atUs: number) => void;
 }
@@ -28,7 +26,7 @@ const IncidentTimeline = lazyComponent<{ readonly incident: Incident }>(
 );
 
 export const IncidentCards = memo(function IncidentCards(props: IncidentCardsProps): ReactNode {
-  const { suggestion, resultActions, onReplay } = props;
+  const { suggestion, onReplay } = props;
   const incident = useRun((run) => run.incident);
   const isPaused = useRun((run) => !run.playing && run.seekPercent === null);
   const locks = useUi((state) => state.display.lock);
@@ -49,7 +47,6 @@ export const IncidentCards = memo(function IncidentCards(props: IncidentCardsPro
     <>
       {restart?.pid && !locks.includes("lens") && <RestartLinks {...restart} />}
       {why !== null && <CardButton label="Why?" onPress={() => select(uiStore, why)} />}
-      {resultActions?.(incident)}
     </>,
   ];
   const isPending = incident.status === "pending";

@@ -9,8 +9,6 @@ export interface PlainColumn<R> {
   readonly cell: (row: R, index: number) => ReactNode;
   /** Of its heading and its cells. */
   readonly className?: string;
-  /** Of its heading only. */
-  readonly headingClassName?: string;
   /** Of its cells only. */
   readonly cellClassName?: string;
   /** Data attributes of its heading and its cells, for style sheets. */
@@ -63,13 +61,7 @@ export function PlainTable<R>(props: PlainTableProps<R>): ReactNode {
               title === undefined ? (
                 <td key={key} />
               ) : (
-                <th
-                  key={key}
-                  scope="col"
-                  className={classesOf(column.className, column.headingClassName)}
-                  title={column.hint}
-                  {...column.data}
-                >
+                <th key={key} scope="col" className={column.className} title={column.hint} {...column.data}>
                   {title}
                 </th>
               ),

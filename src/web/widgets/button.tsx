@@ -47,18 +47,16 @@ export interface IconButtonProps {
   readonly onPress: () => void;
   readonly shortcut?: string | null;
   readonly disabled?: boolean;
-  readonly pressed?: boolean;
   readonly expanded?: boolean;
 }
 
 export function IconButton(props: IconButtonProps) {
-  const { label, icon, onPress, shortcut, disabled = false, pressed, expanded } = props;
+  const { label, icon, onPress, shortcut, disabled = false, expanded } = props;
   return (
     <button
       type="button"
       className="icon-button"
       aria-label={label}
-      aria-pressed={pressed}
       aria-expanded={expanded}
       aria-keyshortcuts={shortcut ?? undefined}
       title={shortcut ? `${label} (${shortcut})` : label}

@@ -7,7 +7,7 @@ export interface EmptyStateProps {
   readonly title: string;
   /** Why, in one sentence. */
   readonly reason: string;
-  readonly action?: { readonly label: string; readonly onPress: () => void; readonly shortcut?: string };
+  readonly action?: { readonly label: string; readonly onPress: () => void };
 }
 
 export function EmptyState({ title, reason, action }: EmptyStateProps) {
@@ -15,11 +15,7 @@ export function EmptyState({ title, reason, action }: EmptyStateProps) {
     <div className="empty-state">
       <p className="empty-state-title">{title}</p>
       <p className="empty-state-reason">{reason}</p>
-      {action ? (
-        <Button onPress={action.onPress} shortcut={action.shortcut ?? null}>
-          {action.label}
-        </Button>
-      ) : null}
+      {action ? <Button onPress={action.onPress}>{action.label}</Button> : null}
     </div>
   );
 }

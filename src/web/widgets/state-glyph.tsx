@@ -11,23 +11,15 @@ export interface StateGlyphProps {
   readonly state: GlyphState;
   /** Edge of the square it occupies, in CSS pixels. */
   readonly size?: number;
-  /** Spoken name; without it the glyph is decoration beside a text that says the same. */
-  readonly label?: string;
 }
 
 const VIEW = 12;
 
-export function StateGlyph({ kind, state, size = 16, label }: StateGlyphProps) {
+/** The glyph is decoration beside a text that says the same. */
+export function StateGlyph({ kind, state, size = 16 }: StateGlyphProps) {
   const frame = { width: size, height: size, viewBox: `${-VIEW} ${-VIEW} ${2 * VIEW} ${2 * VIEW}` };
-  if (label === undefined) {
-    return (
-      <svg {...frame} className="state-glyph" aria-hidden="true">
-        <GlyphMarks kind={kind} state={state} />
-      </svg>
-    );
-  }
   return (
-    <svg {...frame} className="state-glyph" role="img" aria-label={label}>
+    <svg {...frame} className="state-glyph" aria-hidden="true">
       <GlyphMarks kind={kind} state={state} />
     </svg>
   );

@@ -18,7 +18,6 @@ type Seconds = readonly TrafficSecond[];
 interface TrafficChartProps {
   readonly seconds: Seconds;
   readonly spanS: SpanS;
-  readonly label?: string;
   readonly capacityLabel?: string;
   /** Other runs, whose capacity is drawn dashed. */
   readonly others?: readonly { readonly label: string; readonly tone: Tone; readonly seconds: Seconds }[];
@@ -106,7 +105,7 @@ function linesOf(
 }
 
 export const TrafficChart = memo(function TrafficChart(props: TrafficChartProps): ReactNode {
-  const { seconds, spanS, label = "Requests a second", topMin = 10 } = props;
+  const { seconds, spanS, topMin = 10 } = props;
   const steps = stepsOf(seconds, spanS);
   const named = linesOf(props, steps).map((line) => ({
     ...line,
@@ -135,7 +134,7 @@ export const TrafficChart = memo(function TrafficChart(props: TrafficChartProps)
       ? "Nothing has been measured yet."
       : `Now: ${now.join(", ")}. Since ${spanS[0]} s: ${formatCount(failed + late)} ${late === 0 ? "" : "late or "}failed${overloadedS === 0 ? "" : `, overload for ${overloadedS} s`}.`;
   return (
-    <LinePlot range={[0, top]} gapS={1} {...{ label, description, spanS, lines, ticks }}>
+    <LinePlot range={[0, top]} gapS={1} label="Requests a second" {...{ description, spanS, lines, ticks }}>
       {(scales) => (
         <>
           {overloadedS > 0 && <Overload {...{ steps, scales }} />}

@@ -46,16 +46,9 @@ function ghostOf({ telemetry: { timeS, series }, variables }: RunCurves, row: Ro
 
 interface LinePlotProps extends Pick<Board, "span" | "timeS"> {
   readonly row: Row;
-  /** Trials that began together get a label each, if the row is high enough. */
-  readonly labelsEachTrial?: boolean;
 }
 
-export const LinePlot = memo(function LinePlot({
-  span,
-  timeS,
-  row,
-  labelsEachTrial,
-}: LinePlotProps): ReactNode {
+export const LinePlot = memo(function LinePlot({ span, timeS, row }: LinePlotProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const size = useContainerSize(box, true);
   const textScale = useTextScale(box, size?.width ?? 0);
@@ -110,7 +103,7 @@ export const LinePlot = memo(function LinePlot({
       )}
       {row.limit?.label && <div className="board-limit" style={at(row.limit.value)} />}
       {ghost && <span className="board-note">dashed: run B</span>}
-      {size && <Trials {...{ row, span, heightOf, labelsEachTrial, textScale }} {...size} />}
+      {size && <Trials {...{ row, span, heightOf, textScale }} {...size} />}
     </div>
   );
 });
@@ -156,9 +149,8 @@ function Trials({
   heightOf,
   width,
   height,
-  labelsEachTrial,
   textScale,
-}: TrialsProps & { readonly labelsEachTrial: boolean | undefined; readonly textScale: number }): ReactNode {
+}: TrialsProps & { readonly textScale: number }): ReactNode {
   const taken: { readonly xPx: number; readonly yPx: number; readonly halfPx: number }[] = [];
   return row.variable?.trials
     .toSorted((a, b) => b.value - a.value)
@@ -166,20 +158,14 @@ function Trials({
       const together =
         row.variable?.trials.filter((one) => Math.abs(one.span[0] - trial.span[0]) < 0.2) ?? [];
       const values = [...new Set(together.map(({ value }) => value))].sort((a, b) => a - b);
-      const places = values.map((value) => height * heightOf(value));
-      const isApart =
-        labelsEachTrial &&
-        places.every(
-          (place, at) => place - (places[at - 1] ?? -Infinity) > 1.4 * textScale * LABEL_HEIGHT_PX,
-        );
-      const text = (isApart ? [trial.value] : values).map((value) => figureText(row, value)).join(", ");
+      const text = values.map((value) => figureText(row, value)).join(", ");
       const xPx = width * shareOf(span, (trial.span[0] + trial.span[1]) / 2);
       const [yPx, halfPx] = [
         height * heightOf(trial.value),
         (textScale * text.length * CHAR_WIDTH_PX) / 2 + 2,
       ];
       const fits =
-        (isApart || together.every(({ value }) => value <= trial.value)) &&
+        together.every(({ value }) => value <= trial.value) &&
         taken.every(
           (other) =>
             Math.abs(other.xPx - xPx) > other.halfPx + halfPx ||
