@@ -56,7 +56,6 @@ export interface ColumnSpec extends Pick<RowHeading, "title" | "hint" | "unit"> 
 /** An action, and the whole seconds around it. */
 export interface Aftermath {
   readonly action: Action;
-  readonly atUs: number;
   readonly incident: Incident;
   /** The last sample that the action had no part in. */
   readonly before: Sample;

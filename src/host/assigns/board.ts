@@ -61,8 +61,6 @@ export interface Happening {
   readonly text: string;
   /** Of a change that was neither voted on nor a rollback. */
   readonly isUnvoted?: boolean;
-  /** The number of an action. */
-  readonly input?: number;
   /** With it, the moment is marked across the rows. */
   readonly label?: string;
 }
@@ -83,5 +81,5 @@ export interface Board {
   /** In order of time. */
   readonly happenings: readonly Happening[];
   /** At present. Null while the cluster is starting. Absent outside the platform, where there are no rows of nodes and alerts. */
-  readonly services?: { readonly total: number; readonly failing: readonly ServiceRow[] } | null;
+  readonly services?: { readonly failing: readonly ServiceRow[] } | null;
 }

@@ -31,7 +31,6 @@ export interface ClassroomAssigns {
 export interface BallotAssigns {
   readonly proposal: number;
   readonly holdUs: number;
-  readonly proposer: string;
   readonly changes: readonly { readonly variable: string; readonly from: string; readonly to: string }[];
   /** What the agents measure, such as "Validation loss". */
   readonly metric: string;

@@ -3,7 +3,6 @@
 export interface KilledProcess {
   readonly pid: string;
   readonly label: string;
-  readonly atUs: number;
   /** The processes that were linked to it or monitored it. */
   readonly noticed: readonly { readonly pid: string; readonly label: string }[];
   /** Another process has its name, or its place in the supervision tree. */

@@ -1,7 +1,5 @@
 /** Assigns of the events page: the event log, and the causes of an event. The inspector shows causes in the same shape. */
 
-import type { Level } from "../../analysis/narration/level.ts";
-
 /** The reader's level of expertise. Every sentence exists at each level. */
 export type { Level } from "../../analysis/narration/level.ts";
 
@@ -42,7 +40,6 @@ export interface EventRow {
 export interface WhyAssigns {
   /** Id of the event that was asked about. */
   readonly event: string;
-  readonly level: Level;
   readonly story: WhyStory;
   /** The raw trace, effect first. When the chain is complete the last one is the input or the start it came from. */
   readonly steps: readonly WhyStep[];

@@ -12,8 +12,6 @@ export interface ConsensusTerm {
   /** Null: nobody won. */
   readonly leader: string | null;
   readonly candidates: readonly string[];
-  /** When the first server began to request votes. */
-  readonly startedUs: number;
   readonly electedUs: number | null;
   /** When it ceased to lead, as far as known; null: it still leads, or nobody did. */
   readonly untilUs: number | null;

@@ -40,7 +40,6 @@ export interface LookupLane extends NameLane {
 
 /** The latest time that a name lost a holder or had too many. */
 export interface NameStory {
-  readonly before: NamePeriod;
   readonly during: NamePeriod;
   readonly after: NamePeriod | null;
   /** Who gave the input that killed the holder, if one did. */

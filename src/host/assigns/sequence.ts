@@ -29,7 +29,6 @@ export interface SelectedEvent extends ConeSizes {
   readonly clock: readonly (readonly [lifeline: string, seq: number])[];
   /** Its relation to the second event, and the fewest messages that lead from one to the other. */
   readonly other: {
-    readonly id: string;
     readonly relation: CausalRelation;
     readonly messages: number;
   } | null;

@@ -202,8 +202,6 @@ export interface Outcome {
   readonly tone: OutcomeTone;
   /** The system declined the input. */
   readonly isRefusal?: boolean;
-  /** Whether the user did it, as opposed to the scenario's script. Only then can it be undone. */
-  readonly isYours: boolean;
 }
 
 /** Stage: nodes on a ring, their processes, links, messages in flight. */
@@ -230,7 +228,6 @@ export interface StageNode {
   readonly id: string;
   /** What pictures and pickers call it; absent: its id. */
   readonly label?: string;
-  readonly index: number;
   readonly status: NodeStatus;
   /** The role and term in the scenario's main election: Raft's, or that of a separate election service. */
   readonly role: ConsensusRole;

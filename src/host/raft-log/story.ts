@@ -18,13 +18,12 @@ export interface SettledElection {
 export function termsOf(context: Context): ConsensusTerm[] {
   const shown = context.history.attempts;
   return shown.map((attempt, i) => {
-    const { term, leader, candidates, startedUs, electedUs, waitedUs } = attempt;
+    const { term, leader, candidates, electedUs, waitedUs } = attempt;
     const next = shown.find((later, place) => place > i && later.leader !== null);
     return {
       term,
       leader: leader === null ? null : nodeName(leader),
       candidates: candidates.map(nodeName),
-      startedUs,
       electedUs,
       untilUs: leader === null ? null : endOf(context, attempt, next),
       waitedUs,

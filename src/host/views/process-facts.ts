@@ -34,7 +34,6 @@ export function restartsOf({ process, child }: Pick<TreeRow, "process" | "child"
 
 export interface ProcessFacts {
   readonly process: Process;
-  readonly node: string;
   readonly label: string;
   readonly kind: "supervisor" | "worker" | "agent";
   readonly restarts: number;
@@ -61,17 +60,16 @@ function readFactsInTree(node: Node): FactsInTree {
     if (row.process === undefined) continue;
     paths.set(row.path, row.process);
     const supervisor = row.parentPath === undefined ? undefined : paths.get(row.parentPath);
-    facts.set(row.process, factsOfRow(node, row, supervisor));
+    facts.set(row.process, factsOfRow(row, supervisor));
   }
   return facts;
 }
 
-function factsOfRow(node: Node, row: TreeRow, supervisor: Process | undefined): ProcessFacts {
+function factsOfRow(row: TreeRow, supervisor: Process | undefined): ProcessFacts {
   const process = row.process as Process;
   const { child } = row;
   return {
     process,
-    node: node.name,
     label: processName(process, child?.id),
     kind: kindOf(process),
     restarts: restartsOf(row),
@@ -84,7 +82,7 @@ export function factsOf(node: Node, process: Process): ProcessFacts {
   const inTree = factsInTree(node).get(process);
   if (inTree !== undefined) return inTree;
   const label = processName(process);
-  return { process, node: node.name, label, kind: kindOf(process), restarts: 0, supervisor: undefined };
+  return { process, label, kind: kindOf(process), restarts: 0, supervisor: undefined };
 }
 
 /**

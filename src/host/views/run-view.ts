@@ -119,6 +119,5 @@ export function toOutcome(run: Run, note: InputNote, { text, pending, tone }: Ou
     ...{ id: `input ${note.number}`, atUs: note.record.atUs, text, pending },
     tone: tone ?? (pending ? "pending" : "neutral"),
     ...(statusOf(run, note).status === "refused" && { isRefusal: true }),
-    isYours: !isScripted(run.world, note),
   };
 }

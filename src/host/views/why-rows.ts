@@ -67,7 +67,6 @@ export function whyOf(context: WhyContext, event: EventId): WhyAssigns {
   const isSearching = finder !== undefined && chain.origin.kind === "beyond" && chain.lost === undefined;
   return {
     event: eventIdText(event.node, event.seq),
-    level,
     story,
     steps: origin === undefined ? steps : [...steps, origin],
     count: chain.records.length,

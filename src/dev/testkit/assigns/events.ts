@@ -47,7 +47,6 @@ const WHY: readonly EventRow[] = [
 
 export const WHY_ASSIGNS: WhyAssigns = {
   event: "n1#2077",
-  level: "operator",
   story: {
     steps: [
       { ...event("input 1", CRASH_AT_US, "Actions", null, null, "You crashed n3.", null), node: "" },

@@ -77,7 +77,6 @@ export function runFixture(nowUs: number = FIXTURE_NOW_US): RunAssigns {
       text: "New leader n1 after 203 ms (expected 187 ms plus one round trip); no committed entry was lost.",
       pending: false,
       tone: "good",
-      isYours: true,
     },
   };
 }

@@ -38,7 +38,6 @@ function stageNode(id: string, index: number, nowUs: number): StageNode {
   const processes = down ? [] : stageProcesses(id, index);
   return {
     id,
-    index,
     status: down ? "down" : "up",
     role: down ? "unknown" : leader ? "leader" : "follower",
     term: down ? 3 : 4,

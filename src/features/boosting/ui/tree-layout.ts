@@ -14,7 +14,6 @@ export interface PlacedNode extends Point {
   readonly parent: PlacedNode | undefined;
   /** Of its label; 0 for a dot. */
   readonly width: number;
-  readonly isOnPath: boolean;
   /** Half the height of its level; 0 if that has only dots. */
   readonly rim: number;
 }
@@ -72,7 +71,6 @@ export function layOutTree({ left, focus, depth }: TreeShape, width: number, hei
         y,
         rim,
         width: widths[i] as number,
-        isOnPath: path.has(node),
       };
     });
     nodes.push(...placed);

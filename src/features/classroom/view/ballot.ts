@@ -2,13 +2,7 @@
 
 import { type Node, readObservations } from "../../../engine/kernel/index.ts";
 import type { BallotAssigns, SeatAssigns } from "../../../host/assigns/classroom.ts";
-import {
-  CAST_VOTES,
-  type CastVote,
-  proposerName,
-  readAgentStates,
-  readTeam,
-} from "../../../platform/cluster/index.ts";
+import { CAST_VOTES, type CastVote, readAgentStates, readTeam } from "../../../platform/cluster/index.ts";
 import { metricOf } from "../../../platform/mabeam/variables/index.ts";
 import { STUDENT_BALLOTS, type StudentBallot } from "../model/student-votes.ts";
 import { type BallotReading, verdictOn } from "../readings.ts";
@@ -48,7 +42,6 @@ export function ballotAssigns(
   return {
     proposal: proposal.number,
     holdUs: reading.holdUs,
-    proposer: proposerName(proposal.proposer),
     changes: proposal.changes.map(({ variable, baseValue, value }) => {
       return { variable, from: String(baseValue), to: String(value) };
     }),

@@ -34,8 +34,6 @@ export interface PredictionAnswer {
 }
 
 export interface WatchedPrediction {
-  /** Of the input that asked for it. */
-  readonly number: number;
   readonly request: string;
   readonly first: PredictionAnswer | null;
   readonly answer: PredictionAnswer | null;
@@ -88,7 +86,7 @@ export function createPredictionReading(): (run: Run) => PredictionAssigns {
     const score = readRegistry(nodes)?.stable?.score ?? null;
     const watch = readWatch(nodes);
     if (watch === undefined) return { ...fixed, score, watched: null };
-    const { number, text, startedUs, first, shown } = watch;
+    const { text, startedUs, first, shown } = watch;
     if (parsed?.text !== text) {
       const request = parseRequest(requestBody(text, ""), task);
       parsed = { text, row: request.ok ? request.value.rows[0] : undefined };
@@ -96,7 +94,6 @@ export function createPredictionReading(): (run: Run) => PredictionAssigns {
     const { row } = parsed;
     const labelled = row && readRegistry(nodes)?.labelled?.find(({ features }) => isSameInput(features, row));
     const watched = {
-      number,
       request: text,
       first: answerOf(first, fixed.inputs),
       answer: answerOf(shown, fixed.inputs),

@@ -33,7 +33,6 @@ export interface ReleasedVersion extends Pick<VersionRecord, "version" | "status
 }
 
 export interface Measured {
-  readonly requests: number;
   readonly error: number | null;
   readonly late: number | null;
 }
@@ -71,7 +70,7 @@ export interface Release {
 function measuredOf(tallies: Tallies): ReleasedVersion["measured"] {
   const of = (track: Track): Measured => {
     const tally = tallies[track];
-    return { requests: tally.requests, error: errorRate(tally), late: lateShare(tally) };
+    return { error: errorRate(tally), late: lateShare(tally) };
   };
   return { stable: of("stable"), canary: of("canary") };
 }

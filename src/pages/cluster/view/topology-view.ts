@@ -113,7 +113,6 @@ function nodeOf(run: Run, node: Node, island: number): StageNode {
   return {
     id: node.name,
     label: labelNode(node.index, run.world.scenario.outsideNode),
-    index: node.index,
     status: !node.up ? "down" : node.paused ? "paused" : "up",
     role: (election === undefined ? server?.role : elected && roleIn(elected)) ?? "unknown",
     term: (elected ?? server)?.term ?? 0,

@@ -47,7 +47,7 @@ function killedBy(run: Run, note: InputNote): KilledProcess[] {
     (process) => isNew(process) && noticed.some((one) => one.pid === process?.parent?.toString()),
   );
   const label = processLabel ?? pid;
-  return [{ pid, label, atUs, noticed, isBack: node.up && isBack, hasSuccessor, ...aftermathOf(run, note) }];
+  return [{ pid, label, noticed, isBack: node.up && isBack, hasSuccessor, ...aftermathOf(run, note) }];
 }
 
 function outsideOf(node: Node): readonly string[] {

@@ -175,9 +175,6 @@ function describeSelected(
     atUs: events[at]?.timeUs ?? 0,
     ...coneSizes(log, at, futureCut(log, at)),
     clock: [...log.clockOf(at)].flatMap((seq, line) => (seq === 0 ? [] : [[nameOf(line), seq] as const])),
-    other:
-      other === NO_EVENT || other === at
-        ? null
-        : { id: idOf(other), relation: relationOf(log, at, other), messages },
+    other: other === NO_EVENT || other === at ? null : { relation: relationOf(log, at, other), messages },
   };
 }

@@ -5,7 +5,6 @@ import type { ClusterPictureData, PictureRequests } from "../../../analysis/clus
 import type { Change } from "../../../analysis/incident/incident.ts";
 import type { OverviewAdditions } from "../../../host/assigns/overview.ts";
 import type { QuorumStatus } from "../../../platform/foundation/consensus/index.ts";
-import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import type { HealthFigure, PageAssigns, Predictions } from "../../shared/view/assigns.ts";
 import type { Offers } from "../../shared/view/offers.ts";
 import type { SearchReading } from "../../shared/view/search-reading.ts";
@@ -49,15 +48,10 @@ export interface OverviewData {
 }
 
 export interface Figures {
-  readonly metric: Metric;
   readonly health: HealthFigure;
   readonly accuracy: number | null;
-  readonly baseline: number | null;
   readonly running: number;
   readonly agents: number;
-  /** Agents that should be running and are not. */
-  readonly failed: number;
-  readonly restarts: number;
   /** Stale copies of agents. */
   readonly stale: number;
   /** Null while no Raft server is running. */

@@ -26,14 +26,14 @@ test("the well-tuned learner's score depends on the number of examples alone", (
 test("the chart ends on the current accuracy, and a crash takes no examples from the learner", () => {
   const run = runUntil(3.6);
   const hash = run.world.hash();
-  const { lines } = readHistory(run, []);
+  const { lines } = readHistory(run);
   expect(lines.Agents.at(-1)).toBeCloseTo(100 * readAccuracy(run.world.nodes).accuracy.mean, 0);
   const before = lines["One well-tuned learner"].at(-1);
   expect(before).toBeGreaterThan(lines.Agents.at(-1) + 30);
   expect(run.world.hash()).toBe(hash);
   for (const target of ["n2", "n3"]) giveInput(run.world, { kind: "crash_node", target });
   run.advance(4_000_000, Number.POSITIVE_INFINITY);
-  const after = readHistory(run, []).lines["One well-tuned learner"];
+  const after = readHistory(run).lines["One well-tuned learner"];
   expect(after.at(-1)).toBe(after[3]);
 });
 

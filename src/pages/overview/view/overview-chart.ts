@@ -35,7 +35,6 @@ export interface OverviewChart {
   readonly trials: readonly TrialSpan[];
 }
 
-const NETWORK_VARIABLES = ["learning_rate", "momentum", "batch_size", "optimiser", "hidden_units"];
 /** The span grows beyond the usual one to keep the user's action in view, since the cards still tell of it. */
 const SPAN_S = { min: 8, usual: 40, max: 150, beforeAction: 10 } as const;
 
@@ -82,5 +81,5 @@ function subjectOf(run: Run, { variable, isTraffic }: Focus): ChartSubject {
   const objective = variable === undefined ? undefined : readObjectiveSeries(nodes, variable);
   if (objective !== undefined) return { kind: "objective", objective };
   const hasDrifted = run.notes.some(({ record }) => actions.find(record.action.kind)?.retunes === "training");
-  return { kind: "score", history: readHistory(run, NETWORK_VARIABLES), hasDrifted };
+  return { kind: "score", history: readHistory(run), hasDrifted };
 }

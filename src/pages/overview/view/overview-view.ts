@@ -13,9 +13,7 @@ import {
   readAccuracy,
   readAgents,
   readClientFigures,
-  readMetric,
   readPlacement,
-  readRestarts,
   readStage,
   readStatus,
   sizeOf,
@@ -112,17 +110,13 @@ function readServiceRequests({ world }: Run): PictureRequests | undefined {
 
 function figuresOf({ world }: Run, health: ClusterStatus, agents: readonly AgentReading[]): Figures {
   const { nodes } = world;
-  const { accuracy, baseline } = readAccuracy(nodes);
+  const { accuracy } = readAccuracy(nodes);
   const placement = readPlacement(nodes, agents);
   return {
-    metric: readMetric(nodes),
     health: healthFigure(health),
     accuracy: accuracy?.mean ?? null,
-    baseline: baseline?.mean ?? null,
     running: placement.running,
     agents: placement.agents,
-    failed: placement.waiting.length,
-    restarts: readRestarts(nodes),
     stale: placement.stale,
     quorum: readQuorumStatus(world) ?? null,
   };

@@ -129,7 +129,6 @@ function storyOf(name: RecordedName, run: Run): NameStory | null {
   const isBack = ({ state, pids: [pid = ""] }: NamePeriod): boolean =>
     (state === "held" || state === "regained") && !failed.includes(pid);
   return {
-    before,
     during,
     after: periods.slice(index + 1).find(isBack) ?? null,
     killedBy: kill === undefined ? null : isScripted(run.world, kill) ? "script" : "user",

@@ -39,6 +39,6 @@ export function readActionMarks(run: Run, declared: readonly TelemetryDeclaratio
         names: variableNames(world.scenario),
         processName: (pid) => note.processLabel ?? pid,
       });
-      return { atS: atUs / SECOND_US, kind: "action", input: note.number, label, text: `${text}.` };
+      return { atS: atUs / SECOND_US, kind: "action", label, text: `${text}.` };
     });
 }

@@ -24,9 +24,6 @@ export interface History {
   readonly timeS: readonly number[];
   readonly lines: Readonly<Record<string, Values>>;
   readonly baselines: Readonly<Record<string, Values>>;
-  readonly band: { readonly label: string; readonly low: Values; readonly high: Values };
-  /** Accepted changes of variables. */
-  readonly markers: readonly { readonly atS: number; readonly label: string }[];
 }
 
 export interface Predictions extends Pick<PredictionsReading, "agent" | "target" | "classes"> {

@@ -195,7 +195,7 @@ function stepsAfter(
   const untilUs = Math.min(next?.note.record.atUs ?? Infinity, (endUs ?? Infinity) + FOLLOWED_US);
   const isAfter = (one: { readonly atUs: number }): boolean => one.atUs >= atUs && one.atUs < untilUs;
   const aftermath = {
-    ...{ action, atUs, incident, before },
+    ...{ action, incident, before },
     after: run.samples.filter(isAfter),
     events: eventsFrom(run.domain, atUs).filter(isAfter),
   };

@@ -33,18 +33,16 @@ export function focusOf(
 
 function incarnationsOf(run: Run, lives: RowLives | undefined): Incarnation[] {
   if (lives === undefined) return [];
-  const before = lives.count - lives.kept.length;
   return lives.kept
-    .map((life, i) => incarnationOf(run, life, before + i + 1))
+    .map((life) => incarnationOf(run, life))
     .reverse()
     .slice(0, INCARNATIONS_MAX);
 }
 
-function incarnationOf(run: Run, life: Life, number: number): Incarnation {
+function incarnationOf(run: Run, life: Life): Incarnation {
   const { pid, bornUs, diedUs, reason, ended, endEvent, bornEvent } = life;
   const isDead = diedUs !== undefined;
   return {
-    number,
     pid: pid.toString(),
     bornUs,
     diedUs: diedUs ?? null,

@@ -115,10 +115,7 @@ function readBoard(
     ]
       .filter(({ atS }) => atS >= span[0] && atS <= span[1])
       .sort((a, b) => a.atS - b.atS),
-    services:
-      word === "Starting"
-        ? null
-        : { total: services.length, failing: services.filter(({ status }) => status !== "healthy") },
+    services: word === "Starting" ? null : { failing: services.filter(({ status }) => status !== "healthy") },
   };
 }
 

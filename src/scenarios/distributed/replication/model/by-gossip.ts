@@ -42,7 +42,6 @@ function byGossip<D extends Term>(name: ProtocolName, kind: Mergeable<D>): Agree
 
   return {
     name,
-    isStrict: false,
     create: (config, durable, nowUs) => ({
       config,
       known: durable === undefined ? kind.initial : (durable as D),

@@ -32,7 +32,6 @@ type LogTurn = Turn<LogState>;
 
 export const RAFT_LOG: AgreementProtocol<LogState> = {
   name: "raft_log",
-  isStrict: true,
   create(config, durable, nowUs) {
     const isAlone = config.defects.includes("agreement_leader_alone");
     const defects = isAlone ? (["raft_commit_without_quorum"] as const) : [];

@@ -50,7 +50,6 @@ type PaxosTurn = Turn<PaxosState>;
 
 export const PAXOS: AgreementProtocol<PaxosState> = {
   name: "paxos",
-  isStrict: true,
   create(config, durable, nowUs) {
     const ledger = (durable as Ledger | undefined) ?? { sales: [], acceptor: FRESH_ACCEPTOR };
     const book = ledger.sales.reduce((sofar, sale) => entered(sofar, sale, config.stock), [] as Book);

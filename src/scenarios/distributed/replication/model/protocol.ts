@@ -69,7 +69,6 @@ export type AgreementStep<S extends Term> = {
 export interface AgreementProtocol<S extends Term> {
   /** Also the name its replicas are registered under. */
   readonly name: ProtocolName;
-  readonly isStrict: boolean;
   /** `durable` is what `durableOf` gave last time; `undefined` the first time. */
   readonly create: (config: AgreementConfig, durable: Term, nowUs: number) => S;
   readonly step: (state: S, input: AgreementInput, moment: AgreementMoment) => AgreementStep<S>;

@@ -40,7 +40,6 @@ type TwoPhaseTurn = Turn<TwoPhaseState>;
 
 export const TWO_PHASE_COMMIT: AgreementProtocol<TwoPhaseState> = {
   name: "two_phase_commit",
-  isStrict: true,
   create: (config, durable, nowUs) => ({
     config,
     ledger: (durable as Ledger | undefined) ?? {

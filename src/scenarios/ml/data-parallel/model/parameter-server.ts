@@ -111,10 +111,8 @@ export function workerName(worker: number): string {
 export interface TrainingReading {
   readonly way: Gathering;
   readonly updates: number;
-  readonly wasted: number;
   /** The 95th percentile of the staleness of applied updates, in steps. */
   readonly stalenessP95: number;
-  readonly stalenessMax: number;
   readonly loss: number | null;
   readonly accuracy: number | null;
 }
@@ -123,13 +121,11 @@ export interface TrainingReading {
 export function readTraining(process: Process): TrainingReading | undefined {
   const server = serverStateOf(process);
   if (server?.module !== PARAMETER_SERVER) return undefined;
-  const { way, gathered, wasted, staleness, tested: last } = server.state as unknown as ServerState;
+  const { way, gathered, staleness, tested: last } = server.state as unknown as ServerState;
   return {
     way,
     updates: gathered.version,
-    wasted,
     stalenessP95: Math.round(quantileOfHistogram(staleness, 0.95)),
-    stalenessMax: staleness.max,
     loss: last?.loss ?? null,
     accuracy: last?.accuracy ?? null,
   };
