@@ -7,7 +7,6 @@ import { type CurvePoint, isAboutOwnSystem, readOwnService } from "../../platfor
 import type { Run } from "../run/run.ts";
 
 export interface CounterSeries {
-  readonly id: string;
   readonly title: string;
   /** The count of each whole second, at its end. */
   readonly points: readonly CurvePoint[];
@@ -35,7 +34,6 @@ function differentiate(totals: readonly CurvePoint[]): readonly CurvePoint[] {
 
 export function readCounterSeries({ world, samples }: Run): readonly CounterSeries[] {
   return listCounters(world).map(({ id, title }) => ({
-    id,
     title,
     points: differentiate(samples.map(({ atUs, charts }) => [atUs / SECOND_US, charts[id]?.["total"] ?? 0])),
   }));

@@ -101,10 +101,6 @@ export class Scoreboard {
     this.#proposals = withEntry(this.#proposals, id, times);
   }
 
-  accuracyOf(agent: string): number | undefined {
-    return this.#accuracy.get(agent);
-  }
-
   /** Over all agents that have reported; undefined before the first report. */
   accuracy(): Accuracy | undefined {
     const values = Array.from(this.#accuracy.values());

@@ -47,8 +47,6 @@ test("a live vote shows the nodes' measurements, and reads the same after the co
     expect.closeTo(1, 1),
     expect.closeTo(1, 1),
   ]);
-  expect(objective.trials[0].values).toEqual({ size: 10 });
-  expect(objective.trials[0].points.at(-1)[1] / 10).toBeCloseTo(1, 1);
 
   at(17);
   const now = readSearch(run, { variable: "size" });

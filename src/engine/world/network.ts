@@ -163,11 +163,6 @@ export class Network {
     return link.lastArrivalUs;
   }
 
-  /** Whether any link is impaired. */
-  hasImpairment(): boolean {
-    return this.opened().some(({ impairment }) => impairment !== undefined);
-  }
-
   /** Signals held by clogged links. */
   heldCount(): number {
     return this.opened().reduce((count, { clog }) => count + (clog?.held.length ?? 0), 0);

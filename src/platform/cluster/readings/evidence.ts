@@ -59,8 +59,6 @@ export interface Evidence {
   readonly quantity: Quantity;
   /** Present if a constraint has decided: its limit, or null for a guardrail. */
   readonly limit?: number | null;
-  /** Present if the quantity is an objective that has one. */
-  readonly target?: number;
   /** Only the changes mean something: they leave out what the control models have lost too. */
   readonly isAdjusted?: true;
   readonly by: "node" | "agent";
@@ -131,8 +129,6 @@ function byNodes(nodes: readonly Node[], trial: Trial): Omit<Evidence, "purpose"
   return {
     quantity: quantityOf(nodes, goal, isOfObjective ? trial.metric.name : undefined),
     ...(decisive && { limit: decisive.limit && decisive.limit * goalText(decisive).scale }),
-    ...(goal === study?.objective &&
-      study.target !== null && { target: study.target * goalText(goal).scale }),
     by: "node",
     rows,
     pooled: voted ? votedEffect(goal, voted) : effectBetween(goal, old, next),

@@ -11,12 +11,10 @@ import {
   type FeatureVariable,
   type Goal,
   goalText,
-  includesValues,
   type LiveStudy,
   type Loop,
   sourceOf,
   type Values,
-  valuesOf,
 } from "../../tuning/model/index.ts";
 import { levelLog, readFacts, WINDOW_LOG } from "../tuning/evidence-log.ts";
 import { figureIn } from "./evidence.ts";
@@ -28,15 +26,11 @@ import { readTuning } from "./trials.ts";
 export type CurvePoint = readonly [atS: number, value: number];
 
 export interface ObjectiveSeries {
-  /** The same for all variables that share it. */
-  readonly id: string;
   readonly source: "live" | "measure";
   readonly quantity: Quantity;
   readonly target: number | null;
   /** With the agreed values: on most nodes, or as agents have measured it. */
   readonly current: readonly CurvePoint[];
-  /** With other values: on a minority of the nodes, or in a trial of a measure. */
-  readonly trials: readonly { readonly values: Values; readonly points: readonly CurvePoint[] }[];
 }
 
 /** A page asks in every frame, and the nodes' logs change twice a second. A log that was read is never changed. */
@@ -96,9 +90,8 @@ function figureOfRound(goal: Goal, windows: readonly Window[]): number | undefin
 }
 
 function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): ObjectiveSeries {
-  const { objective: goal, id, target, variables } = study;
+  const { objective: goal, target, variables } = study;
   const names = Object.keys(readTeam(nodes).variables).filter((name) => sourceOf(loop, name) === "live");
-  const differing = (a: Values, b: Values): readonly string[] => names.filter((name) => a[name] !== b[name]);
   // A node's windows share their point until a value changes.
   const keyOf = memoizeByObject((point: Values) => JSON.stringify(names.map((name) => point[name])));
   const meanOf = (windows: readonly Window[], atS: number): readonly CurvePoint[] => {
@@ -106,7 +99,6 @@ function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): Objectiv
     return figure === undefined ? [] : [[atS, figure]];
   };
   const current: CurvePoint[] = [];
-  const trials: { values: Values; points: CurvePoint[] }[] = [];
   let usual: Values = {};
   for (const [atS, windows] of inRounds(readFacts<Window>(nodes, WINDOW_LOG))) {
     const on = (point: Values): readonly Window[] =>
@@ -115,24 +107,13 @@ function ofStudy(nodes: readonly Node[], loop: Loop, study: LiveStudy): Objectiv
     for (const { point } of windows)
       if (keyOf(point) !== keyOf(usual) && on(point).length > on(usual).length) usual = point;
     current.push(...meanOf(on(usual), atS));
-    const others = new Map(windows.map(({ point }) => [keyOf(point), point]));
-    others.delete(keyOf(usual));
-    const candidates = [...others.values()];
-    for (const other of candidates) {
-      const values = Object.fromEntries(differing(other, usual).map((name) => [name, other[name] ?? ""]));
-      const last = trials.slice(-candidates.length).findLast((one) => includesValues(one.values, values));
-      if (last && atS - (last.points.at(-1)?.[0] ?? 0) <= 1) last.points.push(...meanOf(on(other), atS));
-      else trials.push({ values, points: [...meanOf(on(other), atS)] });
-    }
   }
   const quantity = quantityOf(nodes, goal, variables[0]?.spec.metric?.name);
   return {
-    id,
     source: "live",
     quantity,
     target: target && target * goalText(goal).scale,
     current,
-    trials,
   };
 }
 
@@ -141,7 +122,7 @@ function ofMeasure(nodes: readonly Node[], { spec }: FeatureVariable): Objective
   const sign = metric.isMaximized ? -1 : 1;
   const ended = readTuning(nodes).trials.flatMap(({ changes, pooled, endedUs, purpose }) =>
     changes.length === 1 && changes[0]?.variable === id && pooled !== null && endedUs !== null
-      ? { changes, pooled, endedUs, isAgreed: purpose === "probation" }
+      ? { pooled, endedUs, isAgreed: purpose === "probation" }
       : [],
   );
   const levels = [
@@ -151,15 +132,9 @@ function ofMeasure(nodes: readonly Node[], { spec }: FeatureVariable): Objective
     ),
   ].sort((a, b) => a[0] - b[0]);
   return {
-    id,
     source: "measure",
     quantity: { ...metric, unit: "", isLog: false },
     target: null,
     current: Array.from(inRounds(levels), ([atS, all]) => [atS, sumBy(all, (one) => one) / all.length]),
-    trials: ended.flatMap(({ changes, pooled, endedUs, isAgreed }) =>
-      isAgreed
-        ? []
-        : { values: valuesOf(changes), points: [[endedUs / 1_000_000, pooled.candidate] as const] },
-    ),
   };
 }

@@ -1,14 +1,11 @@
 /** Where the agents run: every instance, including stale copies, and the agents that have none. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
-import type { AgentState } from "../model/agent-state.ts";
 import { type AgentReading, readAgents } from "./agents.ts";
-import { readServerState } from "./team.ts";
 
 export interface AgentInstance {
   readonly agent: string;
   readonly node: number;
-  readonly pid: string;
   /**
    * The agent's status, or `stale`: the log has placed the agent elsewhere, and this node does not know yet. The copy still trains, but it is
    * fenced: it cannot vote or overwrite a checkpoint.
@@ -16,7 +13,6 @@ export interface AgentInstance {
   readonly state: AgentReading["status"] | "stale";
   /** The node that it prefers, and returns to after a failover. */
   readonly home: number;
-  readonly accuracy: number | null;
 }
 
 export interface PlacementReading {
@@ -43,10 +39,12 @@ const NOT_WAITING: readonly AgentReading["status"][] = [
 /** It only regroups `readAgents`, so that the two cannot disagree. */
 export function readPlacement(nodes: readonly Node[], agents = readAgents(nodes)): PlacementReading {
   const instances = agents.flatMap(({ agent, node: placed, pid, home, staleCopies, status }) => {
-    const instanceOn = (node: number, state: AgentInstance["state"]): AgentInstance => {
-      const accuracy = readServerState<AgentState>(nodes[node], agent)?.learnt.lastAccuracy ?? null;
-      return { agent, node, pid: String(nodes[node]?.names.get(agent)), state, home, accuracy };
-    };
+    const instanceOn = (node: number, state: AgentInstance["state"]): AgentInstance => ({
+      agent,
+      node,
+      state,
+      home,
+    });
     return [
       ...(pid === null ? [] : [instanceOn(placed, status)]),
       ...staleCopies.map((node) => instanceOn(node, "stale")),

@@ -31,7 +31,6 @@ import { readAgentStates, readTeam } from "../readings/team.ts";
 import { comparePaired } from "./compare.ts";
 
 export interface Forecast {
-  readonly variable: string;
   readonly value: VariableValue;
   /** Agents that measured it to be better, of those that were asked: the mean of the confirming rounds. */
   readonly inFavour: number;
@@ -144,7 +143,7 @@ export function forecastProposal(nodes: readonly Node[], names: readonly string[
   const isMeasure = FEATURE_VARIABLES.valuesIn(node).some(({ spec }) => spec.name === variable);
   const { gains, outlook } = byPooledEvidence(results, isMeasure);
   const inFavour = Math.floor(gains / CONFIRMING_ROUNDS.length);
-  return { variable, value, inFavour, asked: asked.length, outlook };
+  return { value, inFavour, asked: asked.length, outlook };
 }
 
 type Results = readonly (Comparison | undefined)[];

@@ -28,8 +28,6 @@ export interface PeerView {
 }
 
 export interface DetectorView {
-  readonly policy: "fixed" | "phi";
-  readonly heartbeatUs: number;
   /** Ascending by node. */
   readonly peers: readonly PeerView[];
 }
@@ -38,6 +36,6 @@ export interface DetectorView {
 export function readDetector(process: Process): DetectorView | undefined {
   const server = serverStateOf(process);
   if (server?.module !== FAILURE_DETECTOR) return undefined;
-  const { policy, heartbeatUs, peers } = server.state as DetectorState;
-  return { policy: policy.kind, heartbeatUs, peers };
+  const { peers } = server.state as DetectorState;
+  return { peers };
 }

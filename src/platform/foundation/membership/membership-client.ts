@@ -29,11 +29,6 @@ export interface MembershipView {
   readonly incarnation: number;
   /** Ascending by node, including this node. */
   readonly members: readonly Member[];
-  /** Whom it probes in this period; null when nobody. */
-  readonly probing: number | null;
-  /** Number of updates that it is still gossiping. */
-  readonly rumours: number;
-  readonly localHealth: number;
 }
 
 /** The view of a membership server; undefined for any other process. Does not touch the run. */
@@ -41,13 +36,10 @@ export function readMembership(process: Process): MembershipView | undefined {
   const server = serverStateOf(process);
   if (server?.module !== MEMBERSHIP) return undefined;
   const { swim } = server.state as MembershipState;
-  const { config, incarnation, members: known, probe, rumours, localHealth } = swim;
+  const { config, incarnation, members: known } = swim;
   return {
     node: config.node,
     incarnation,
     members: known,
-    probing: probe?.node ?? null,
-    rumours: rumours.length,
-    localHealth,
   };
 }

@@ -20,16 +20,13 @@ export interface AgentView {
   readonly lastAccuracy: number | null;
   /** Versions in use, in order of the variables' names. */
   readonly applied: readonly AppliedValue[];
-  readonly voteCount: number;
-  /** Peer it waits for, if any. */
-  readonly gossipPeer: string | null;
 }
 
 /** The view of a learning agent; undefined for any other process, and before it has started. */
 export function readAgent(process: Process): AgentView | undefined {
   const server = serverStateOf(process);
   if (server?.module !== LEARNER) return undefined;
-  const { spec, incarnation, learnt, isSuspended, training, votes, gossip } = server.state as LearnerState;
+  const { spec, incarnation, learnt, isSuspended, training } = server.state as LearnerState;
   const { steps, tasks, lastLoss, lastAccuracy, applied } = learnt;
   return {
     agent: spec.id,
@@ -43,8 +40,6 @@ export function readAgent(process: Process): AgentView | undefined {
       .sort()
       .map((name) => applied[name])
       .filter((value) => value != null),
-    voteCount: votes.length,
-    gossipPeer: gossip?.peer ?? null,
   };
 }
 
