@@ -16,6 +16,10 @@ export class Reports {
   readonly #log = new AppendLog<Report>();
   #byNumber = new Map<number, Report>();
 
+  get count(): number {
+    return this.#byNumber.size;
+  }
+
   about(number: number): Report | undefined {
     return this.#byNumber.get(number);
   }

@@ -20,6 +20,10 @@ export class Checkpoints {
     return this.#bytes;
   }
 
+  last(): Checkpoint | undefined {
+    return this.#line.at(-1);
+  }
+
   /** The mean work between two neighbours. */
   meanGap(): number {
     const spanned = (this.#line.at(-1)?.work ?? 0) - (this.#line[0]?.work ?? 0);
@@ -47,6 +51,11 @@ export class Checkpoints {
   /** The one before `checkpoint`. */
   previous(checkpoint: Moment): Checkpoint | undefined {
     return this.#line.findLast((other) => isBefore(other, checkpoint));
+  }
+
+  /** The first one after `moment`. */
+  next(moment: Moment): Checkpoint | undefined {
+    return this.#line.find((other) => isBefore(moment, other));
   }
 
   /** The best of the oldest `count` candidates for eviction: its index and the gap it would leave. Undefined when there is none. */

@@ -21,6 +21,8 @@ import type { Run } from "../run/run.ts";
 
 export interface InPlay {
   readonly variable: string;
+  /** Undefined for a variable that nothing measures. */
+  readonly source: Source | undefined;
   /** The proposal's newest trial, or one of the agents' search. */
   readonly trial: Trial | undefined;
   readonly proposal: Proposal | undefined;
@@ -83,6 +85,7 @@ export function readInPlay(run: Run, chosen?: string): InPlay | null {
   const isRecent = shown !== undefined && (shown === cue?.episode || nowUs - shown.endUs < HOLD_US.decision);
   return {
     variable,
+    source: readSource(nodes, variable),
     trial,
     proposal,
     isRecent,

@@ -131,6 +131,12 @@ export class Requests {
     return request !== undefined && this.#isOpen(request);
   }
 
+  /** The node that was last given this request, until its outcome is reported. */
+  holderOf(inputSeq: number): Node | undefined {
+    const request = this.#open.get(inputSeq);
+    return request?.reportedUs === Number.POSITIVE_INFINITY ? this.#host.nodes[request.sent.node] : undefined;
+  }
+
   snapshot(): RequestsSnapshot {
     return { serial: this.#serial, open: [...this.#open.values()] };
   }

@@ -20,7 +20,6 @@ type Subject = "nodes" | "alerts" | "faults";
 interface IncidentLineProps {
   /** What the page's own sentence already says. */
   readonly omit?: readonly Subject[];
-  readonly prefix?: string;
 }
 
 /** Alerts lag behind their causes, so they are named only when nothing else is. */
@@ -60,13 +59,12 @@ export function useIncidentLine(
   return use(ShowsOpenRun) && text ? { text, isSevere: Boolean(isSevere) } : null;
 }
 
-export function IncidentLine({ omit, prefix }: IncidentLineProps): ReactNode {
+export function IncidentLine({ omit }: IncidentLineProps): ReactNode {
   const line = useIncidentLine(omit);
   if (line === null) return null;
   const { text, isSevere } = line;
   return (
     <p className="incident-line" data-severe={isSevere}>
-      {prefix}
       {text}
     </p>
   );

@@ -19,6 +19,7 @@ export interface AgentReading {
   readonly pid: string | null;
   /** Nodes that still run a stale copy because they do not know yet that the agent was moved. */
   readonly staleCopies: readonly number[];
+  readonly isTraining: boolean;
   /** On the validation set, from 0 to 1; null without a process. */
   readonly accuracy: number | null;
   readonly controlAccuracy: number | null;
@@ -26,6 +27,7 @@ export interface AgentReading {
   readonly validationLoss: number | null;
   readonly trainingLoss: number | null;
   readonly tasks: number;
+  readonly examples: number;
   /** Starts from a checkpoint: after a crash, a stop or a move. */
   readonly restarts: number;
   readonly applied: {
@@ -83,11 +85,13 @@ function metricsOf(state: AgentState | undefined) {
   const learnt = state?.learnt;
   const applied = Object.values(learnt?.applied ?? {});
   return {
+    isTraining: state !== undefined && state.training !== null,
     accuracy: learnt?.lastAccuracy ?? null,
     controlAccuracy: learnt?.controlAccuracy ?? null,
     validationLoss: learnt?.validationLoss ?? null,
     trainingLoss: learnt?.lastLoss ?? null,
     tasks: learnt?.tasks ?? 0,
+    examples: learnt?.examples ?? 0,
     restarts: learnt?.restarts ?? 0,
     applied: Object.fromEntries(
       applied.map(({ variable, value, version }) => [variable, { value, version }]),

@@ -69,7 +69,7 @@ export function readAccuracy(nodes: readonly Node[]): AccuracyReading {
 }
 
 /** Of all agents that have a process. */
-export function readRestarts(nodes: readonly Node[]): number {
+function readRestarts(nodes: readonly Node[]): number {
   return [...readAgentStates(nodes).values()].reduce((sum, { learnt }) => sum + learnt.restarts, 0);
 }
 

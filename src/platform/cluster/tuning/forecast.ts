@@ -31,6 +31,7 @@ import { readAgentStates, readTeam } from "../readings/team.ts";
 import { comparePaired } from "./compare.ts";
 
 export interface Forecast {
+  readonly variable: string;
   readonly value: VariableValue;
   /** Agents that measured it to be better, of those that were asked: the mean of the confirming rounds. */
   readonly inFavour: number;
@@ -143,7 +144,7 @@ export function forecastProposal(nodes: readonly Node[], names: readonly string[
   const isMeasure = FEATURE_VARIABLES.valuesIn(node).some(({ spec }) => spec.name === variable);
   const { gains, outlook } = byPooledEvidence(results, isMeasure);
   const inFavour = Math.floor(gains / CONFIRMING_ROUNDS.length);
-  return { value, inFavour, asked: asked.length, outlook };
+  return { variable, value, inFavour, asked: asked.length, outlook };
 }
 
 type Results = readonly (Comparison | undefined)[];

@@ -334,7 +334,7 @@ test("a cluster of fifty draws its 1,225 links as two paths, and the keys still 
 
 function parted(): StageAssigns {
   const nodes = Object.fromEntries(
-    Object.entries(fixture.nodes).map(([id, node]) => [id, { ...node, island: node.index > 2 ? 1 : 0 }]),
+    Object.entries(fixture.nodes).map(([id, node], index) => [id, { ...node, island: index > 2 ? 1 : 0 }]),
   );
   return { ...fixture, nodes };
 }

@@ -22,6 +22,8 @@ import {
 } from "../auction/index.ts";
 
 export interface MarketReading extends AuctioneerState {
+  /** The auctioneer's pid. */
+  readonly pid: string;
   readonly node: string;
   readonly name: string;
   readonly ledger: LedgerState | undefined;
@@ -31,6 +33,7 @@ export interface MarketReading extends AuctioneerState {
 
 export interface MarketAgent extends BidderState {
   readonly pid: string;
+  readonly node: string;
 }
 
 /** What is known of a round when it is over. */
@@ -53,6 +56,7 @@ export function readMarket(nodes: readonly Node[]): MarketReading | undefined {
     const ledger = processAt(node, LEDGER);
     return {
       ...state,
+      pid: auctioneer.pid.toString(),
       node: node.name,
       name: AUCTIONEER,
       ledger: ledger === undefined ? undefined : readLedger(ledger),
@@ -66,7 +70,7 @@ function readAgent(node: Node | undefined, name: string): MarketAgent | undefine
   const process = node === undefined ? undefined : processAt(node, name);
   const state = process === undefined ? undefined : readBidder(process);
   if (node === undefined || process === undefined || state === undefined) return undefined;
-  return { ...state, pid: process.pid.toString() };
+  return { ...state, pid: process.pid.toString(), node: node.name };
 }
 
 /** An agent's job values in a round; undefined if it missed that round or no longer has it. */
