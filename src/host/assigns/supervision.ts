@@ -176,6 +176,8 @@ export interface ExitPreview {
   readonly row: string;
   /** Why the user's exit reason is invalid. The preview then uses `killed`. */
   readonly problem: string | null;
+  /** As OTP prints it. */
+  readonly reason: string;
   readonly orderly: boolean;
   readonly explanation: string;
   /** The outcome in short, or why there is no forecast. */
@@ -207,6 +209,8 @@ export interface SupervisionFocus {
 }
 
 export interface Incarnation {
+  /** From 1. */
+  readonly number: number;
   readonly pid: string;
   readonly bornUs: number;
   readonly diedUs: number | null;

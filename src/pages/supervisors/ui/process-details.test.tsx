@@ -26,6 +26,7 @@ const focus: SupervisionFocus = {
   exit,
   incarnations: [
     {
+      number: 3,
       pid: "<n4.17>",
       bornUs: 12_201_000,
       diedUs: null,
@@ -35,6 +36,7 @@ const focus: SupervisionFocus = {
       event: "n4#90",
     },
     {
+      number: 2,
       pid: "<n4.16>",
       bornUs: 11_402_000,
       diedUs: 12_201_000,

@@ -33,16 +33,18 @@ export function focusOf(
 
 function incarnationsOf(run: Run, lives: RowLives | undefined): Incarnation[] {
   if (lives === undefined) return [];
+  const before = lives.count - lives.kept.length;
   return lives.kept
-    .map((life) => incarnationOf(run, life))
+    .map((life, i) => incarnationOf(run, life, before + i + 1))
     .reverse()
     .slice(0, INCARNATIONS_MAX);
 }
 
-function incarnationOf(run: Run, life: Life): Incarnation {
+function incarnationOf(run: Run, life: Life, number: number): Incarnation {
   const { pid, bornUs, diedUs, reason, ended, endEvent, bornEvent } = life;
   const isDead = diedUs !== undefined;
   return {
+    number,
     pid: pid.toString(),
     bornUs,
     diedUs: diedUs ?? null,

@@ -12,7 +12,7 @@ import {
 import { formatNumber, formatSeconds } from "../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
-import type { Process } from "../../../engine/kernel/index.ts";
+import { formatTerm, type Process } from "../../../engine/kernel/index.ts";
 import { parseExitReason } from "../../../engine/world/exit-reason.ts";
 import type {
   ExitPreview,
@@ -84,6 +84,7 @@ export function createPreviews(
         ...answer,
         row: question.row.id,
         problem: parsed.ok ? null : parsed.error,
+        reason: formatTerm(reason),
         orderly: isOrderly(reason),
         explanation: explainReason(reason),
       },
