@@ -27,7 +27,7 @@ test("several figures run one file, which the chapter carries once and unchanged
     expect(figuresIn({ ...source, text }).map(({ id, code }) => joinFile(id, code))).toEqual(
       Array(2).fill({ fileName: "jobs.ex", text: CODE }),
     );
-  expect(figuresIn(source).map(({ button }) => button)).toEqual([undefined, "Watch it"]);
+  expect(figuresIn(source).map(({ button }) => button)).toEqual(["Watch it", "Watch it"]);
   expect(readOwnChapter(source).value.warnings).toEqual([]);
 });
 

@@ -61,7 +61,7 @@ function readCode({ take }: Reader): FigureCode | undefined {
 
 /**
  * With `code: FILE`, a figure runs **a file** of Elixir or TypeScript, which several figures can name and the reader cannot edit.
- * Its path leads from the chapter, and must stay in the course's folder. If the figure has a `plan`, its button only plays the run.
+ * Its path leads from the chapter, and must stay in the course's folder. The figure's button only plays the run and its `plan`.
  *
  * Links, **Download** and published sites carry the file's text at the end of the chapter, as a fenced block `attached FILE`.
  * It counts towards the chapter's 200,000 characters. A file beside the chapter replaces that copy.
@@ -156,7 +156,7 @@ function readFigure(fence: Fence, reader: Reader): FigureBlock {
     fromUs,
     untilUs: untilUs ?? 0,
     speed: fields.number("speed", 0.01, 100) ?? 1,
-    button: fields.text("button") ?? (named && fields.one("plan") && PLAY_LABEL),
+    button: fields.text("button") ?? (named && PLAY_LABEL),
     ...(code && { code }),
   };
   return linked ? { ...block, ...linked } : withGoal(block, fields, report);
