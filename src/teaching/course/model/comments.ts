@@ -10,12 +10,14 @@ import { hasProseFields } from "./directives.ts";
 import { inlineTokensOf, markdownOptions, tokensOf } from "./markdown.ts";
 
 /** A fence of colons. With a name or attributes, it opens a block inside the present one. */
-const DIV_FENCE = /^:{3,} *([^:\s].*)?$/gm;
+const DIV_FENCE = /^[ \t>]{0,12}:{3,} *([^:\s].*)?$/gm;
 
 /** Pandoc writes a comment of Word as `[Text]{.comment-start}`, and nests the ends of its replies. */
 const WORD_COMMENT = /\[(?=(?:\\.|[^[\]\\]|\[(?:\\.|[^[\]\\])*\]){0,5000}\]\{\.comment-(?:start|end)\b)/;
 
-const SPEAKER_NOTES = /^:{3,} *(?:notes|\{(?:[^{}\n]* )?\.notes(?: [^{}\n]*)?\})(?: *:+)?$/;
+/** It may be indented, as in a list or a quote. */
+const SPEAKER_NOTES =
+  /(?<=^[ \t>]{0,12}):{3,} *(?:[Nn]otes|NOTES|\{(?:[^{}\n]* )?\.notes(?: [^{}\n]*)?\})(?: *:+)?[ \t]*$/;
 
 /** The comments of HTML, Obsidian, Liquid, kramdown, CriticMarkup and Word, unused link definitions, and Pandoc's speaker notes. */
 const SYNTAXES: readonly (readonly [open: RegExp, close: RegExp])[] = [
@@ -30,6 +32,9 @@ const SYNTAXES: readonly (readonly [open: RegExp, close: RegExp])[] = [
   [/\[(?!\^)[^[\]\n]{1,40}\]: *(?:#|<>) *\(/, /\)$/gm],
   [/\[(?!\^)[^[\]\n]{1,40}\]: *(?:#|<>) *["']/, /["']$/gm],
   [SPEAKER_NOTES, DIV_FENCE],
+  // Notes that begin on the line of their fence, and those of reveal.js, are private too.
+  [/(?<=^[ \t>]{0,12}):{3,} *[Nn]otes +(?=[^:\s])/, /:{3,}/g],
+  [/<aside [^<>]{0,200}\bclass=["']?notes\b/, /<\/aside>/g],
   [/^:{3,} *\{ *\.content-hidden(?: +when-format="?html"?)? *\}$/, DIV_FENCE],
 ];
 const OPENING = new RegExp(
@@ -156,7 +161,7 @@ export function listNoteBlocks(text: string): readonly { readonly line: number; 
   const ignore: Report = () => undefined;
   const onComment = (comment: string, line: number): void => {
     if (!SPEAKER_NOTES.test(comment.split("\n", 1)[0] ?? "")) return;
-    notes.push({ line, text: withoutComments(comment.replace(/^.*|\n:{3,} *$/g, ""), ignore) });
+    notes.push({ line, text: withoutComments(comment.replace(/^.*|\n[ \t>]*:{3,} *$/g, ""), ignore) });
   };
   withGaps(text, ignore, { onComment });
   return notes;
