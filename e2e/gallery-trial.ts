@@ -1,4 +1,4 @@
-/** Tries an entry of the gallery as a new visitor does, and measures its text. `npm run gallery-trial` uses it too. */
+/** Tries an entry of the gallery as a new visitor does, and measures its text. `npm run bench -- gallery-trial` uses it too. */
 
 import type { Page } from "playwright/test";
 import { choose, primaryButton } from "../tools/generate/topics.mjs";

@@ -1,5 +1,5 @@
 // The golden trace of each scenario.
-// `npm run golden` rewrites the files; commit a difference only if you know what caused it.
+// `npm run generate -- golden` rewrites the files; commit a difference only if you know what caused it.
 
 import { expect, test } from "vitest";
 import { topicFolders } from "../../tools/generate/topic-folders.mjs";

@@ -1,4 +1,4 @@
-// `npm run bench:class -- [PHONES]`: simulated phones answer predictions and vote as agents on a real presenter's page.
+// `npm run bench -- class [PHONES]`: simulated phones answer predictions and vote as agents on a real presenter's page.
 //
 // The phones run the join page's own code over `ws`, and the relay is `mabeam serve --class`. The k-th vote counts as shown at the
 // first paint with k votes. The run plays during the predictions; a ballot holds it. Exit code 1 if a goal is missed.
@@ -230,7 +230,7 @@ function linesOf(name, { delaysMs, rate }) {
 
 const [given = "300", ...stray] = process.argv.slice(2);
 if (!/^[1-9]\d*$/.test(given) || Number(given) >= 499 || stray.length > 0) {
-  process.stderr.write("usage: npm run bench:class -- [PHONES]   (1 to 498, default 300)\n");
+  process.stderr.write("usage: npm run bench -- class [PHONES]   (1 to 498, default 300)\n");
   process.exit(2);
 }
 const browser = await chromium.launch({ executablePath: await findBrowser(), args: launchArguments() });

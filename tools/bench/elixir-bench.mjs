@@ -1,4 +1,4 @@
-// `npm run bench:elixir`: the same script on the simulator and on the real BEAM with one scheduler, as ratios of wall time.
+// `npm run bench -- elixir`: the same script on the simulator and on the real BEAM with one scheduler, as ratios of wall time.
 // The exit code is 1 when the two disagree about a result.
 import { spawn } from "node:child_process";
 import { delimiter, join } from "node:path";

@@ -1,4 +1,4 @@
-// `npm run bench:measure -- [SECONDS]`: compares the time of one `mabeam measure` with that of the same 16 runs as successive
+// `npm run bench -- measure [SECONDS]`: compares the time of one `mabeam measure` with that of the same 16 runs as successive
 // `mabeam run` commands, and checks that its peak memory does not grow with the number of runs. SECONDS shortens the runs, to try
 // the benchmark. The exit code is 1 if a goal is missed.
 import { spawnSync } from "node:child_process";

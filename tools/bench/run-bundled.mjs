@@ -7,7 +7,7 @@ import { bundleForNode } from "../build/node-bundle.mjs";
 import { root } from "../project.mjs";
 
 /**
- * @param {string} name a folder of tools/bench, whose `bench.mjs` gets the command's arguments
+ * @param {string} name a folder beside this file, whose `bench.mjs` gets the command's arguments
  * @param {readonly string[]} [workers] further entries in that folder, without their extension
  * @returns {Promise<number>} the exit code
  */
@@ -16,7 +16,7 @@ export async function runBundled(name, workers = []) {
   try {
     writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
     const entries = Object.fromEntries(
-      ["bench", ...workers].map((entry) => [entry, join(root, "tools/bench", name, `${entry}.mjs`)]),
+      ["bench", ...workers].map((entry) => [entry, join(import.meta.dirname, name, `${entry}.mjs`)]),
     );
     await bundleForNode(join(folder, "bundle"), { entries, sourcemap: false });
     const args = [join(folder, "bundle", "bench.js"), ...process.argv.slice(2)];

@@ -1,4 +1,4 @@
-// `npm run bench:tables -- FOLDER [NAME…] [-- options of train]`: runs `mabeam train` on each NAME.train.csv and `mabeam predict` on
+// `npm run bench -- tables FOLDER [NAME…] [-- options of train]`: runs `mabeam train` on each NAME.train.csv and `mabeam predict` on
 // NAME.test.csv (either may end in .gz), and prints the scores beside those in FOLDER/baselines.json, which holds
 // `{ NAME: { target, metric, ignore, linear, boosting } }`. The exit code is 1 when a command fails.
 import { spawnSync } from "node:child_process";
@@ -19,7 +19,7 @@ const folder = resolve(process.env["INIT_CWD"] ?? ".", given);
 const listing = join(folder, "baselines.json");
 if (!existsSync(listing)) {
   console.error(
-    `there is no ${listing}; usage: npm run bench:tables -- FOLDER [NAME…] [-- options of train]`,
+    `there is no ${listing}; usage: npm run bench -- tables FOLDER [NAME…] [-- options of train]`,
   );
   process.exit(2);
 }

@@ -1,4 +1,4 @@
-// `npm run animation`: plays the 3-minute demo on the built page, and writes a time lapse to docs/images/demo.gif.
+// `npm run generate -- animation`: plays the 3-minute demo on the built page, and writes a time lapse to docs/images/demo.gif.
 import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// `npm run chapter -- ID [--facts]`: checks one chapter of the course, or `--all`, draws the still figures, and brings the catalog's list up to date.
+// `npm run generate -- chapter ID [--facts]`: checks one chapter of the course, or `--all`, draws the still figures, and brings the catalog's list up to date.
 import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { installed, root, run } from "../project.mjs";
@@ -20,7 +20,7 @@ async function main(args) {
   );
   if ((chapter === undefined && name !== "--all") || others.length > 0) {
     const ids = chapters.map(({ id }) => id).join(", ");
-    process.stderr.write(`usage: npm run chapter -- ID|--all [--facts]\nID is one of: ${ids}\n`);
+    process.stderr.write(`usage: npm run generate -- chapter ID|--all [--facts]\nID is one of: ${ids}\n`);
     return 2;
   }
   writeFileSync(join(root, "src/catalog/generated/chapters.ts"), renderChapters());

@@ -1,4 +1,4 @@
-// `npm run thumbnails [-- [--url URL] ID …]`: regenerates the gallery's pictures in public/thumbnails/ from real runs of
+// `npm run generate -- thumbnails [[--url URL] ID …]`: regenerates the gallery's pictures in public/thumbnails/ from real runs of
 // the built page, or of one that is served at URL. The id `roadmap` is the card of the Roadmap page,
 // and a template's id is its file's name.
 import { mkdirSync, writeFileSync } from "node:fs";

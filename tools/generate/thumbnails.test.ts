@@ -1,4 +1,4 @@
-// The gallery has one thumbnail for each scenario, template and example project, and one for the Roadmap page. `npm run thumbnails -- ID` makes a missing one.
+// The gallery has one thumbnail for each scenario, template and example project, and one for the Roadmap page. `npm run generate -- thumbnails ID` makes a missing one.
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SUMMARIES } from "../../src/catalog/summaries.ts";

@@ -1,4 +1,4 @@
-// `npm run pictures [-- NAME …]`: regenerates the guides' pictures in docs/images/, from real commands and the built page.
+// `npm run generate -- pictures [NAME …]`: regenerates the guides' pictures in docs/images/, from real commands and the built page.
 // NAME is a guide, such as `train`, or `svg` or `png` for all of one kind.
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";

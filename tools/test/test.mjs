@@ -88,6 +88,7 @@ function usage() {
                     .ci/run adds: ${SUITES.gate.join(", ")}
                     npm run test:full adds: ${rest.join(", ")}
                     ${groups.join(`\n${" ".repeat(20)}`)}
+  --long          the stages of npm run test:full without those of npm test
   --failed        only the stages and test files that failed in their last run
   --resume        skip the stages that have passed on exactly these files
   --since COMMIT  .ci/run adds the long tests of the folders changed since then; the default is the upstream

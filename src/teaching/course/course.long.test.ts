@@ -30,7 +30,7 @@ test.each(CHOSEN)("chapter $id says what its runs show", { timeout: 480_000 }, a
   }
   expect(mistakes.join("\n")).toBe("");
   const isCurrent = existsSync(file) && readFileSync(file, "utf8") === drawn;
-  expect(isCurrent, `${file} is out of date: run “npm run chapter -- ${chapter.id}”`).toBe(true);
+  expect(isCurrent, `${file} is out of date: run “npm run generate -- chapter ${chapter.id}”`).toBe(true);
 });
 
 test("the middle of the slider meets at most three goals", () => {

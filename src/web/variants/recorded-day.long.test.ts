@@ -1,4 +1,4 @@
-// The recording must be what today's code computes. After a change that alters a run without tuning, run `npm run day`.
+// The recording must be what today's code computes. After a change that alters a run without tuning, run `npm run generate -- day`.
 
 import { expect, test } from "vitest";
 import { readBand } from "../../analysis/variants/band.ts";

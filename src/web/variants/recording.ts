@@ -1,4 +1,4 @@
-/** The recorded variants of the day, so that its band is there at once. `npm run day` writes them. */
+/** The recorded variants of the day, so that its band is there at once. `npm run generate -- day` writes them. */
 
 import { isSameSetup } from "../../analysis/variants/band-runs.ts";
 import type { BandSubject } from "../../analysis/variants/band-subject.ts";

@@ -1,4 +1,4 @@
-// `npm run bench:pictures [-- PASSES]`: what each picture of 200 agents costs the page's main thread while it plays, as a ratio to
+// `npm run bench -- pictures [PASSES]`: what each picture of 200 agents costs the page's main thread while it plays, as a ratio to
 // the Overview of the landing page. The exit code is 1 when a ratio is above 1. Linux only.
 
 import { medianOf } from "../../../src/dev/commands/measuring/statistics.ts";

@@ -1,4 +1,4 @@
-// `npm run bench:boosting [-- speed|scaling]`: the same trees in scikit-learn, in the bare learner and through the simulated cluster,
+// `npm run bench -- boosting [speed|scaling]`: the same trees in scikit-learn, in the bare learner and through the simulated cluster,
 // by processor time; then time and memory up to a million rows. The exit code is 1 when the sides do not grow the same trees.
 import { execFileSync, spawnSync } from "node:child_process";
 import { appendFileSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -23,11 +23,11 @@ const SCALING_ROWS = [250_000, 500_000, 1_000_000];
 
 const [part = "all", ...rest] = process.argv.slice(2);
 if (!["all", "speed", "scaling"].includes(part) || rest.length > 0) {
-  console.error("Usage: npm run bench:boosting [-- speed|scaling]");
+  console.error("Usage: npm run bench -- boosting [speed|scaling]");
   process.exit(2);
 }
 
-const here = join(root, "tools/bench/boosting");
+const here = import.meta.dirname;
 const folder = mkdtempSync(join(tmpdir(), "mabeam-boosting-"));
 
 /** The Python on PATH if it has scikit-learn, or else one from conda-forge in node_modules/.cache. */

@@ -1,4 +1,4 @@
-"""scikit-learn's side of `npm run bench:boosting`, on the rows that side.mjs has written. Prints one line of JSON."""
+"""scikit-learn's side of `npm run bench -- boosting`, on the rows that side.mjs has written. Prints one line of JSON."""
 
 import json
 import sys

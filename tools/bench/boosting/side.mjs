@@ -1,4 +1,4 @@
-// One measurement of `npm run bench:boosting`, in a process of its own: the bare learner or the simulated cluster.
+// One measurement of `npm run bench -- boosting`, in a process of its own: the bare learner or the simulated cluster.
 // It is bundled with the sources, takes its job as JSON, and prints one line of JSON.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// Reads the options of `npm run bench:compare` and `npm run bench:waits`.
+// Reads the options of `npm run bench -- compare` and `npm run bench -- waits`.
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
@@ -6,13 +6,13 @@ import { parseArgs } from "node:util";
 /** @typedef {import("./report.mjs").Benchmark} Benchmark */
 /** @typedef {{ folder: string, isCheckout: boolean }} Other a checkout, or else a built page */
 
-/** @type {(script: string, benchmarks: readonly Benchmark[]) => string} */
-export function usageOf(script, benchmarks) {
+/** @type {(name: string, benchmarks: readonly Benchmark[]) => string} */
+export function usageOf(name, benchmarks) {
   const lines = benchmarks.map(({ id, figures, isOptional }) => {
     const parts = new Set(figures.flatMap(({ part }) => part ?? []));
     return `                    ${id}${parts.size === 0 ? "" : `: ${[...parts].join(", ")}`}${isOptional ? " (only when named)" : ""}`;
   });
-  return `usage: npm run ${script} -- CHECKOUT [PAIRS] [OPTIONS]
+  return `usage: npm run bench -- ${name} CHECKOUT [PAIRS] [OPTIONS]
   CHECKOUT        the folder of another version; for the page's benchmarks, its dist/ will do
   --pairs N       3 by default
   --only A,B      some of these benchmarks, their parts, or both as BENCHMARK:PART

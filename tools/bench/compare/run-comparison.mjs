@@ -4,16 +4,16 @@ import { runBenchmark } from "./report.mjs";
 import { openSides } from "./sides.mjs";
 
 /**
- * @param {string} script its name in package.json
+ * @param {string} name as given to `npm run bench`
  * @param {readonly import("./report.mjs").Benchmark[]} benchmarks
  */
-export async function runComparison(script, benchmarks) {
+export async function runComparison(name, benchmarks) {
   /** @type {ReturnType<typeof readOptions>} */
   let options;
   try {
     options = readOptions(process.argv.slice(2), benchmarks, process.env["INIT_CWD"] ?? "");
   } catch (error) {
-    console.error(`${/** @type {Error} */ (error).message}\n${usageOf(script, benchmarks)}`);
+    console.error(`${/** @type {Error} */ (error).message}\n${usageOf(name, benchmarks)}`);
     process.exit(2);
   }
 

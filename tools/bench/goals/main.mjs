@@ -1,5 +1,5 @@
-// `npm run goals`: measures the app's speed, size and quality goals, prints the results and writes them to
-// docs/benchmarks.md. `-- --only A,B` measures only goals with such a word in their name and keeps the other rows, so
+// `npm run bench -- goals`: measures the app's speed, size and quality goals, prints the results and writes them to
+// docs/benchmarks.md. `--only A,B` measures only goals with such a word in their name and keeps the other rows, so
 // that a shared machine can measure them one at a time.
 //
 // Invariant: a missed goal is recorded as missed, and the exit code is then 1.
@@ -31,7 +31,7 @@ const file = join(root, "docs/benchmarks.md");
 
 const [option, word, ...rest] = process.argv.slice(2);
 if (option !== undefined && (option !== "--only" || !word || rest.length > 0)) {
-  process.stdout.write("usage: npm run goals -- [--only weight,live,playground,seek,axe,page]\n");
+  process.stdout.write("usage: npm run bench -- goals [--only weight,live,playground,seek,axe,page]\n");
   process.exit(option === "--help" ? 0 : 2);
 }
 

@@ -1,4 +1,4 @@
-// Reads the options of `npm run bench:tuning`, measures the chosen rows, and gives each its verdict.
+// Reads the options of `npm run bench -- tuning`, measures the chosen rows, and gives each its verdict.
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { openPool } from "./pool.mjs";
@@ -7,7 +7,7 @@ import { SERVICES } from "./rows/services.mjs";
 import { SURGE_PLANS } from "./surge-plans.mjs";
 
 const PASSING_SHARE = 0.9;
-const USAGE = `usage: npm run bench:tuning -- [OPTIONS]
+const USAGE = `usage: npm run bench -- tuning [OPTIONS]
   --rows A,B          of ${ROWS.map(({ id }) => id).join(", ")}; all by default
   --seeds N           how many; 10 by default
   --first-seed N      1 by default

@@ -1,4 +1,4 @@
-// Every page of docs/reference/, generated from the code. `npm run reference` writes them.
+// Every page of docs/reference/, generated from the code. `npm run generate -- reference` writes them.
 import { join } from "node:path";
 import { SEEDED_BUGS } from "../../../src/catalog/seeded-bugs.ts";
 import { SUMMARIES } from "../../../src/catalog/summaries.ts";
@@ -29,7 +29,7 @@ interface Page {
   readonly tables?: Readonly<Record<string, string>>;
 }
 
-const NOTICE = "<!-- Generated from the code by `npm run reference`. Do not edit. -->";
+const NOTICE = "<!-- Generated from the code by `npm run generate -- reference`. Do not edit. -->";
 
 // tools/manual/manual.long.test.ts runs these examples.
 const CLI_EXAMPLES = `mabeam list raft

@@ -8,7 +8,7 @@ import { REFERENCE_FOLDER, withRelativeLinks } from "./markdown.ts";
 import { referencePages } from "./pages.ts";
 import { sectionsOf, taggedComments } from "./tagged-comments.ts";
 
-test("the reference is up to date (else run `npm run reference`)", async () => {
+test("the reference is up to date (else run `npm run generate -- reference`)", async () => {
   const pages = await referencePages();
   const folder = join(root, REFERENCE_FOLDER);
   for (const [name, text] of pages) await expect.soft(text).toMatchFileSnapshot(join(folder, name));

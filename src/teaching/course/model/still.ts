@@ -1,4 +1,4 @@
-/** A figure at its end, for paper. A browser prints at once and cannot wait for a run, so `npm run chapter` draws it ahead. */
+/** A figure at its end, for paper. A browser prints at once and cannot wait for a run, so `npm run generate -- chapter` draws it ahead. */
 
 import type { FigureBlock } from "./chapter.ts";
 

@@ -1,4 +1,4 @@
-// The rows of `npm run bench:tuning`. To add one, write a module that exports a `Row`, and list it here.
+// The rows of `npm run bench -- tuning`. To add one, write a module that exports a `Row`, and list it here.
 import { advice } from "./advice.mjs";
 import { changingLoad } from "./changing-load.mjs";
 import { control } from "./control.mjs";

@@ -1,4 +1,4 @@
-// `npm run gallery-trial -- FOLDER [options] [ID …]`: a screenshot of each listed entry before its primary button is
+// `npm run bench -- gallery-trial FOLDER [options] [ID …]`: a screenshot of each listed entry before its primary button is
 // pressed and one after it. A reader who sees only the two should be able to say what the entry is about and what the
 // button did. It prints the size of each entry's text, and answers.json also has the sentences and the smallest texts.
 import { mkdirSync, writeFileSync } from "node:fs";
@@ -10,9 +10,9 @@ import { findSpecBrowser, launchArguments, withoutCostlyFeatures } from "../brow
 import { dist, ensureBuilt } from "../build/build.mjs";
 import { ensureInstalled } from "../install.mjs";
 import { serve } from "../static-server.mjs";
-import { openGallery } from "./topics.mjs";
+import { openGallery } from "../generate/topics.mjs";
 
-const USAGE = `usage: npm run gallery-trial -- FOLDER [options] [ID …]
+const USAGE = `usage: npm run bench -- gallery-trial FOLDER [options] [ID …]
 
   --size WxH   of the window (default 1366x650); one up to 640 px wide is a touch screen
   --url URL    a page that is already served, such as that of npm run dev, instead of the build
