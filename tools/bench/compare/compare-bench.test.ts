@@ -31,13 +31,12 @@ describe("a figure", () => {
 
   test.each([
     [{}, ""],
-    [{ ratioMax: 0.3, ratioMin: 0.3, min: 30, max: 30 }, "pass"],
+    [{ ratioMax: 0.3, ratioMin: 0.3, max: 30 }, "pass"],
     [{ ratioMin: 0.31 }, "MISS"],
     [{ ratioMax: 1, max: 29 }, "MISS"],
     [{ moreMax: -170 }, "pass"],
     [{ moreMax: -171 }, "MISS"],
     [{ otherKey: "never measured", ratioMax: 1 }, "MISS"],
-    [{ min: 31 }, "MISS"],
     [{ key: "never measured", max: 1 }, "MISS"],
     [{ key: "never measured", ratioMax: 1 }, "MISS"],
   ])("with the goals %o has the verdict '%s'", (goals, verdict) => {

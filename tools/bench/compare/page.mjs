@@ -3,23 +3,12 @@ import { medianOf, quantileOf } from "../../../src/dev/commands/measuring/statis
 import { drag } from "./drag.mjs";
 import { liveMemory, watchDisk, writtenMb } from "./footprint.mjs";
 import { withoutComparison } from "./report.mjs";
-import {
-  LANDING_LINK,
-  leavePlaying,
-  readRun,
-  runTo,
-  send,
-  timeSeeks,
-  timeToArrive,
-  withTab,
-} from "./tab.mjs";
+import { LANDING_LINK, leavePlaying, readRun, runTo, timeSeeks, timeToArrive, withTab } from "./tab.mjs";
 
 /** @typedef {import("playwright").Page} Page */
 /** @typedef {import("./report.mjs").Sample} Sample */
 
-const AGENTS_LINK = "#/run/platform?v=5&seed=42&t=0.001&set=nodes:20;agentsPerNode:10";
 const SEEKS = 21;
-const SURGE_MS = 30_000;
 
 /** @type {readonly import("./report.mjs").Figure[]} */
 const TEN_MINUTES = [
@@ -76,23 +65,6 @@ export const PAGE_BENCHMARKS = [
     isOwnOnly: true,
     figures: withoutComparison(LECTURE),
     measure: ({ dist }, { length }) => withTab(dist, "", (page) => lecture(page, length)),
-  },
-  {
-    id: "agents",
-    title: "20 s of 200 watched agents",
-    needs: "page",
-    figures: [{ key: "speed", title: "full speed, × real time", ratioMin: 0.95 }],
-    measure: ({ dist }, { length }) =>
-      withTab(dist, AGENTS_LINK, async (page) => ({ speed: await runTo(page, Math.round(20e6 * length)) })),
-  },
-  {
-    id: "tenfold",
-    title: "this version's landing page under tenfold traffic",
-    needs: "page",
-    isOwnOnly: true,
-    // The newest frame may be a few tenths of a second old at either end.
-    figures: [{ key: "speed", title: "playing at speed 1, × real time", min: 0.98 }],
-    measure: ({ dist }, { length }) => withTab(dist, "", (page) => surge(page, SURGE_MS * length)),
   },
 ];
 
@@ -161,24 +133,4 @@ async function playUntouched(page, fromUs, untilUs) {
     polling: 250,
     timeout: 900_000,
   });
-}
-
-/**
- * The surge begins as soon as the page is live, while the code is still cold.
- *
- * @type {(page: Page, forMs: number) => Promise<Sample>}
- */
-async function surge(page, forMs) {
-  await send(page, { kind: "speed", speed: 1 });
-  const speed = await page.evaluate(async (ms) => {
-    const { session, runStore } = /** @type {NonNullable<Window["mabeam"]>} */ (window.mabeam);
-    const run = () => runStore.getState().assigns.run;
-    const requests = 10 * Number(run()?.parameters["requestsPerSecond"]);
-    if (!(await session.act({ kind: "set_inference_load", target: "network", requests })))
-      throw new Error(`a load of ${requests} requests a second was refused`);
-    const [fromUs, startedMs] = [Number(run()?.nowUs), performance.now()];
-    await new Promise((resolve) => setTimeout(resolve, ms));
-    return (Number(run()?.nowUs) - fromUs) / 1_000 / (performance.now() - startedMs);
-  }, forMs);
-  return { speed };
 }

@@ -4,10 +4,10 @@ import { medianOf, spreadOf } from "../../../src/dev/commands/measuring/statisti
 import { printTable } from "../../../src/dev/commands/measuring/table.ts";
 
 /**
- * A ratio is this version's value divided by the other's. `min` and `max` limit this version's value itself, and
+ * A ratio is this version's value divided by the other's. `max` limits this version's value itself, and
  * `moreMax` its excess over the other's. With `otherKey`, it is compared with that figure of the other version.
  *
- * @typedef {{ key: string, title: string, part?: string, otherKey?: string, moreMax?: number, ratioMin?: number, ratioMax?: number, min?: number, max?: number }} Figure
+ * @typedef {{ key: string, title: string, part?: string, otherKey?: string, moreMax?: number, ratioMin?: number, ratioMax?: number, max?: number }} Figure
  * @typedef {Record<string, number>} Sample one run's figures, by their keys
  * @typedef {object} Order
  * @property {ReadonlySet<string | undefined>} parts those that are wanted
@@ -62,7 +62,7 @@ export async function runBenchmark(
  * @param {Figure} figure
  * @param {readonly (readonly [other: Sample, own: Sample])[]} pairs
  */
-export function rowOf({ key, otherKey = key, title, moreMax, ratioMin, ratioMax, min, max }, pairs) {
+export function rowOf({ key, otherKey = key, title, moreMax, ratioMin, ratioMax, max }, pairs) {
   const others = pairs.flatMap(([other]) => other[otherKey] ?? []);
   const own = medianOf(pairs.flatMap(([, one]) => one[key] ?? []));
   const ratios = pairs.map(([other, one]) => (one[key] ?? Number.NaN) / (other[otherKey] ?? Number.NaN));
@@ -73,7 +73,6 @@ export function rowOf({ key, otherKey = key, title, moreMax, ratioMin, ratioMax,
     ...(moreMax === undefined
       ? []
       : [{ text: `≤ ${moreMax} more`, holds: own - medianOf(others) <= moreMax }]),
-    ...(min === undefined ? [] : [{ text: `≥ ${min}`, holds: own >= min }]),
     ...(max === undefined ? [] : [{ text: `≤ ${max}`, holds: own <= max }]),
   ];
   const range = pairs.length > 1 ? ` (${numberText(low)} to ${numberText(high)})` : "";

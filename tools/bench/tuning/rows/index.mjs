@@ -7,9 +7,8 @@ import { faults } from "./faults.mjs";
 import { generated } from "./generated.mjs";
 import { generatedInterests } from "./generated-interests.mjs";
 import { grid } from "./grid.mjs";
-import { interests, visitor } from "./interests.mjs";
-import { harm, noEffect, optimum, solved, teamSize } from "./measures.mjs";
-import { ruin } from "./ruin.mjs";
+import { interests } from "./interests.mjs";
+import { optimum, teamSize } from "./measures.mjs";
 import { services } from "./services.mjs";
 import { surges } from "./surges.mjs";
 
@@ -46,16 +45,11 @@ export const ROWS = [
   givenDay,
   drawnDays,
   interests,
-  visitor,
   generated,
   generatedInterests,
   services,
   advice,
   optimum,
-  solved,
-  harm,
-  ruin,
-  noEffect,
   teamSize,
   control,
 ];

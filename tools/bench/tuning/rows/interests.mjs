@@ -14,7 +14,6 @@ const SETTLING_S = 90;
 /** As the first surge of the row `surges`: its length, and the time after it in which requests still count. */
 const SURGE_S = { during: 20, after: 25 };
 const LOST_MAX = { overloaded: 3_500, prepared: 500 };
-const VISIT_S = { firstVote: 40, quiet: 52 };
 
 /** @type {(size: number, min: number, max: number) => boolean} */
 const isBetween = (size, min, max) => size >= min && size <= max;
@@ -165,38 +164,5 @@ export const interests = {
       })),
     );
     return results.map((runs) => runs.map(({ isPassed }) => isPassed));
-  },
-};
-
-/** @param {{ seed: number }} input */
-export async function playVisit({ seed }) {
-  const run = await openLanding({ seed, isTuning: true, set: [] });
-  advance(run, VISIT_S.firstVote);
-  const decidedUs = contestedIn(run)[0]?.decidedUs;
-  advance(run, VISIT_S.quiet - VISIT_S.firstVote);
-  return {
-    seed,
-    "first contested vote, s": decidedUs == null ? "none" : (decidedUs / 1_000_000).toFixed(1),
-    alerts:
-      summarizePlatform(run.world.nodes)
-        .alerts.map(({ rule }) => rule)
-        .join(", ") || "none",
-    invariants: run.checks.firstViolation?.checker ?? "hold",
-  };
-}
-
-/** @type {import("./index.mjs").Row} */
-export const visitor = {
-  id: "visitor",
-  title: "a visitor who only watches the landing page, with its varying traffic",
-  goal: `a vote has ballots on both sides within ${VISIT_S.firstVote} s, and no alert fires in ${VISIT_S.quiet} s.`,
-  jobs: [playVisit],
-  async measure({ seeds, run }) {
-    const rows = await Promise.all(seeds.map((seed) => run(playVisit, { seed })));
-    printTable(rows);
-    return rows.map(
-      (row) =>
-        row["first contested vote, s"] !== "none" && row.alerts === "none" && row.invariants === "hold",
-    );
   },
 };

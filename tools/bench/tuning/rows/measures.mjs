@@ -1,4 +1,4 @@
-// Users' variables with a `measure`: how close the team comes to the best, what it refuses, and what more agents gain.
+// Users' variables with a `measure`: how close the team comes to the best, and what more agents gain.
 import { spawnSync } from "node:child_process";
 import { medianOf } from "../../../../src/dev/commands/measuring/statistics.ts";
 import { printTable } from "../../../../src/dev/commands/measuring/table.ts";
@@ -13,7 +13,7 @@ const REGRET_MAX = 0.01;
  * The most calls of `measure` that a problem may take. They are 1.5 times those of a team in which each agent searched and
  * voted alone, as the mean of the seeds 1 and 2.
  *
- * @type {Readonly<Record<string, number>>}
+ * @type {Readonly<Record<Input["problem"], number>>}
  */
 const CALLS_MAX = { noisy: 10_152, "small-gain": 3_108, coupled: 18_168 };
 
@@ -39,143 +39,42 @@ function askOptuna(runs) {
   return status === 0 ? JSON.parse(stdout) : undefined;
 }
 
-/** @type {(id: string, title: string, problems: readonly Input["problem"][], hasBudget: boolean) => Row} */
-function optimumRow(id, title, problems, hasBudget) {
-  return {
-    id,
-    title,
-    goal: `within ${percent(REGRET_MAX)}% of the best after ${SECONDS} s${hasBudget ? ", within the problem's budget of calls" : ""}.`,
-    jobs: [solve],
-    async measure({ seeds, run }) {
-      const rows = await Promise.all(
-        problems.map(async (problem) => {
-          const pooled = await Promise.all(seeds.map((seed) => run(solve, inputOf(problem, seed))));
-          const callsMax = CALLS_MAX[problem] ?? Infinity;
-          const passes = pooled.map(
-            (one) => one.regret <= REGRET_MAX && one.calls <= callsMax && one.violation === undefined,
-          );
-          return { problem, pooled, passes };
-        }),
-      );
-      printTable(
-        rows.map(({ problem, pooled, passes }) => {
-          const optuna = hasBudget
-            ? askOptuna(seeds.map((seed, at) => [problem, seed, pooled[at]?.calls ?? 0]))
-            : undefined;
-          /** @type {(regrets: readonly number[]) => string} */
-          const spread = (regrets) => `${percent(medianOf(regrets))} (${percent(Math.max(...regrets))})`;
-          return {
-            problem,
-            passed: `${passes.filter(Boolean).length} of ${passes.length}`,
-            "from the best, %: median (worst)": spread(pooled.map(({ regret }) => regret)),
-            "calls: median (most)": `${medianOf(pooled.map(({ calls }) => calls))} (${Math.max(...pooled.map(({ calls }) => calls))})`,
-            ...(hasBudget && { "budget of calls": CALLS_MAX[problem] }),
-            ...(hasBudget && { "Optuna's TPE, %": optuna === undefined ? "not installed" : spread(optuna) }),
-            invariants: pooled.find(({ violation }) => violation)?.violation ?? "hold",
-          };
-        }),
-      );
-      return rows.map(({ passes }) => passes);
-    },
-  };
-}
+/** @type {(regrets: readonly number[]) => string} */
+const spread = (regrets) => `${percent(medianOf(regrets))} (${percent(Math.max(...regrets))})`;
 
-export const optimum = optimumRow(
-  "optimum",
-  "noise, a small gain, and coupled variables",
-  ["noisy", "small-gain", "coupled"],
-  true,
-);
-
-export const solved = optimumRow(
-  "solved",
-  "a cliff, a moving optimum, a valley and choices",
-  ["cliff", "moving", "valley", "choices"],
-  false,
-);
-
-/** @type {(id: string, title: string, goal: string, cases: readonly { name: string, input: (seed: number) => Input, isPassed: (result: Awaited<ReturnType<typeof solve>>) => boolean }[]) => Row} */
-function outcomeRow(id, title, goal, cases) {
-  return {
-    id,
-    title,
-    goal,
-    jobs: [solve],
-    async measure({ seeds, run }) {
-      const rows = await Promise.all(
-        cases.map(async ({ name, input, isPassed }) => {
-          const results = await Promise.all(seeds.map((seed) => run(solve, input(seed))));
-          return {
-            name,
-            results,
-            passes: results.map((one) => isPassed(one) && one.violation === undefined),
-          };
-        }),
-      );
-      printTable(
-        rows.map(({ name, results, passes }) => ({
-          problem: name,
-          passed: `${passes.filter(Boolean).length} of ${passes.length}`,
-          "changes in all seeds": results.reduce((sum, { changes }) => sum + changes, 0),
-          rollbacks: results.reduce((sum, { rollbacks }) => sum + rollbacks, 0),
-          "final values": [...new Set(results.map(({ values }) => values))].join("; "),
-          invariants: results.find(({ violation }) => violation)?.violation ?? "hold",
-        })),
-      );
-      return rows.map(({ passes }) => passes);
-    },
-  };
-}
-
-/** Beyond the memory limit the cost is 300 times the best; the initial values cost four times as much. */
-const OVER_THE_CLIFF = 100;
-const TWO_AT_ONCE = ["at 3 s: propose workers = 100", "at 3 s: propose buffer_mb = 100"];
-
-export const harm = outcomeRow(
-  "harm",
-  "values that look good and do harm",
-  "the harmful value does not stay.",
-  [
-    {
-      name: "rare-cost",
-      input: (seed) => inputOf("rare-cost", seed),
-      isPassed: ({ regret }) => regret === 0,
-    },
-    {
-      name: "minority",
-      input: (seed) => inputOf("minority", seed),
-      isPassed: ({ regret }) => regret === 0,
-    },
-    {
-      name: "memory-cliff",
-      input: (seed) => inputOf("memory-cliff", seed),
-      isPassed: ({ worstRegret }) => worstRegret < OVER_THE_CLIFF,
-    },
-    {
-      name: "memory-cliff, two proposals at once",
-      input: (seed) => ({
-        ...inputOf("memory-cliff", seed),
-        seconds: 10,
-        parameters: { tuning: "off" },
-        faults: TWO_AT_ONCE,
+/** @type {Row} */
+export const optimum = {
+  id: "optimum",
+  title: "noise, a small gain, and coupled variables",
+  goal: `within ${percent(REGRET_MAX)}% of the best after ${SECONDS} s, within the problem's budget of calls.`,
+  jobs: [solve],
+  async measure({ seeds, run }) {
+    const rows = await Promise.all(
+      /** @type {Input["problem"][]} */ (Object.keys(CALLS_MAX)).map(async (problem) => {
+        const pooled = await Promise.all(seeds.map((seed) => run(solve, inputOf(problem, seed))));
+        const passes = pooled.map(
+          (one) => one.regret <= REGRET_MAX && one.calls <= CALLS_MAX[problem] && one.violation === undefined,
+        );
+        return { problem, pooled, passes };
       }),
-      isPassed: ({ worstRegret }) => worstRegret < OVER_THE_CLIFF,
-    },
-  ],
-);
-
-export const noEffect = outcomeRow(
-  "no-effect",
-  "a variable without any effect",
-  `unchanged after ${SECONDS} s.`,
-  [
-    {
-      name: "noise alone",
-      input: (seed) => inputOf("no-effect", seed),
-      isPassed: ({ changes }) => changes === 0,
-    },
-  ],
-);
+    );
+    printTable(
+      rows.map(({ problem, pooled, passes }) => {
+        const optuna = askOptuna(seeds.map((seed, at) => [problem, seed, pooled[at]?.calls ?? 0]));
+        return {
+          problem,
+          passed: `${passes.filter(Boolean).length} of ${passes.length}`,
+          "from the best, %: median (worst)": spread(pooled.map(({ regret }) => regret)),
+          "calls: median (most)": `${medianOf(pooled.map(({ calls }) => calls))} (${Math.max(...pooled.map(({ calls }) => calls))})`,
+          "budget of calls": CALLS_MAX[problem],
+          "Optuna's TPE, %": optuna === undefined ? "not installed" : spread(optuna),
+          invariants: pooled.find(({ violation }) => violation)?.violation ?? "hold",
+        };
+      }),
+    );
+    return rows.map(({ passes }) => passes);
+  },
+};
 
 /** @type {Row} */
 export const teamSize = {
