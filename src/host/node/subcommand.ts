@@ -42,7 +42,10 @@ export interface OptionSpec {
 /** Wherever one of these is among the `values`, `--name` sets it to `yes` and `--no-name` to `no`. */
 const SWITCHES: readonly string[] = ["header"];
 
-/** Reads `--name value`, `--name=value` and `--flag`. Every argument is either used or refused by name. */
+/**
+ * Reads `--name value`, `--name=value` and `--flag`. Every argument is either used or refused by name. Commander would need
+ * these checks too: it takes `--json` as the value in `--seed --json`, and the last of `--seed 1 --seed 2`.
+ */
 export function parseOptions(args: readonly string[], spec: OptionSpec): Result<ParsedOptions> {
   const { lists = [], repeated = [], takesScenario = false, takesSeveral } = spec;
   const switches = SWITCHES.filter((name) => spec.values.includes(name)).flatMap((name) => [
