@@ -19,6 +19,7 @@ const sources = [
   ...["examples", "tools/build", "tools/first-screen", "tools/course-pages", "tools/project.mjs"],
   ...["tools/generate/chapters.mjs", "tools/generate/topic-folders.mjs"],
   ...["tools/manual", "docs", "README.md", "CHANGELOG.md", "CONTRIBUTING.md"],
+  ...["tools/README.md", "tools/test/README.md"],
 ];
 
 /** Whether dist/ is there and was built from these very sources. */
