@@ -8,9 +8,9 @@ import { LISTED } from "../../src/catalog/gallery.ts";
 import { SUMMARIES } from "../../src/catalog/summaries.ts";
 import { findSpecBrowser, launchArguments, withoutCostlyFeatures } from "../browser.mjs";
 import { dist, ensureBuilt } from "../build/build.mjs";
+import { openGallery } from "../generate/topics.mjs";
 import { ensureInstalled } from "../install.mjs";
 import { serve } from "../static-server.mjs";
-import { openGallery } from "../generate/topics.mjs";
 
 const USAGE = `usage: npm run bench -- gallery-trial FOLDER [options] [ID …]
 
