@@ -1,3 +1,10 @@
+// This folder tests the rules of the OTP 25 manual, in our own words: chapter 14 of the reference manual (Processes), chapters 2
+// and 5 of the design principles, and the pages supervisor(3) and gen_server(3) with a part of sys(3). A title begins with the
+// section, function or callback. "Observed on OTP 25" marks what the text leaves open or states otherwise.
+//
+// Rules about what the simulator lacks have no test: ports, group leaders, the process dictionary, garbage collection, code
+// upgrades, `global` names, `spawn_opt`, `debug`, the logger, and a sender that blocks on a full distribution buffer.
+
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 

@@ -6,6 +6,11 @@
  * `resetAfterMs`.
  *
  * Without backoff, a supervisor restarts at once and draws no random number, exactly as in OTP.
+ *
+ * With backoff, the strategy still applies at once: the group stops when the child fails, and starts together after the
+ * delay, so no child runs beside a dead sibling. Each failure counts against the intensity when it happens, a failed start
+ * too. Delays spread failures out, so with `maxMs` near the period a supervisor may never reach its intensity.
+ * `terminate_child` cancels only that child's pending restart.
  */
 
 import type { Term } from "../../kernel/index.ts";
