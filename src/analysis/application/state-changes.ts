@@ -59,7 +59,11 @@ function isTrend(series: Series, sign: number): boolean {
 const isInTurn = (value: Value, peers: readonly Series[]): boolean =>
   peers.some((series) => varies(series) && series.includes(value));
 
-/** By change, the lower the more telling. Undefined for noise. */
+/**
+ * By change, the lower the more telling. Undefined for noise. An atom has changed if its value is new on that node, and is
+ * not one that a peer takes in turn. A string has changed if it was constant and has settled on another value. A state that
+ * changes and returns between two samples is not seen.
+ */
 function rankChange({ id, kind, value }: Field, history: History): number | undefined {
   const { before, listPeers } = history;
   const usual = new Set(before);
@@ -83,6 +87,10 @@ function rankChange({ id, kind, value }: Field, history: History): number | unde
 const rankBacklog = (before: History["before"]): number | undefined =>
   before.every((one) => one === null) ? 4 : undefined;
 
+/**
+ * A number has changed if it was constant and has settled on another value, or has risen or fallen sharply. A counter or a
+ * time only moves one way, so it is noise, and so is a number that peers take in turn.
+ */
 function rankNumber(
   { id, kind, value }: Pick<Field, "id" | "kind" | "value">,
   { before, isSettled, listPeers }: History,

@@ -78,6 +78,10 @@ export function recentCauses(
   return causes;
 }
 
+/**
+ * Attributes an exit to an earlier crash if it came through a link, a monitor or a supervisor, or if the process used a pid,
+ * name or table that was gone. An exit that a timer delays leaves no such trace, so finding it takes a replay.
+ */
 export function attribute(world: World, crash: Crash, ending: Ending): Attribution | undefined {
   const { process, reason, causes } = ending;
   const response = crash.responses.get(keyOf(process.pid));

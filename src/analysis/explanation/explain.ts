@@ -30,6 +30,11 @@ export interface Explanation {
   readonly origin: Origin | null;
 }
 
+/**
+ * The trace alone cannot explain an event: it leads from a timeout back to its own timer, and never to the fault that kept a
+ * message from arriving. So a step is found by a rule for the event's meaning, and only otherwise by the trace. Where
+ * neither applies, the explanation ends. It never names a fault only because that came earlier.
+ */
 export function explain(run: Run, asked: EventId, read: ReadRecord): Explanation {
   const retained = run.domain.withArchive();
   const effect =

@@ -14,7 +14,10 @@ import { type SearchOutcome, search } from "./search.ts";
 import type { SequentialModel } from "./sequential-model.ts";
 import { evidenceText, type Verdict } from "./verdict.ts";
 
-/** Default budget of model steps for one check, which takes a few seconds. */
+/**
+ * Default budget of model steps for one check, which takes a few seconds. The search grows with appends whose order is never
+ * read, and with many unknown outcomes on a key whose values repeat.
+ */
 const STEPS_MAX = 5_000_000;
 
 export interface DecideOptions {

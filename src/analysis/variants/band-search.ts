@@ -89,6 +89,7 @@ export function findBestValue(question: BandQuestion, tested: readonly TestedVal
   return ranked[0]?.value ?? null;
 }
 
+/** Chooses the next variants to run. The search can miss a narrow band between two values that fail alike. */
 export function planBand(question: BandQuestion, records: BandRecords): BandPlan {
   const { untilS, chosen } = question;
   const isPending = ({ id }: BandRun): boolean =>

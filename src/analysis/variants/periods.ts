@@ -37,7 +37,11 @@ export function listPeriods(
   return periods;
 }
 
-/** The seconds by which a period is judged; none if the variant has not reached its end. */
+/**
+ * The seconds by which a period is judged; none if the variant has not reached its end. The second after a change is left
+ * out, because it has the backlog of the period before. A queue without a bound carries its backlog further, so later
+ * periods then look worse than they are.
+ */
 export function sliceJudgedSeconds(
   seconds: readonly VariantSecond[],
   { fromS, toS, followsChange }: Period,
