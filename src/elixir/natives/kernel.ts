@@ -79,6 +79,10 @@ const APPLY: Functions = {
   "apply/3": (module, name, args) => callRemote(module, name, listArgument(args, 3)),
 };
 
+/**
+ * Answers as Elixir does, even for a function that the simulator lacks. Otherwise a library that tests for the function
+ * would silently take a fallback that it does not take on the BEAM.
+ */
 function isExported(module: Term, name: Term, arity: Term): boolean {
   const target = [atomArgument(module), atomArgument(name, 2), integerArgument(arity, 3)] as const;
   if (findExported(...target) !== undefined) return !isAbsentOnPeer(target[0]);

@@ -5,6 +5,9 @@
  * still arrive at once and in order, so every run is one in which the BEAM has preempted its processes at those points.
  * `seeded-timing.ts` orders the timers, and the signals of an exit.
  * A process that has run none of the user's code does not pause, so the library's own servers need not be free of races.
+ *
+ * A schedule's pauses are shorter than a millisecond, so a test that waits with `Process.sleep(1)` still lets the other
+ * processes finish.
  */
 
 /**

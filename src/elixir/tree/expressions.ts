@@ -178,6 +178,7 @@ const FORMS = new Map<string, Form>(
   }),
 );
 
+/** The user's code is interpreted and not compiled, because any expression may yield an unknown value. */
 export function evaluateExpression(ast: Ast, env: Env): Term {
   env.run.spend(1);
   if (ast.kind === "literal") return ast.value;

@@ -42,6 +42,7 @@ export function unknown(
 export const isUnknown = (term: Term): term is Unknown =>
   (term as Fun | null)?.id === "unknown" && !isMap(term);
 export const isSpread = (term: Term): boolean => isUnknown(term) && term.isSpread === true;
+/** An unknown list stays in its list as one spread item, so the known children survive and the others are reported. */
 export const spreadOf = (value: Unknown): Unknown => ({ ...value, isSpread: true });
 
 /** The items of a list that may be unknown, or undefined for anything else. */
