@@ -1,4 +1,4 @@
-// Every code of the error taxonomy is reported by a running service, for the operation that the README names.
+// Every code of the error taxonomy is reported by a running service, for the cause that `ERROR_CODES` names.
 
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";

@@ -52,7 +52,10 @@ const RECORD_DATA_USE: Operation<string, void> = {
 
 export const AGENT_OPERATIONS = [READ_VARIABLES, NOTIFY, STORE_EVENTS, RECORD_DATA_USE] as const;
 
-/** Loads ahead, so that a task normally finds its examples waiting. */
+/**
+ * Loads ahead, so that a task normally finds its examples waiting. When no load has arrived, the agent trains on its last
+ * examples again (data echoing), so training keeps its rate. An agent that starts during an outage has none, and waits.
+ */
 export function prefetch(ctx: Context, state: AgentState): AgentState {
   if (state.data.tasks >= TASKS_PER_LOAD || state.comms.some(({ tag }) => tag === DATA_LOAD)) return state;
   if (shouldBypass(ctx, COMMS)) {

@@ -138,7 +138,10 @@ export function scheduleTask(ctx: Context, state: AgentState): AgentState {
   return state.taskTimer === undefined ? state : { ...state, taskTimer };
 }
 
-/** The first agent to reach the next step of the schedule writes it for all. */
+/**
+ * The first agent to reach the next step of the schedule writes it for all. That overwrites a proposed
+ * `validation.interval_ms`.
+ */
 function adaptValidation(ctx: Context, state: AgentState): AgentState {
   const { settings, client, learnt } = state;
   const { firstMs, stepMs, stepEveryTasks, lastMs } = VALIDATION_SCHEDULE;

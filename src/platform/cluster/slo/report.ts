@@ -14,7 +14,10 @@ export type Outcomes = { readonly good: number; readonly bad: number };
 /** Two, so that each can fail. */
 export const EVALUATORS = 2;
 
-/** The connected member nodes with the lowest index. */
+/**
+ * The connected member nodes with the lowest index. Each side of a partition thus judges what it can see. An evaluator that
+ * restarts loses its windows, and the other keeps the alert firing meanwhile.
+ */
 export function evaluatorsOf(ctx: Context): readonly number[] {
   const members = [...(isExtraNode(ctx) ? [] : [ctx.node]), ...connectedMembers(ctx)];
   return members.sort((a, b) => a - b).slice(0, EVALUATORS);

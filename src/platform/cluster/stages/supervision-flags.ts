@@ -1,4 +1,4 @@
-/** One flag for each place that spawned a process outside the supervision tree. The README has the table of sites. */
+/** One flag for each place that spawned a process outside the supervision tree. */
 
 import type { Flag } from "./flag.ts";
 
@@ -6,6 +6,10 @@ const ORPHAN = ["no_orphan"];
 const NOT_IN_TREE = ["permanent_children_run", "converges_children", ...ORPHAN];
 const STUCK_PROPOSAL = ["converges_proposals", ...ORPHAN];
 
+/**
+ * The original system had 19 such places, and each is mapped to the nearest job of this platform. Raft itself spawns nothing
+ * here, so the original's places in elections and commits are the steps of the agents' vote.
+ */
 export const SUPERVISION_FLAGS: readonly Flag[] = [
   {
     id: "supervised_alert_loop",

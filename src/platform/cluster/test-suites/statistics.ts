@@ -46,6 +46,8 @@ export function quantileRanks(count: number, quantile: number): readonly [low: n
 /**
  * Fails when the median is over its budget, or the whole p99 interval lies more than 5% above the baseline's, which noise
  * does not cause.
+ *
+ * For Raft the interval is wide, so only a large regression fails.
  */
 export function gate(candidate: Figures, baseline: Figures): "passed" | "failed" | "inconclusive" {
   if (Number(candidate["medianMs"]) > Number(candidate["budgetMs"])) return "failed";

@@ -47,7 +47,10 @@ export function createAlertsModule(source: AlertsSource): Module {
   });
 }
 
-/** The alert server over the metrics of its node. */
+/**
+ * The alert server over the metrics of its node. A rule cannot fire until its window is full, so it is blind for one window
+ * after a start. If telemetry and this server crash together, the thresholds revert to their configured values.
+ */
 export const alertsModule: Module = createAlertsModule(metricsSource);
 
 function looked(ctx: Context, source: AlertsSource, state: AlertsState, isRegular: boolean): AlertsState {

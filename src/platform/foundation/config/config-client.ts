@@ -99,7 +99,10 @@ export function withLiveSettings(ctx: Context, client: ConfigClient, settings: S
   return inMode(ctx, { ...client, cache }, "live");
 }
 
-/** Sends a change to the server, or queues it. The owner must pass its messages to `handleConfigMessage`. */
+/**
+ * Sends a change to the server, or queues it. The owner must pass its messages to `handleConfigMessage`. The queue is lost
+ * if its owner crashes.
+ */
 export function writeSetting(
   ctx: Context,
   client: ConfigClient,

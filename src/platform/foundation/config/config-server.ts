@@ -151,7 +151,10 @@ const server = defineServer<ConfigState>(CONFIG_SERVER, {
   },
 });
 
-/** Start argument: `{ schema, listeners }`. An operator's change is the message `["set_config", path, value]`. */
+/**
+ * Start argument: `{ schema, listeners }`. An operator's change is the message `["set_config", path, value]`. Settings are
+ * eventually consistent and the last writer wins, so use a variable for anything that the cluster must agree on.
+ */
 export const configServerModule = asService<ConfigState>(server, {
   health: (_ctx, { isPersisted }) =>
     isPersisted ? HEALTHY : { status: "degraded", reason: "cannot write to disk" },

@@ -40,7 +40,10 @@ import {
 /** Name of the module, and the name every detector is registered under on its node. */
 export const FAILURE_DETECTOR = "failure_detector";
 
-/** `peers`: indexes of the nodes to monitor. The detector's own node is ignored. */
+/**
+ * `peers`: indexes of the nodes to monitor. The detector's own node is ignored. Peers are fixed at the start, so a changing
+ * cluster needs `membership`. A paused or partitioned peer is suspected like a dead one.
+ */
 export type DetectorConfig = {
   readonly peers: readonly number[];
   readonly heartbeatUs: number;

@@ -7,6 +7,8 @@
  *
  * Node r of n uses only terms equal to r modulo n and above its last one, which is on disk. So terms are unique without
  * agreement, and a partition yields two leaders with different terms.
+ *
+ * A member whose disk is damaged recovers the term from the others, so one that starts alone may reuse a term.
  */
 
 import type { Draft } from "../../../engine/base/index.ts";

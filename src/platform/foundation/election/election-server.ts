@@ -55,7 +55,7 @@ import {
   usesDetector,
 } from "./election-state.ts";
 
-/** `members` and, if they should differ from the defaults, times in µs. */
+/** `members` and, if they should differ from the defaults, times in µs. The membership is fixed. */
 export type ElectionOptions = {
   readonly protocol: ProtocolName;
   readonly members: readonly number[];

@@ -43,7 +43,10 @@ export function takesFlags(node: Node): boolean {
   return node.up && !node.paused && node.names.has(FEATURE_FLAGS);
 }
 
-/** The operator's side: gives the values to every running node. The others get them from their peers. */
+/**
+ * The operator's side: gives the values to every running node. The others get them from their peers. A node that was down
+ * therefore runs with its old flags for one round trip after it starts.
+ */
 export function deployFlags(
   nodes: readonly Node[],
   values: FlagValues,

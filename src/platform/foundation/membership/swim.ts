@@ -19,7 +19,10 @@ import { drawSome, hear, othersPresent, send, settle, type Turn } from "./swim-t
 /** Time and randomness are passed in. Each call of `draw` returns a uniform 32-bit number. */
 export type SwimMoment = { readonly nowUs: number; readonly draw: () => number };
 
-/** One step of the protocol. */
+/**
+ * One step of the protocol. Members are never removed, so the list is bounded by the cluster's size. Unlike in Lifeguard,
+ * confirmations do not shorten a suspicion's timeout.
+ */
 export function swimStep(
   before: Swim,
   input: SwimInput,

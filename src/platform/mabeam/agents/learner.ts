@@ -181,5 +181,8 @@ function terminate(ctx: Context, _reason: Term, state: LearnerState): void {
   saveAgent(ctx, state.learnt, true);
 }
 
-/** The module of the learning agent; list it in a scenario's code. */
+/**
+ * The module of the learning agent; list it in a scenario's code. Only tests run it, because the platform's agent replaces
+ * it under the same name.
+ */
 export const learnerModule: Module = defineServer<LearnerState>(LEARNER, { init, handleInfo, terminate });

@@ -1,4 +1,7 @@
-/** The replicated state machine of a round protocol. Invariant: each step is committed once, and in order. */
+/**
+ * The replicated state machine of a round protocol. Invariant: each step is committed once, and in order. An advance is a
+ * compare-and-set on the step number, so a step counts once even while two coordinators believe that they lead.
+ */
 
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { StateMachine } from "../../foundation/consensus/index.ts";

@@ -113,7 +113,10 @@ function winsorisedMean(values: readonly number[], count: number): number {
   return meanOfAll(sorted.map((value) => Math.max(low, Math.min(high, value))));
 }
 
-/** More liars than are trimmed may still be a minority. A gain that only they claim gives way to the median. */
+/**
+ * More liars than are trimmed may still be a minority. A gain that only they claim gives way to the median. A trial of
+ * training is short, so a value can win it and diverge later. Only its probation finds that.
+ */
 function gainOfTraining(gains: readonly number[], liars: number, error: number): number {
   const [mean, centre] = [winsorisedMean(gains, liars), median(gains)];
   const spread = Math.max(error, median(gains.map((gain) => Math.abs(gain - centre))));

@@ -51,6 +51,9 @@ export function isCure(given: Case): boolean {
 /**
  * For one of several candidates. The other candidates disturb the rest of the cluster, so only its direct effect is judged,
  * and its probation watches the whole. `isOver`: one of them is a cure.
+ *
+ * Early in a climb of the load, the farthest cure loses if a few of its requests are late. A nearer one may then be
+ * overloaded again at the peak.
  */
 export function judgeWide(given: Case, study: LiveStudy, isOver: boolean): Judgement {
   const harm = harmInRescue(given);

@@ -41,7 +41,10 @@ export function* registerAll(
   return results;
 }
 
-/** Starts a gen_server under a name of this registry, as a `via` tuple does. A server that does not get the name is killed. */
+/**
+ * Starts a gen_server under a name of this registry, as a `via` tuple does. A server that does not get the name is killed.
+ * It registers only after the server's `init`.
+ */
 export function* startLinkVia(
   ctx: Context,
   [module, args]: readonly [module: string, args: Term],

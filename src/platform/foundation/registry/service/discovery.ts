@@ -20,7 +20,10 @@ export function lookupService(ctx: Context, name: string): Result<Pid, PlatformE
   return ok(pid);
 }
 
-/** Asks for one `["service_up", name]` message as soon as the service is available. A restart of the registry forgets it. */
+/**
+ * Asks for one `["service_up", name]` message as soon as the service is available. A restart of the registry forgets it. A
+ * waiter therefore also needs a retry timer.
+ */
 export function awaitService(ctx: Context, name: string): void {
   cast(ctx, SERVICE_REGISTRY, ["await", name, ctx.self]);
 }
