@@ -11,6 +11,7 @@ type Checkpoint = AgentState["learnt"];
 /** The field names are a public format. */
 export interface MemorySummary {
   readonly trialsRun: number;
+  /** This count overstates the saving, because a run without memory takes another path (`agent-memory.soak.test.ts`). */
   readonly trialsSkipped: number;
   readonly votesChanged: number;
   /** Distinct entries of the team. */

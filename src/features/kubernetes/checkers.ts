@@ -194,7 +194,10 @@ function updatesPastUnreadyPod({ pods, settings }: Cluster): boolean {
   return pods.some((pod) => pod.ordinal < (updated?.ordinal ?? 0) && !isAvailable(pod));
 }
 
-/** The settings that are known to be unsafe, and pods that are down by design. */
+/**
+ * The settings that are known to be unsafe, and pods that are down by design. A rollout past a pod that is already down can
+ * lose the quorum with any probe, unless `maxUnavailableStatefulSet` is on.
+ */
 export function whyExpected(checker: string, nodes: readonly Node[]): string | undefined {
   const cluster = readCluster(nodes);
   if (cluster === undefined) return undefined;

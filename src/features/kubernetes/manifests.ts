@@ -77,6 +77,7 @@ function autoscalerOf(settings: Settings): Yaml {
   });
 }
 
+/** No real pod has run from these manifests. They assume an image that serves the probes, and a metrics adapter. */
 export function manifestsOf(settings: Settings, image = PLACEHOLDER_IMAGE): string {
   const { maxUnavailable } = settings;
   const objects = [

@@ -1,4 +1,11 @@
-// The model's controllers against the recorded decisions of Kubernetes' own. The README says how to record them again.
+// The model's controllers against the decisions of kube-controller-manager 1.34.3 for the exported StatefulSet and autoscaler.
+// To record `real-controllers.txt` again, which takes some minutes and starts servers on loopback only:
+//
+//   micromamba create -n kubernetes -c conda-forge kubernetes-server=1.34.3 etcd
+//   micromamba run -n kubernetes node tools/kubernetes/record.mjs
+//
+// There is no kubelet: the script sets the pods' status and serves their metric. Probes, restarts, evictions and the
+// stabilization window follow Kubernetes' documentation, and are not recorded.
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

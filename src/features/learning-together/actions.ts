@@ -30,6 +30,7 @@ function switching(isOn: boolean, already: string) {
   } as const;
 }
 
+/** Sharing is a condition of every node, so it needs no message, and also holds on a node that was down. */
 export const ACTIONS: readonly ActionSpec[] = [
   defineAction({
     ...switching(true, "the agents already share their models"),

@@ -82,6 +82,7 @@ const roundsDoNotMix = agentChecker(
     look({ agent, newEvent }, compared) {
       if (newEvent?.type !== RECEIVED) return undefined;
       compared();
+      // This reads the contributions that the host lists, and does not recompute the average.
       const { round, inputs } = newEvent;
       const stale = inputs.find((input) => input.round !== round);
       if (stale)

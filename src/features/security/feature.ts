@@ -38,6 +38,12 @@ const PARAMETERS = [
 
 export type SecurityParameters = PlatformParameters & ParametersOf<typeof PARAMETERS>;
 
+/**
+ * The threat model: the attacker can send messages and submit to the log, but controls no node. A coordinator is trusted to
+ * tally and aggregate, except under `pbft` with `protocolSafeguards`, and an agent that lies under its own name has a valid
+ * signature. Raft's messages, the cluster's bookkeeping, other features' state machines and reads are not guarded. There is no
+ * key distribution or rotation, and signing takes no virtual time.
+ */
 export const FEATURE: PlatformFeature<SecurityParameters> = {
   ...manifest.platformFeature,
   parameters: PARAMETERS,

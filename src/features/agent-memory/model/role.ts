@@ -1,6 +1,8 @@
 /**
  * How agents use their memory. They store every trial and vote that they measure, and tell their teammates of trials.
  * They skip a trial whose near neighbours all failed, and pool their measurement with its near neighbours in a vote.
+ *
+ * Only trials of the training hyperparameters are stored. An agent that is unreachable when a trial is shared never gets it.
  */
 
 import { type Context, type EventsOf, emit, isTagged, type Term } from "../../../engine/kernel/index.ts";

@@ -83,7 +83,10 @@ export function nearest(entries: readonly Entry[], query: readonly number[]): re
     .slice(0, NEIGHBOURS);
 }
 
-/** The mean of measurements, and its margin if they are independent. */
+/**
+ * The mean of measurements, and its margin if they are independent. They are not quite: they share validation rows, and
+ * include the trial that led to the proposal.
+ */
 export function pooled(outcomes: readonly Outcome[]): Outcome {
   return {
     gain: outcomes.reduce((sum, { gain }) => sum + gain, 0) / outcomes.length,

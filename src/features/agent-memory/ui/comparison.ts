@@ -4,7 +4,10 @@ import type { Arm, ArmJob } from "../jobs.ts";
 
 export type ArmName = "withMemory" | "withoutMemory" | "stoppedEarly";
 
-/** `stoppedEarly` has no memory, and only as many trials as `withMemory`. An arm is missing until it has been computed. */
+/**
+ * `stoppedEarly` has no memory, and only as many trials as `withMemory`. An arm is missing until it has been computed.
+ * Stopping early is the simple way to save the same work, so memory is a success only where it beats that arm.
+ */
 export type Arms = { readonly [Name in ArmName]?: Arm | undefined };
 
 export interface Comparison extends Arms {

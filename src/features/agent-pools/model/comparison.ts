@@ -1,6 +1,8 @@
 /**
  * The comparison of the strategies. Arrivals pause and every pool grows to its full size; then one balancer sends the
  * same batch of jobs under each strategy in turn.
+ *
+ * Each strategy is measured once, and the agents' own training adds noise.
  */
 
 import type { Context } from "../../../engine/kernel/index.ts";

@@ -22,6 +22,7 @@ export type Report = {
   readonly isThrottled: boolean;
   /** The share of the last two seconds in which it had a job running. */
   readonly cpu: number;
+  /** Memory is modelled as the rows of the jobs that the agent holds, plus those that it has leaked. */
   readonly memoryRows: number;
   /** Mean time that a job of the last two seconds waited in its queue. */
   readonly waitUs: number;

@@ -8,7 +8,10 @@ import { type AgentSpec, lookUpAgent } from "../../../platform/mabeam/agents/ind
 import { IGNORES_RESTART_POLICY } from "./names.ts";
 import { localCopy, policyOf } from "./workload-state.ts";
 
-/** Every start that the log orders has a new epoch, so a second start in one epoch is a restart after a crash. */
+/**
+ * Every start that the log orders has a new epoch, so a second start in one epoch is a restart after a crash. The loss of a
+ * node is no crash: its agents fail over under every policy.
+ */
 export function mayStart(ctx: Context, { id, epoch }: AgentSpec): boolean {
   const state = localCopy(ctx)?.state;
   if (state === undefined || lookUpAgent(ctx, id)?.spec.epoch !== epoch) return true;

@@ -26,7 +26,10 @@ export const BOOSTING_ROWS = "boosting";
 /** Two for each half. */
 export const HELD_OUT_ROWS_MIN = 4;
 
-/** Any range of held-out rows has the classes mixed, so the halves need no shuffle. */
+/**
+ * Any range of held-out rows has the classes mixed, so the halves need no shuffle. Column types and class names are still
+ * inferred from the whole file.
+ */
 export function splitsOf(train: Dataset, heldOut: Dataset): Readonly<Record<Split, Rows>> {
   const validationRows = Math.ceil(heldOut.rows / 2);
   const all = Array.from({ length: heldOut.rows }, (_, row) => row);

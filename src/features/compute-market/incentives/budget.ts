@@ -1,6 +1,8 @@
 /**
  * Dynamic allocation of a training subsidy. It is advanced in proportion to the budgets that agents request, which rewards
  * padding. So a round later it is rebalanced by what they really spent in the auction, and an unspent advance is paid back twice.
+ *
+ * With only two agents, padding can still pay.
  */
 
 import { sum } from "../../../engine/numeric/index.ts";

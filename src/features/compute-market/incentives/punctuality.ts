@@ -18,7 +18,10 @@ function recentAudits({ incentives, round }: Economy, agent: string): readonly A
   return (incentives.audits[agent] ?? []).filter((audit) => round - audit.round < REMEMBERED_ROUNDS);
 }
 
-/** What the buyer expects to lose by this agent's delays and failures, in credits. */
+/**
+ * What the buyer expects to lose by this agent's delays and failures, in credits. An outage looks like a late audit, and
+ * counts as one.
+ */
 export function deliveryRisk(economy: Economy, agent: string): number {
   const losses = recentAudits(economy, agent).map(({ lateRounds }) =>
     lateRounds === null ? CREDITS_PER_MISSED_AUDIT : CREDITS_PER_LATE_ROUND * lateRounds,

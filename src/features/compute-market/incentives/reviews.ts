@@ -21,7 +21,7 @@ const FINE_WAGES = 4;
 
 const REVIEW_EVERY_ROUNDS = 3;
 const PANEL_MAX = 5;
-/** With fewer scores, no majority outvotes a false one. */
+/** With fewer scores, no majority outvotes a false one. A colluding majority of a panel gets the honest members fined. */
 const SCORES_MIN = 3;
 const BONUS_MAX = 2_000;
 const FALSE_SCORE_FINE = 500;

@@ -8,7 +8,12 @@ import type { Incentives, Tally } from "./state.ts";
 
 const OVERBID_PERCENT = 300;
 
-/** Credits and value per agent and round; null for a group that has not taken part. */
+/**
+ * Credits and value per agent and round; null for a group that has not taken part. Each mechanism is tested against one fixed
+ * deviation, and counts only its own earnings: side effects, such as the subsidy's rebate on auction prices, are not netted.
+ * Honesty pays on average over seeds, in teams of six. A single run can show the opposite, above all once training has
+ * converged and values are noise.
+ */
 export type Comparison = { readonly deviator: number | null; readonly honest: number | null };
 
 function agentsWhere<T>(byAgent: ByAgent<T>, matches: (value: T) => boolean): readonly string[] {

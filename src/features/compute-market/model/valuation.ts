@@ -54,7 +54,11 @@ function demandOf(first: number, second: number): Demand {
   return values.filter((value) => value >= 1);
 }
 
-/** Undefined while the agent has no learning rate. */
+/**
+ * Undefined while the agent has no learning rate. The agent looks two tasks ahead. If neither lowers its loss it bids nothing,
+ * and trains again only with a granted slot or another model. A value depends on the slots won before, so under VCG an agent
+ * can still gain by waiting for a later round.
+ */
 export function valueTraining(
   ctx: Context,
   agent: AgentState,

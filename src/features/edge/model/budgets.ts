@@ -15,14 +15,21 @@ const CLASSES = [
 ] as const;
 
 const FLOAT_BYTES = 4;
+/** Both energy costs are made up. The control model, validation and the platform's own services cost no energy or memory. */
 const MJ_PER_FLOP = 0.000_01;
 const MJ_PER_BYTE = 0.000_5;
 /** Forwards and backwards. */
 const PASSES_PER_EXAMPLE = 3;
-/** A vote or a trial trains two copies on 256 examples, and validates both on 200 rows. */
+/**
+ * A vote or a trial trains two copies on 256 examples, and validates both on 200 rows. One on a feature's own variable is
+ * billed the same.
+ */
 const COMPARISON_PASSES = 2 * (256 * PASSES_PER_EXAMPLE + 200);
 
-/** Of the link; the rest is left to the platform's own traffic. */
+/**
+ * The share of a link that syncs may use; the rest is left to the platform's own traffic. A sync of the digits' model is 19 kB
+ * each way, so below about 80 kbit/s a single one overflows the queue.
+ */
 export const SYNC_SHARE = 0.25;
 
 export type Budget = {
@@ -49,7 +56,11 @@ export function budgetOf(parameters: EdgeParameters, node: number): Budget | und
   };
 }
 
-/** The rate of the slower end. Undefined for a link within the cloud, which has no limit. */
+/**
+ * The rate of the slower end. Undefined for a link within the cloud, which has no limit. Each link is one queue without
+ * priorities, and a message is never split. A saturated link therefore drops Raft's messages too, and the device's log stands
+ * still. `converges_logs` makes no exception for that, because the device really misses new versions.
+ */
 export function bytesPerSecondBetween(
   parameters: EdgeParameters,
   from: number,
@@ -62,6 +73,7 @@ export function bytesPerSecondBetween(
 /** Half of a link's queue, so that a checkpoint leaves room for Raft's messages behind it. */
 const CHECKPOINT_TRANSFER_MAX_US = QUEUE_MAX_US / 2;
 
+/** Whether a checkpoint may be replicated over a link. An agent whose checkpoints fit none has only the copy on its own disk. */
 export function fitsLink(checkpoint: Term, bytesPerSecond: number | undefined): boolean {
   if (bytesPerSecond === undefined) return true;
   return (wireBytes(checkpoint) * 1_000_000) / bytesPerSecond <= CHECKPOINT_TRANSFER_MAX_US;

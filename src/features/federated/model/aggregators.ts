@@ -39,7 +39,10 @@ export function krumTolerance(count: number): number {
   return Math.max(0, Math.floor((count - 3) / 2));
 }
 
-/** Of at least one vector. */
+/**
+ * Of at least one vector. On skewed shards the median, the trimmed mean and Krum also discard what only a few honest agents
+ * know. There is no secure aggregation or differential privacy.
+ */
 export function aggregate(vectors: readonly Float32Array[], options: Aggregation): Aggregate {
   const { rule, rows, assumedAttackers } = options;
   if (rule === "mean") return weightedMean(vectors, rows);

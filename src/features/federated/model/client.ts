@@ -258,7 +258,10 @@ function isSameTraining(a: StepOptions, b: StepOptions): boolean {
   );
 }
 
-/** The attack: the honest update, scaled and with its sign flipped. Clamped, because models must stay finite. */
+/**
+ * The attack: the honest update, scaled and with its sign flipped. Clamped, because models must stay finite. It does not adapt
+ * to the aggregation rule, and attackers report their shard size honestly.
+ */
 function flipped(global: Float32Array, local: Float32Array, factor: number): Float32Array {
   return global.map((weight, at) =>
     Math.max(-WEIGHT_MAX, Math.min(WEIGHT_MAX, weight - factor * ((local[at] as number) - weight))),

@@ -68,7 +68,10 @@ export function advanceTrials({ trial, trialResults = [] }: Trials, closed: Clos
   return { ...(next && { trial: next }), ...(results.length > 0 && { trialResults: results }) };
 }
 
-/** The running trial, unless a vote waits for another; otherwise the one that most agents ask for. */
+/**
+ * The running trial, unless a vote waits for another; otherwise the one that most agents ask for. Only one runs at a time, so
+ * a vote on an untried value takes about five rounds, as does each amendment. A proposal's `deadlineMs` must allow for that.
+ */
 function nextTrial(
   running: Trial | undefined,
   requests: readonly TrialRequest[],

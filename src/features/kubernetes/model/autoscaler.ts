@@ -25,7 +25,10 @@ function usageRatio(values: readonly number[], target: number): number {
   return Math.floor(sum / values.length) / Math.round(target * 1_000);
 }
 
-/** ceil(pods × mean ÷ target), where pods without a value count in the way that damps the change. */
+/**
+ * ceil(pods × mean ÷ target), where pods without a value count in the way that damps the change. While no pod has the metric
+ * it recommends the current size, which delays a scale-down; the real autoscaler recommends nothing.
+ */
 function recommend(current: number, target: number, { values, missing, pending }: Usage): number {
   if (values.length === 0) return current;
   const measured = usageRatio(values, target);

@@ -1,4 +1,8 @@
-/** The control plane: one server, on a node of its own, that stores the cluster's state on disk and runs the controllers. */
+/**
+ * The control plane: one server, on a node of its own, that stores the cluster's state on disk and runs the controllers. It is
+ * not replicated, and it stops and starts the other nodes out of band. Workers are only labels: they have no capacity and
+ * cannot fail.
+ */
 
 import {
   type Context,

@@ -13,7 +13,10 @@ export const PROBE_TIMEOUT_SECONDS = 3;
 export const TERMINATION_GRACE_SECONDS = 30;
 export const NODE_MONITOR_GRACE_SECONDS = 50;
 
-/** As on the platform, whose further nodes are Raft learners. The autoscaler only adds and removes those. */
+/**
+ * As on the platform, whose further nodes are Raft learners. The autoscaler only adds and removes those. Raft's membership
+ * never changes, so the health monitor counts a removed pod as a node that is down.
+ */
 const VOTERS_MAX = 5;
 
 function whole<Name extends string>(

@@ -21,7 +21,10 @@ import { KEEPS_SHARING, SHARING } from "./names.ts";
 import { specialityName } from "./specialities.ts";
 
 type Specialist = {
-  /** The model that is never shared, and its position in the agent's training rows. */
+  /**
+   * The model that is never shared, and its position in the agent's training rows. The platform's control model cannot serve
+   * as the baseline, because it is averaged too.
+   */
   readonly alone: { readonly model: Plain<PackedModel>; readonly cursor: Plain<BatchCursor> };
   /** Whether sharing was on at the end of the last task. */
   readonly isSharing: boolean;

@@ -20,6 +20,7 @@ export const SCENARIOS: readonly Scenario[] = [
       initialHiddenUnits: 32,
       drawnDigits: "on",
     },
+    // Tuning lowers the learning rate, so the agents would forget less when sharing stops, which hides the effect.
     defaultsAlone: { tuning: "off" },
   }),
 ];

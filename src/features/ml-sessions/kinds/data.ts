@@ -21,7 +21,10 @@ export interface SessionData {
   readonly train: Dataset;
   /** Validation rows by which a session chooses a winner. */
   readonly selection: Dataset;
-  /** The other validation rows, on which its result is scored. */
+  /**
+   * The other validation rows, on which its result is scored. The platform's votes use both halves, so these are no test
+   * scores.
+   */
   readonly check: Dataset;
 }
 

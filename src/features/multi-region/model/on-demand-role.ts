@@ -9,6 +9,7 @@ export const USAGE = "usage";
 export const INVOKE = "invoke";
 const WARM = "warm";
 
+/** Up to this much running time before a stop goes unbilled. */
 const REPORT_EVERY_US = 200_000;
 
 export interface OnDemandSettings {

@@ -29,7 +29,10 @@ export const NO_WRITES: Writes = {
   avoided: [],
 };
 
-/** The nearest node that has not let a write time out lately, else the nearest. */
+/**
+ * The nearest node that has not let a write time out lately, else the nearest. Raft does not move its leader towards the
+ * client, so the commit latency depends on the seed.
+ */
 export function chooseNode(reachable: readonly number[], avoided: Writes["avoided"]): number | undefined {
   return reachable.find((one) => avoided.every((bad) => bad.node !== one)) ?? reachable[0];
 }

@@ -25,7 +25,10 @@ import type { Budget, ShareRequest } from "./budget-machine.ts";
 import { BUDGET, PERIOD_US } from "./names.ts";
 import { isOff } from "./switches.ts";
 
-/** The name of the shared counter. */
+/**
+ * The name of the shared counter. A crash loses the counts that a slow disk has not synced, so it can be too low. Votes and
+ * trials are not counted.
+ */
 export const TASKS_SPENT = "tasks_spent";
 
 const TICK_US = 250_000;

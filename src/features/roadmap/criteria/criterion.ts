@@ -1,4 +1,4 @@
-/** The contract of a success criterion, and of the experiment that measures it. The README has an example. */
+/** The contract of a success criterion, and of the experiment that measures it. `testing.ts` has criteria to copy. */
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { DomainEvent } from "../../../engine/world/domain-log.ts";
@@ -52,7 +52,12 @@ export interface Lab {
 /** Named figures of one run. Null: it could not be measured, for example the delay of something that never happened. */
 export type Readings<Name extends string = string> = Readonly<Record<Name, number | null>>;
 
-/** A short run that several criteria can share. It runs once for each seed and configuration. */
+/**
+ * A short run that several criteria can share. It runs once for each seed and configuration. It never reads a flag to decide
+ * its result, and must finish at every stage. It times an operation until the correct result is there, so that a run in which
+ * nothing happened cannot pass. Faults belong in its plan, where the paired runs on the page show them. Aim for 0.5 s of
+ * processor time, and 2 s at most, because `flags.long.test.ts` repeats it for each flag.
+ */
 export interface Experiment<Name extends string = string> {
   readonly id: string;
   readonly setup: RunSetup;
@@ -105,14 +110,20 @@ export interface Criterion<Name extends string = string> {
   readonly target: Target;
   /** Each of these, switched off alone at the last stage, makes the criterion fail on seed 1. */
   readonly flags: readonly string[];
-  /** Names in `bugs.ts`. Each of these, with all flags on, makes the criterion fail on seed 1. */
+  /**
+   * Names in `bugs.ts`. Each of these, with all flags on, makes the criterion fail on seed 1. A bug is in the mechanism, never
+   * in the experiment.
+   */
   readonly defects?: readonly string[];
   /** For the kinds `static` and `model`: what cannot be measured, and what stands in for it. */
   readonly standIn?: string;
   readonly experiment: Experiment<Name>;
   /** Also runs the experiment at this stage on the same seed, for a value such as a reduction. */
   readonly baselineStage?: number;
-  /** One seed's value. Null on any seed fails the criterion. Without `baselineStage`, `baseline` is `readings`. */
+  /**
+   * One seed's value. Null on any seed fails the criterion. Without `baselineStage`, `baseline` is `readings`. With several
+   * pass marks, count the failures of all in this one value.
+   */
   sample(readings: Readings<Name>, baseline: Readings<Name>): number | null;
   /** What it means that `sample` is null, where that is more exact than "no correct result". */
   readonly noValue?: string;

@@ -8,7 +8,10 @@ import { CONSENSUS, type SubmitResult, submitAsync } from "../../../platform/fou
 import type { Decided } from "./access.ts";
 import { RECORD, SECURITY } from "./names.ts";
 
-/** Bounds the memory of a node that is cut off from the quorum. */
+/**
+ * Bounds the memory of a node that is cut off from the quorum. Decisions that still wait are lost if the console or its node
+ * dies.
+ */
 const WAITING_MAX = 1_000;
 
 export type Outbox = {

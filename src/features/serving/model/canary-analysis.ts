@@ -78,7 +78,10 @@ export interface CanaryRules {
   readonly canaryRequests: number;
 }
 
-/** Undefined while more requests are needed. A canary that is clearly worse does not get all `canaryRequests`. */
+/**
+ * Undefined while more requests are needed. A canary that is clearly worse does not get all `canaryRequests`. Where every node
+ * is so slow that the stable version is late too, a slow canary goes unnoticed.
+ */
 export function judgeCanary(
   tallies: Tallies,
   { canaryTest, canaryRequests }: CanaryRules,

@@ -111,7 +111,10 @@ function connect(ctx: Context): Pid | null {
   return balancer;
 }
 
-/** `payload` is a validation row, or the number and the body of a user's request. */
+/**
+ * `payload` is a validation row, or the number and the body of a user's request. A row's true value is known at once, whereas
+ * in production labels come late or never.
+ */
 function send(ctx: Context, state: Client, payload: number | readonly [number, string]): Client {
   const balancer = state.balancer ?? connect(ctx);
   const counts = { ...state.counts, sent: state.counts.sent + 1 };

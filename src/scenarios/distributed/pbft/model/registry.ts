@@ -9,7 +9,7 @@ export function isModelVersion(term: Term): term is ModelVersion {
   return typeof term === "object" && term !== null && "accuracy" in term;
 }
 
-/** Its state, and the result of every request, is the promoted model. */
+/** Its state, and the result of every request, is the promoted model. It takes the trainer's word for a model's accuracy. */
 export const MODEL_REGISTRY: Service = (promoted, model) => {
   const isBetter = isModelVersion(model) && (!isModelVersion(promoted) || model.accuracy > promoted.accuracy);
   const state = isBetter ? model : promoted;

@@ -2,6 +2,8 @@
  * Runs one PBFT replica: gives it the network, timers and a disk.
  *
  * Invariant: its state is on disk before a message leaves, so a restarted replica never contradicts its earlier votes.
+ *
+ * A replica whose disk is wiped has forgotten its votes, and counts among the f faulty ones.
  */
 
 import {

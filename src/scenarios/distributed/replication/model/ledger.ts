@@ -2,7 +2,7 @@
 
 import type { Answer } from "./protocol.ts";
 
-/** Request ids. */
+/** Request ids. They are never compacted, so a stock can have thousands of units, but not millions. */
 export type Book = readonly string[];
 
 /** Appends requests to the ledger in order, while stock lasts. A repeated request does not get a second unit. */

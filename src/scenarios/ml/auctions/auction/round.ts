@@ -3,6 +3,8 @@
  *
  * Invariant: a bid counts only as far as the bidder's account covers it. So no payment can fail for lack of funds, which would
  * void the round for all bidders.
+ *
+ * An agent whose balance limits its bids is therefore not truthful, even under VCG.
  */
 
 import type { Accounts } from "./book.ts";

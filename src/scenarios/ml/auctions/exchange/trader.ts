@@ -41,7 +41,10 @@ export type TraderState = Remembered & {
   readonly tick: Tick | null;
   /** The outstanding request, if any. */
   readonly letter: Letter | null;
-  /** The highest request number seen so far. It is kept separately because an update from the exchange may be stale. */
+  /**
+   * The highest request number seen so far. It is kept separately because an update from the exchange may be stale. A request
+   * that is in flight when the trader crashes may take the place of its next one.
+   */
   readonly written: number;
 };
 

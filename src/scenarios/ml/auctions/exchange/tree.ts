@@ -9,7 +9,10 @@ import { type TraderPlan, traderModule } from "./trader.ts";
 export const EXCHANGE_HALL = "exchange_hall";
 export const TRADING_DESK = "trading_desk";
 
-/** Starting balances: credits for many periods, and about as many units as a trader has jobs of any value. */
+/**
+ * Starting balances: credits for many periods, and about as many units as a trader has jobs of any value. Nothing refills
+ * them, so an unlucky trader can run out after hours.
+ */
 const FIRST_CREDITS = 20_000;
 const FIRST_UNITS = 10;
 

@@ -88,7 +88,10 @@ export function shadingOf(
   };
 }
 
-/** The round as it was sold, and the same jobs under the other rule with truthful bids. */
+/**
+ * The round as it was sold, and the same jobs under the other rule with truthful bids. Like `shadingOf`, it ignores the
+ * agents' balances.
+ */
 export function salesOf(
   trueBids: readonly Bid[],
   closed: ClosedRound,

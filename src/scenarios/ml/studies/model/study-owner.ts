@@ -10,6 +10,8 @@
  * - The proposal is exactly what the best trial was trained with.
  * - Each stage is on disk before it begins, and a proposal's id is fixed before it is submitted, so an owner that crashes
  *   resumes where it was and proposes nothing twice.
+ *
+ * Voters evaluate from their current weights and the study from fresh ones, so they may reject the best trial.
  */
 
 import {

@@ -36,7 +36,10 @@ export function runningTrialOf(log: TrialLog, agent: string): StudyTrial | undef
   return log.find((trial) => trial.state === "running" && trial.agent === agent);
 }
 
-/** A failed trial that has not been retried. A failed retry is blamed on its point and is not repeated. */
+/**
+ * A failed trial that has not been retried. A failed retry is blamed on its point and is not repeated. The retry starts from
+ * the beginning.
+ */
 export function abandonedTrial(log: TrialLog): StudyTrial | undefined {
   return log.find(
     ({ state, retryOf, number, isInfeasible }) =>
