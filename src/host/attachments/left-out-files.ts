@@ -8,7 +8,10 @@ import { attachmentOf } from "./reference.ts";
 
 const NAMES_SHOWN = 3;
 
-/** `project` with those of its left-out files that are among `files`. */
+/**
+ * `project` with those of its left-out files that are among `files`. A project's reference is the hash of its complete text,
+ * which then shows whether they are the same files.
+ */
 export function completeProject(project: string, files: readonly ProjectFile[]): string {
   return fillLeftOutFiles(project, (name) => {
     const found = files.find(({ file }) => file === name);

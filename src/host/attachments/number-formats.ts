@@ -45,7 +45,10 @@ export function builtInKind(id: number): FormatKind {
   return BUILT_IN.find(([, from, to]) => id >= from && id <= to)?.[0] ?? "number";
 }
 
-/** All sections of a format count, so that the cells of a column have one scale whatever their sign or size. */
+/**
+ * All sections of a format count, so that the cells of a column have one scale whatever their sign or size. It only classifies
+ * formats: the library numfmt would add 19 kB to each of the reader's three copies.
+ */
 export function formatKind(format: string): FormatKind {
   const literals = format.match(NOT_A_CODE) ?? [];
   if (literals.some((part) => /^\[s+\]$/i.test(part))) return "elapsedSeconds";

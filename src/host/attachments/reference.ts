@@ -4,6 +4,10 @@ import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 
 export interface Attachment {
+  /**
+   * `name@hash`, the value of a file parameter. Parameters already go into links, journals and experiments, so only the text
+   * needs delivering.
+   */
   readonly reference: string;
   /** The text as UTF-8. */
   readonly bytes: Uint8Array;
