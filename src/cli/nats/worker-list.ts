@@ -54,7 +54,10 @@ export class WorkerList {
     return `the NATS server refuses worker ${printable(worker.name)}: ${printable(worker.refusal, 300)}`;
   }
 
-  /** How many jobs to keep handed out, so that each thread finds its next one waiting. */
+  /**
+   * How many jobs to keep handed out, so that each thread finds its next one waiting. A thread still waits two round trips for
+   * each job, to fetch it and to store its result.
+   */
   window(): number {
     return Math.max(WINDOW_MIN, 2 * Math.max(this.threads, this.threadsBefore));
   }
