@@ -321,17 +321,18 @@ describe("the codebase", () => {
     expect(paths.filter((path) => !existsSync(path) && !existsSync(`src/${path}`))).toEqual([]);
   });
 
-  it("has a README in each page's folder, which the pages' README lists", () => {
-    const list = readFileSync("src/pages/README.md", "utf8");
+  it("has a README in each page's folder, which the dashboard's README lists", () => {
+    const list = readFileSync("src/web/README.md", "utf8");
     const readmes = listPageFolders().map((folder) => `${folder.replace("pages/", "")}/README.md`);
-    expect(readmes.filter((path) => !existsSync(`src/pages/${path}`) || !list.includes(`(${path})`))).toEqual(
-      [],
-    );
+    expect(
+      readmes.filter((path) => !existsSync(`src/pages/${path}`) || !list.includes(`(../pages/${path})`)),
+    ).toEqual([]);
   });
 
   it("has a README in each top-level folder, to which the architecture page links", () => {
     const folders = readdirSync("src", { withFileTypes: true }).filter((entry) => entry.isDirectory());
-    const readmes = folders.map(({ name }) => `src/${name}/README.md`);
+    const describedIn: Record<string, string> = { features: "scenarios", pages: "web", "user-code": "api" };
+    const readmes = folders.map(({ name }) => `src/${describedIn[name] ?? name}/README.md`);
     const page = readFileSync("docs/ARCHITECTURE.md", "utf8");
     expect(readmes.filter((path) => !existsSync(path) || !page.includes(`(../${path})`))).toEqual([]);
   });

@@ -19,7 +19,10 @@ type Measure = () => Promise<{ readonly breakdown: readonly Breakdown[] }>;
 const EVERY_MS = 5_000;
 const WORKER_SCOPE = "DedicatedWorkerGlobalScope";
 
-/** The browser's own measurement; undefined where it is not offered. */
+/**
+ * The browser's own measurement; undefined where it is not offered. It needs a host that sends `Cross-Origin-Opener-Policy:
+ * same-origin` and `Cross-Origin-Embedder-Policy: require-corp`.
+ */
 function memoryMeasure(): Measure | undefined {
   const { measureUserAgentSpecificMemory: measure } = performance as {
     measureUserAgentSpecificMemory?: Measure;
