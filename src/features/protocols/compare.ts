@@ -1,46 +1,22 @@
 /** One row of the comparison: the user's run, repeated under one protocol. */
 
 import type { JobHost } from "../../analysis/experiments/feature-job.ts";
-import type { RunOrder } from "../../analysis/experiments/order.ts";
 import type { Run } from "../../analysis/run/run.ts";
+import type { ComparisonJob, ComparisonRow } from "../../analysis/variants/protocol-comparison.ts";
 import { runVariant } from "../../analysis/variants/run-variant.ts";
 import { varyRun } from "../../analysis/variants/variation.ts";
 import { assert, SECOND_US } from "../../engine/base/index.ts";
-import type { InputRecord } from "../../engine/world/input.ts";
 import {
   costsOf,
-  type Levels,
   readObjectives,
   readRecentLevels,
   readSessions,
   readTeam,
-  type SessionCosts,
   type SessionReading,
   takePlatformSample,
 } from "../../platform/cluster/index.ts";
-import type { ProtocolName } from "../../platform/mabeam/protocols/index.ts";
-import { agreedValues, type Values } from "../../platform/tuning/model/index.ts";
+import { agreedValues } from "../../platform/tuning/model/index.ts";
 import { platform } from "../dashboard/index.ts";
-
-export interface ComparisonJob extends RunOrder {
-  readonly protocol: ProtocolName;
-  readonly inputs: readonly InputRecord[];
-  readonly seconds: number;
-}
-
-export interface ComparisonRow extends SessionCosts {
-  readonly protocol: ProtocolName;
-  readonly accepted: number;
-  /** The team's mean on the validation rows at the end; R² for regression. */
-  readonly accuracy: number | null;
-  /** The agreed values at the end, and what they then give each interest. */
-  readonly values: Values;
-  readonly levels: Levels;
-  /** At how many whole seconds a service-level objective was missed. */
-  readonly missedS: number;
-  /** The first invariant that the run broke. */
-  readonly violation: string | null;
-}
 
 export function runComparisonJob(
   job: ComparisonJob,

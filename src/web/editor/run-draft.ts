@@ -1,5 +1,6 @@
 /** Runs a draft in place of the open run. */
 
+import { loadLabLibrary } from "../../catalog/course/tools.ts";
 import { featureOf, findCatalogId, hasOwnTeam } from "../../catalog/folders.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { definesAgents, isElixirFile, runsOnPlatform } from "../../elixir/project/files.ts";
@@ -98,7 +99,7 @@ function solvesOpenLab(session: Session, text: string): boolean {
 async function labOf(solution: UserCode): Promise<Result<Parameters>> {
   const id = labIdIn(solution.text);
   if (id === undefined) return ok({});
-  const library = await tryLoadCode(() => import("../../teaching/labs/ui/lab-library.ts"));
+  const library = await tryLoadCode(loadLabLibrary);
   const lab = library.ok ? await library.value.labFileOf(id) : library;
   return lab.ok ? ok(approvedParameters({ lab: lab.value, solution })) : lab;
 }

@@ -1,4 +1,5 @@
 /** Copies a link to the current moment of the run. */
+import { loadChapterLink } from "../../catalog/course/tools.ts";
 import { givenNameOf } from "../../engine/world/attachments.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { isSessionRun } from "../../host/session-file.ts";
@@ -65,7 +66,7 @@ export async function copyCourseLink(
   uiStore: UiStore,
   deliver: DeliverLink = copy,
 ): Promise<void> {
-  const links = await tryLoadCode(() => import("../../teaching/course/ui/chapter-link.ts"));
+  const links = await tryLoadCode(loadChapterLink);
   if (!links.ok) return addNotice(uiStore, "problem", links.error);
   const place = links.value.placeToShare(shown);
   const note = place.file ? " It contains the chapter, so some mail and chat apps may truncate it." : "";

@@ -1,6 +1,7 @@
 /** The entries of the Share menu: links, exports, and opening a journal. Each reports its result in a notice. */
 
 import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/exports/formats.ts";
+import { loadAddToChapter } from "../../catalog/course/add-to-chapter.ts";
 import { OF_FEATURES } from "../../catalog/export-formats.ts";
 import { hasOwnTeam } from "../../catalog/folders.ts";
 import { loadCode } from "../../host/load-code.ts";
@@ -147,12 +148,7 @@ export function listFigureEntries(session: Session): readonly MenuEntry[] {
       title: "Add to my chapter",
       description: "This page and moment as a figure, to present",
       keywords: ["talk", "lecture"],
-      run: () =>
-        withCode(
-          "Your chapter",
-          () => import("../../teaching/course/ui/add-open-run.ts"),
-          ({ addOpenRun }) => addOpenRun(session),
-        ),
+      run: () => withCode("Your chapter", loadAddToChapter, ({ addOpenRun }) => addOpenRun(session)),
     },
     { ...EMBED_ENTRY, run: () => embed(session) },
     ...FIGURE_FILES.map(({ kind, ...entry }) => ({

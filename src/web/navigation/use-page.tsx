@@ -1,5 +1,7 @@
 /** The code of a page, fetched when it is first wanted, with what the open run's features add to it. */
+
 import type { ComponentType } from "react";
+import { loadLabHistory } from "../../catalog/course/tools.ts";
 import { listExtenders, type RunOutline } from "../../catalog/folders.ts";
 import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
 import { type Code, type Loader, preload, useCode } from "../loading/use-code.ts";
@@ -13,7 +15,7 @@ export type AnyPage = ComponentType<PageProps<PageId>>;
 const TOOL_PAGES: PageLoaders = {
   sweep: () => import("../measure/sweep/sweep-page.tsx"),
   advice: () => import("../measure/advice/advice-page.tsx"),
-  lab: () => import("../../teaching/labs/ui/history/lab-page.tsx"),
+  lab: loadLabHistory,
 };
 
 const LOADERS: PageLoaders = Object.assign(

@@ -2,10 +2,10 @@
 
 import { useEffect, useMemo, useState } from "react";
 import type { ChapterEntry } from "../../catalog/chapter-entry.ts";
+import { useStoredChapters } from "../../catalog/course/search.ts";
 import { LABS } from "../../catalog/labs.ts";
 import type { FaultFacade } from "../../host/fault-facade.ts";
 import { loadFaults } from "../../host/load-faults.ts";
-import { useStoredChapters } from "../../teaching/course/ui/stored-course.ts";
 import { useGlossary } from "../glossary/use-glossary.ts";
 import { useRun } from "../state/hooks.ts";
 import { openCourse } from "../state/open-course.ts";

@@ -2,6 +2,7 @@
 
 import { type ReactNode, useMemo, useState } from "react";
 import { useStore } from "zustand";
+import { loadNotebook } from "../../catalog/course/tools.ts";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { pluralize } from "../../engine/base/index.ts";
 import type { SourceWarning } from "../../engine/world/console.ts";
@@ -24,7 +25,7 @@ import { hashOfText, playgroundStore } from "./playground-store.ts";
 import { Toolbar } from "./toolbar.tsx";
 import { type Runs, runOpenFile } from "./use-runs.ts";
 
-const Notebook = lazyComponent(async () => (await import("../notebook/notebook.tsx")).Notebook, {
+const Notebook = lazyComponent(async () => (await loadNotebook()).Notebook, {
   subject: "The notebook",
 });
 

@@ -2,9 +2,8 @@
 
 import { useEffect } from "react";
 import { ACTION_TARGET } from "../../analysis/incident/incident.ts";
+import { LiveSlot, loadCourseScreen, TeachSlot } from "../../catalog/course/screens.ts";
 import { isEventId } from "../../engine/base/index.ts";
-import { LiveSlot } from "../../teaching/class/ui/live/live-slot.tsx";
-import { TeachSlot } from "../../teaching/class/ui/teach/teach-slot.tsx";
 import { CompareSlot } from "../compare/compare-slot.tsx";
 import { BreakSlot } from "../faults/break-slot.tsx";
 import { GlossarySheet } from "../glossary/glossary-sheet.tsx";
@@ -46,10 +45,11 @@ const Embed = lazyComponent(async () => (await import("../figures/embed.tsx")).E
   subject: "This figure",
 });
 
-const CourseScreen = lazyComponent(
-  async () => (await import("../../teaching/course/ui/course-screen.tsx")).CourseScreen,
-  { subject: "The course", place: "screen", close: () => uiStore.setState({ course: null }) },
-);
+const CourseScreen = lazyComponent(async () => (await loadCourseScreen()).CourseScreen, {
+  subject: "The course",
+  place: "screen",
+  close: () => uiStore.setState({ course: null }),
+});
 
 export function Shell({ session }: { readonly session: Session }) {
   return (

@@ -1,5 +1,6 @@
 /** Sends dropped files where they belong: a journal to a run, chapters to the course, code to the Playground, the editor or the tree import, and a table or a model to the data dialog. */
 
+import { loadChapterFiles, loadLabFiles, loadProgressFiles } from "../../catalog/course/files.ts";
 import { decodeFile, INPUT_LIMITS, type Result } from "../../engine/base/index.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { CHAPTER_ENDING, LIST_FILE } from "../../teaching/course/model/chapter-file.ts";
@@ -109,20 +110,12 @@ async function takeJournal(session: Session, files: readonly File[]): Promise<bo
 async function takeOnScreen(files: readonly File[]): Promise<boolean> {
   const { labs, course } = uiStore.getState();
   if (labs !== null && course === null) {
-    await withCode(
-      "The labs",
-      () => import("../../teaching/labs/ui/open-file.tsx"),
-      ({ takeLabFiles }) => takeLabFiles(files, labs.id ?? undefined),
-    );
+    await withCode("The labs", loadLabFiles, ({ takeLabFiles }) => takeLabFiles(files, labs.id ?? undefined));
     return true;
   }
   const records = course === null ? [] : files.filter(({ name }) => JSON_ENDING.test(name));
   for (const file of records)
-    await withCode(
-      "The course",
-      () => import("../../teaching/course/ui/progress-actions.tsx"),
-      ({ loadProgress }) => loadProgress(file),
-    );
+    await withCode("The course", loadProgressFiles, ({ loadProgress }) => loadProgress(file));
   return records.length > 0;
 }
 
@@ -131,7 +124,7 @@ async function takeChapterCode(files: readonly File[]): Promise<boolean> {
   const hasChapter =
     uiStore.getState().course !== null || files.some(({ name }) => CHAPTER_ENDING.test(name));
   if (!hasChapter || !files.some(({ name }) => CODE.test(name))) return false;
-  const course = await tryLoadCode(() => import("../../teaching/course/ui/chapter-files.tsx"));
+  const course = await tryLoadCode(loadChapterFiles);
   return course.ok && course.value.takeCodeOfChapters(files);
 }
 
@@ -163,11 +156,7 @@ export async function takeFiles(
   const isOfCourse = ({ name }: File): boolean =>
     CHAPTER_ENDING.test(name) || (mayBeList && name === LIST_FILE);
   if (files.length > 0 && files.every(isOfCourse)) {
-    await withCode(
-      "The course",
-      () => import("../../teaching/course/ui/chapter-files.tsx"),
-      ({ takeChapterFiles }) => takeChapterFiles(files),
-    );
+    await withCode("The course", loadChapterFiles, ({ takeChapterFiles }) => takeChapterFiles(files));
     return [];
   }
   if ((await takeChapterCode(files)) || (await takeLab(files))) return [];

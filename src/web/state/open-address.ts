@@ -1,5 +1,6 @@
 /** Opens the run that an address describes, with the views that are on the screen. */
 
+import { loadKnownLabs } from "../../catalog/course/tools.ts";
 import { findCatalogId, hasOwnTeam } from "../../catalog/folders.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
@@ -244,7 +245,7 @@ async function unlessOvertaken<T>(
 
 /** A built-in lab, or one in the user's list, needs no approval. */
 async function approveIfKnown(lab: string): Promise<boolean> {
-  const known = await tryLoadCode(() => import("../../teaching/labs/ui/known-labs.ts"));
+  const known = await tryLoadCode(loadKnownLabs);
   if (known.ok && (await known.value.isKnownLab(lab))) approveCode(lab);
   return isApproved(lab);
 }

@@ -13,11 +13,11 @@ import {
   AUDIT_FILE_BYTES_MAX,
   type AuditEntry,
   NO_HASH,
-  readAuditLog,
   verifyAuditFile,
   writeAuditFile,
 } from "../../../platform/security/audit/index.ts";
 import { manifest } from "../manifest.ts";
+import { readAuditLog } from "./read-audit-log.ts";
 
 const USAGE = `usage: mabeam audit export security [options]
        mabeam audit export platform --with security,… [options]

@@ -9,4 +9,3 @@ export {
   hashOfEntry,
   NO_HASH,
 } from "./audit-log.ts";
-export { readAuditLog } from "./read-audit-log.ts";

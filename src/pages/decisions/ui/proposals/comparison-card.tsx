@@ -1,7 +1,7 @@
 /** The button that compares all protocols, and its results. */
 import { type ReactNode, useMemo } from "react";
 import { useStore } from "zustand";
-import type { ComparisonRow } from "../../../../features/protocols/index.ts";
+import type { ComparisonRow } from "../../../../analysis/variants/protocol-comparison.ts";
 import { Card } from "../../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../../web/parts/table.tsx";
 import { useRun, useRunState } from "../../../../web/state/hooks.ts";

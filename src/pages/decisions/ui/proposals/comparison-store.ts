@@ -1,9 +1,12 @@
 /** The comparison of all protocols in pool workers. It goes on while another page is open. */
 
 import { createStore } from "zustand/vanilla";
+import {
+  COMPARISON_RUNNER,
+  type ComparisonJob,
+  type ComparisonRow,
+} from "../../../../analysis/variants/protocol-comparison.ts";
 import { pluralize } from "../../../../engine/base/index.ts";
-import type { ComparisonJob, ComparisonRow } from "../../../../features/protocols/index.ts";
-import { manifest } from "../../../../features/protocols/index.ts";
 import { runStore } from "../../../../web/state/hooks.ts";
 import { createJobBatch } from "../../../../web/state/job-batch.ts";
 import type { CoordinationData } from "../../view/proposals/assigns.ts";
@@ -52,7 +55,7 @@ export async function compareProtocols(
     protocols.map((protocol) => {
       const job: ComparisonJob = { ...order, protocol, inputs, seconds };
       const title = `The run under ${protocol}`;
-      return { key: protocol, title, order: { feature: manifest.id, scenario, parameters, job } };
+      return { key: protocol, title, order: { feature: COMPARISON_RUNNER, scenario, parameters, job } };
     }),
   );
 }

@@ -5,7 +5,7 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import { decidingRule } from "../../../../analysis/tuning/vote-wording.ts";
-import { hasContestedWeights } from "../../../../features/protocols/index.ts";
+import { hasContestedWeights } from "../../../../analysis/variants/contested-weights.ts";
 import {
   type PlatformParameters,
   readTeam,

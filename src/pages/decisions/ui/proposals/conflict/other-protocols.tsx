@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { figureText } from "../../../../../analysis/tuning/wording.ts";
-import type { ComparisonRow } from "../../../../../features/protocols/index.ts";
+import type { ComparisonRow } from "../../../../../analysis/variants/protocol-comparison.ts";
 import { Card } from "../../../../../web/parts/page.tsx";
 import { useRunState } from "../../../../../web/state/hooks.ts";
 import { valueText } from "../../../../../web/variables/variable-values.ts";

@@ -1,8 +1,8 @@
 /** Finds the audit log in a cluster's replicated state. */
 
 import type { Node } from "../../../engine/kernel/index.ts";
-import { readVariables } from "../../mabeam/variables/index.ts";
-import type { AuditEntry } from "./audit-log.ts";
+import { readVariables } from "../../../platform/mabeam/variables/index.ts";
+import type { AuditEntry } from "../../../platform/security/audit/index.ts";
 
 /** Its field in the replicated state. */
 const AUDIT_LOG = "audit";
