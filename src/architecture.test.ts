@@ -309,9 +309,11 @@ describe("the codebase", () => {
   );
 
   it("follows its architecture", () => {
-    expect(checkTree(architecture, sourcesIn("src"), sourcesIn("tools", "e2e")).map(renderViolation)).toEqual(
-      [],
+    // The benchmarks' scripts drive the product from outside, as the tools do.
+    const { inside, outside } = Object.groupBy(sourcesIn("src", "tools", "e2e"), ([path]) =>
+      /^src\/.*\.tsx?$/.test(path) ? "inside" : "outside",
     );
+    expect(checkTree(architecture, new Map(inside), new Map(outside)).map(renderViolation)).toEqual([]);
   });
 
   it("has every file and folder that the architecture page lists as a part of the product", () => {
@@ -447,7 +449,7 @@ describe("the checker", () => {
     ["layers", "src/features/distributed-training/commands/index.ts", `import "../../../catalog/all.ts";`],
     ["layers", "src/host/node/more.ts", `import "../../catalog/all.ts";`],
     ["layers", "src/cli/more.ts", `import "../dev/commands/raft.ts";`],
-    ["layers", "src/cli/more.ts", `import("../dev/bench/index.ts");`],
+    ["layers", "src/cli/more.ts", `import("../dev/bench/kernel/index.ts");`],
     ["layers", "src/web/more.ts", `loadCode(() => import("../dev/commands/raft.ts"));`],
     ["entry-points", "src/scenarios/ml/studies/more.ts", `import "../learning/manifest.ts";`],
     ["re-export", "src/engine/kernel/index.ts", `export { assert } from "../base/index.ts";`],

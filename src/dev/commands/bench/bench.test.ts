@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { BENCH_CASES } from "../../bench/index.ts";
+import { BENCH_CASES } from "../../bench/kernel/index.ts";
 import { BEAM_SHAPES } from "./beam-cases.ts";
 import { beamValue, nameFor, parseMetric } from "./beam-metrics.ts";
 import { titleOf } from "./browser-engine.ts";

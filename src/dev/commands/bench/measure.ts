@@ -7,7 +7,7 @@
  */
 
 import { ensure, retainShape } from "../../../engine/base/index.ts";
-import { BENCH_CASES, type BenchCase, type PreparedCase } from "../../bench/index.ts";
+import { BENCH_CASES, type BenchCase, type PreparedCase } from "../../bench/kernel/index.ts";
 import { highestOf, medianOf, quantileOf } from "../measuring/statistics.ts";
 
 /** The clocks and memory readings that an engine provides. */

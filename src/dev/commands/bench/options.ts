@@ -2,7 +2,7 @@
 
 import { err, ok, type Result } from "../../../engine/base/index.ts";
 import { parseOptions, wholeNumbers } from "../../../host/node/subcommand.ts";
-import { BENCH_CASES, type BenchCase } from "../../bench/index.ts";
+import { BENCH_CASES, type BenchCase } from "../../bench/kernel/index.ts";
 import type { ClockName } from "./beam-metrics.ts";
 
 export type EngineName = "node" | "chromium" | "firefox";

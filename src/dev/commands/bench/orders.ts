@@ -1,6 +1,6 @@
 /** The benchmark requests for each engine in one round. */
 
-import type { BenchCase } from "../../bench/index.ts";
+import type { BenchCase } from "../../bench/kernel/index.ts";
 import type { Order } from "./measure.ts";
 import type { BenchOptions } from "./options.ts";
 

@@ -1,4 +1,4 @@
-/** With the same settings and one bin for each value, the trees are scikit-learn's. `tools/bench/boosting/record.py` recorded its predictions. */
+/** With the same settings and one bin for each value, the trees are scikit-learn's. `src/dev/bench/boosting/record.py` recorded its predictions. */
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";

@@ -1,0 +1,41 @@
+// The start of the installed `mabeam elixir` and `mabeam iex`, against that of the real programs.
+import { delimiter } from "node:path";
+import { measurePairs } from "../../../commands/measuring/pairs.ts";
+import { medianOf } from "../../../commands/measuring/statistics.ts";
+import { referenceElixirFolder } from "../../../../../tools/programs/elixir.mjs";
+import { timeCommand } from "../processor-time.mjs";
+
+const PAIRS = 9;
+const EXPRESSION = "IO.puts(6 * 7)";
+
+/** @type {import("../../compare/report.mjs").Benchmark} */
+export const BENCHMARK = {
+  id: "elixir",
+  title: `processor time of one expression, × real Elixir's, as the median of ${PAIRS} alternating pairs`,
+  needs: "package",
+  isOwnOnly: true,
+  figures: [
+    { key: "script", title: "`elixir -e`", max: 1.5 },
+    { key: "console", title: "`iex`", max: 1.5 },
+  ],
+  measure: async ({ binary }) => ({
+    script: await measureRatio(binary, ["elixir", "-e", EXPRESSION], ""),
+    console: await measureRatio(binary, ["iex"], `${EXPRESSION}\n`),
+  }),
+};
+
+/** @type {(binary: string, command: readonly string[], input: string) => Promise<number>} */
+async function measureRatio(binary, command, input) {
+  const PATH = `${referenceElixirFolder()}${delimiter}${process.env["PATH"]}`;
+  const timeMs = (/** @type {readonly string[]} */ words) => {
+    const { ms, stdout } = timeCommand(words, { input, env: { ...process.env, PATH, LC_ALL: "C.UTF-8" } });
+    if (!stdout.includes("42")) throw new Error(`${words.join(" ")} printed ${JSON.stringify(stdout)}`);
+    return ms;
+  };
+  const pairs = await measurePairs(
+    PAIRS,
+    () => timeMs(command),
+    () => timeMs([process.execPath, binary, ...command]),
+  );
+  return medianOf(pairs.map(([realMs, ownMs]) => ownMs / realMs));
+}
