@@ -4,4 +4,3 @@ export const loadChapterLink = () => import("../../teaching/course/ui/chapter-li
 export const loadKnownLabs = () => import("../../teaching/labs/ui/known-labs.ts");
 export const loadLabLibrary = () => import("../../teaching/labs/ui/lab-library.ts");
 export const loadLabHistory = () => import("../../teaching/labs/ui/history/lab-page.tsx");
-export const loadNotebook = () => import("../../web/notebook/notebook.tsx");

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { loadNotebook } from "../../catalog/course/tools.ts";
+import { loadNotebook } from "../../catalog/course/notebook.ts";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { pluralize } from "../../engine/base/index.ts";
 import type { SourceWarning } from "../../engine/world/console.ts";
