@@ -1,6 +1,6 @@
 /** Opens the run that an address describes, with the views that are on the screen. */
 
-import { loadKnownLabs } from "../../catalog/course/tools.ts";
+import { loadKnownLabs } from "../../catalog/course/labs.ts";
 import { findCatalogId, hasOwnTeam } from "../../catalog/folders.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
