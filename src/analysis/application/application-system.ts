@@ -1,8 +1,8 @@
 /** An Elixir application on the platform, as its pages and its summary see it. */
 
-import { SECOND_US } from "../../engine/base/index.ts";
+import { groupBy, SECOND_US } from "../../engine/base/index.ts";
 import type { Node } from "../../engine/kernel/index.ts";
-import type { StateReader } from "../../engine/world/state-field.ts";
+import type { StateField, StateReader } from "../../engine/world/state-field.ts";
 import type { World } from "../../engine/world/world.ts";
 import { isAboutOwnSystem, memberNodes } from "../../platform/cluster/index.ts";
 import { findResponse, type Incident } from "../incident/incident.ts";
@@ -12,10 +12,19 @@ import { describeChanges, shortenName } from "./change-text.ts";
 import { aimOffers, type KillTarget } from "./own-offers.ts";
 import type { OwnSystem } from "./own-system.ts";
 import { listApplicationProcesses } from "./ownership.ts";
-import { listLines, mergeTrees } from "./read-picture.ts";
 import { readStates } from "./read-states.ts";
 import { findChanges, findOverUs, findToldChanges } from "./state-changes.ts";
-import { type ApplicationStates, FIELD, type ProcessState, type StateChange } from "./states.ts";
+import {
+  type ApplicationPictureData,
+  type ApplicationStates,
+  FIELD,
+  isTroubled,
+  type PictureCell,
+  type PictureRow,
+  type ProcessState,
+  type StateChange,
+  type TreeLine,
+} from "./states.ts";
 
 /** The picture marks the states that have not returned for this long after the incident. */
 const MARKED_AFTER_US = 5 * SECOND_US;
@@ -90,4 +99,114 @@ export function createApplicationSystem(reader: StateReader): OwnSystem {
       },
     },
   };
+}
+
+// Merges the application's trees on all nodes into one, with a cell for each process and node.
+
+const CELL_FIELDS_MAX = 4;
+/** A restart that no fault explains is marked for this long. */
+const RESTART_SHOWN_US = 5 * SECOND_US;
+/** A pool with no more names, on all nodes together, has a row for each. Of a larger one, this many in trouble have. */
+const MEMBER_ROWS_MAX = 4;
+/** The samples in which the members of a pool that is empty now are looked for. */
+const RECENT_SAMPLES = 10;
+const KIND_ORDER: readonly StateField["kind"][] = ["atom", "size", "number", "text"];
+
+const listAll = (states: ApplicationStates | undefined): readonly ProcessState[] =>
+  states?.flatMap((one) => one?.processes ?? []) ?? [];
+
+/** The application's lines on any node. While it runs nowhere, they are those that it had last. */
+function listLines({ samples }: Run, now: ApplicationStates): readonly TreeLine[] {
+  const present = listAll(now);
+  const all =
+    present.length > 0
+      ? present
+      : listAll(samples.findLast(({ states }) => listAll(states).length > 0)?.states);
+  const findNote = (id: string): string | undefined =>
+    [now, ...samples.slice(-RECENT_SAMPLES).map(({ states }) => states)]
+      .flatMap(listAll)
+      .find((one) => one.id === id && one.note !== "")?.note;
+  return [...groupBy(all, ({ id }) => id).values()].flatMap((twins) => {
+    // A stopped child has only its id, so a running one describes the line.
+    const line = twins.find(({ pid }) => pid !== null) ?? twins[0];
+    if (line === undefined) return [];
+    const { id, parent, label, kind, note, member } = line;
+    const known = kind === "pool" && note === "" && line.pid !== null ? findNote(id) : note;
+    return { id, parent, label, kind, note: known ?? "", ...(member && { member }) };
+  });
+}
+
+function orderFields(fields: readonly StateField[]): readonly StateField[] {
+  const rank = ({ id, kind, value, name }: StateField): number =>
+    id.startsWith("$") ? -1 : value === "nil" ? 9 : KIND_ORDER.indexOf(kind) + (name.includes(".") ? 4 : 0);
+  // A state that is only `nil` says nothing, and neither does an empty map beside a table.
+  const hasTable = fields.some(({ unit }) => unit === "row");
+  return fields
+    .filter(
+      ({ name, value, unit }) =>
+        name !== "" || (value !== "nil" && !(hasTable && unit === "key" && value === 0)),
+    )
+    .toSorted((a, b) => rank(a) - rank(b));
+}
+
+function readCell(
+  process: ProcessState | undefined,
+  changes: readonly StateChange[],
+  nowUs: number,
+): PictureCell | null {
+  const isChanged = changes.length > 0;
+  if (process === undefined)
+    return isChanged ? { pid: null, status: "stopped", fields: [], isChanged, isRestarted: false } : null;
+  const { pid, status, kind, fields, isSuccessor, startedUs } = process;
+  const changed = changes.flatMap(({ field }) => fields.find(({ id }) => id === field) ?? []);
+  const usual = kind === "pool" ? fields.filter(({ id }) => id === FIELD.members) : orderFields(fields);
+  return {
+    ...{ pid, status, isChanged },
+    fields: (changed.length > 0 ? changed : usual).slice(0, CELL_FIELDS_MAX),
+    isRestarted:
+      changes.some((one) => one.kind === "restart") || (isSuccessor && nowUs - startedUs < RESTART_SHOWN_US),
+  };
+}
+
+/** Settings have a row only once they have changed, and the members of a large pool only while they are in trouble. */
+function chooseRows(rows: readonly PictureRow[]): readonly PictureRow[] {
+  const members = rows.filter(({ member }) => member !== undefined);
+  const isFew = members.length <= MEMBER_ROWS_MAX && members.every(({ member }) => member === "named");
+  const shown = (isFew ? members : members.filter(isTroubled))
+    .toSorted((a, b) => (a.label < b.label ? -1 : 1))
+    .slice(0, MEMBER_ROWS_MAX);
+  const isSetting = ({ kind, cells }: PictureRow): boolean =>
+    kind === "store" && cells.every((cell) => !cell?.pid);
+  return [...rows.filter((row) => !row.member && (!isSetting(row) || isTroubled(row))), ...shown];
+}
+
+function mergeTrees(
+  run: Run,
+  now: ApplicationStates,
+  changes: readonly StateChange[],
+): ApplicationPictureData | undefined {
+  const present = listLines(run, now);
+  if (present.length === 0) return undefined;
+  const lines = [
+    ...new Map([...present, ...changes.map(({ line }) => line)].map((one) => [one.id, one])).values(),
+  ];
+  const byId = now.map((states) => new Map(states?.processes.map((one) => [one.id, one])));
+  const changesOf = groupBy(changes, ({ line }) => line.id);
+  const below = groupBy(lines, ({ parent }) => parent);
+  const listBelow = (parent: string | null, depth: number): readonly PictureRow[] => {
+    const rows = (below.get(parent) ?? []).map((line): PictureRow => {
+      const cells = byId.map((processes, node) => {
+        const own = changesOf.get(line.id)?.filter(({ nodes }) => nodes.some((one) => one.node === node));
+        return readCell(processes.get(line.id), own ?? [], run.world.nowUs);
+      });
+      return { ...line, depth, cells };
+    });
+    return chooseRows(rows).flatMap((row) => [row, ...listBelow(row.id, depth + 1)]);
+  };
+  const rows = listBelow(null, 0);
+  const parts = rows.filter(
+    ({ kind, cells }) => kind === "worker" || (kind === "store" && cells.some((one) => one?.pid)),
+  );
+  const hasTree = parts.length > 1 || rows.some(({ kind }) => kind === "pool");
+  return { name: run.world.scenario.title, rows: hasTree ? rows : [] };
 }

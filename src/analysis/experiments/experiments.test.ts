@@ -7,14 +7,13 @@ import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import { Run } from "../run/run.ts";
-import { medianInterval } from "./median.ts";
 import { METRICS } from "./metric-list.ts";
 import type { FaultRate, FoundViolation, SeedResult, TrialOutcome } from "./order.ts";
 import { searchSeed } from "./seed-search.ts";
 import { searchSerially, shrinkSerially } from "./seed-search-alone.ts";
 import { SeedSearch } from "./seed-search-order.ts";
 import { settleShrink, shrinkCandidates, startShrink } from "./shrink-steps.ts";
-import { summarise } from "./summary.ts";
+import { medianInterval, summarise } from "./summary.ts";
 import { openTrial } from "./trial.ts";
 
 describe("a trial", () => {

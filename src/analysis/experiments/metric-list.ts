@@ -1,4 +1,4 @@
-/** The names and units of a run's metrics, so that a page can list them without loading the simulation. `metrics.ts` reads them. */
+/** The names and units of a run's metrics, so that a page can list them without loading the simulation. `trial.ts` reads them. */
 
 import { type ResultSpec, TEAM_MESSAGES_RESULT } from "../../engine/world/run-result.ts";
 

@@ -13,7 +13,6 @@ import type { WorldGauge } from "./exported-ids.ts";
 import { bucketsOf } from "./histogram-buckets.ts";
 import { listSamples, type MetricRow, uniqueSeriesByNode } from "./metric-rows.ts";
 import { attribute, nanosText, resourceOf } from "./otlp-time.ts";
-import { toUcum } from "./ucum.ts";
 
 /** AggregationTemporality of the protocol: since a fixed start. */
 const CUMULATIVE = 2;
@@ -115,4 +114,34 @@ function samplesOf(samples: readonly Sample[]): unknown[] {
     ),
     gauge("accuracy", "1", "Validation accuracy, mean over the agents.", ({ accuracy }) => accuracy?.mean),
   ].filter((metric) => metric.gauge.dataPoints.length > 0);
+}
+
+// Writes a metric's unit in UCUM, the code for units that OTLP requires.
+
+const CODES = new Map([
+  ["", ""],
+  ["share", "1"],
+  ["ratio", "1"],
+  ["×", "1"],
+  ["percent", "%"],
+  ["ppm", "[ppm]"],
+  ["seconds", "s"],
+  ["milliseconds", "ms"],
+  ["microseconds", "us"],
+  ["minutes", "min"],
+  ["hours", "h"],
+  ["bytes", "By"],
+  ["°C", "Cel"],
+]);
+
+const CODE = /^(?:1|%|min|h|d|[nucmkMG]?(?:s|m|g|L|W|J|V|A|K|Pa|Hz)|(?:[kMGT]|[KMGT]i)?(?:By|bit))$/;
+
+/** Words that are no unit, such as "credits", become an annotation: `{credits}`. A rate is `{credits}/s`. */
+export function toUcum(unit: string): string {
+  const [, counted, per] = /^(.*?)\s*(?:\/|\bper\s)\s*(.+)$/.exec(unit) ?? [];
+  if (counted !== undefined && per !== undefined) return `${toUcum(counted)}/${toUcum(per)}`;
+  const text = unit.trim();
+  // In UCUM, B is the bel.
+  const code = text.replace(/^[µμ]/, "u").replace(/^KB$/, "kB").replace(/B$/, "By");
+  return CODES.get(text) ?? (CODE.test(code) ? code : `{${text.replace(/[^!-z|~]+/g, "_")}}`);
 }

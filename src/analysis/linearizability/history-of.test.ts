@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Term } from "../../engine/kernel/index.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import { historyOf } from "./history-of.ts";
+import { historyOf } from "./recorded-run.ts";
 
 let seq = 0;
 

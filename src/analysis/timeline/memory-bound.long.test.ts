@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { reachableBytes } from "./capture-bytes.ts";
 import { firstOf } from "./past.ts";
+import { reachableBytes } from "./recorder.ts";
 import { Timeline } from "./timeline.ts";
 
 /** Everything that the checkpoints refer to, apart from what the first one and `heldAnyway` hold. */

@@ -11,12 +11,13 @@
  */
 
 import { err, ok, type Result } from "../../engine/base/index.ts";
+import type { Pid } from "../../engine/kernel/index.ts";
 import { checkAction } from "../../engine/world/check-action.ts";
 import type { Action, InputRecord } from "../../engine/world/input.ts";
 import { actionText } from "../narration/action-descriptions.ts";
 import type { Run } from "../run/run.ts";
 import { aimedAtLiving } from "../run/successor.ts";
-import { type Branch, commonSeqs, makeBranch } from "./branch.ts";
+import { type Branch, commonSeqs, type Frontier, frontierOf, makeBranch } from "./branch.ts";
 import {
   type Checkpoint,
   isBefore,
@@ -27,8 +28,8 @@ import {
 } from "./checkpoint.ts";
 import type { CheckpointCache } from "./checkpoint-cache.ts";
 import { type Exchanges, startExchanges } from "./exchanges.ts";
-import { pushFrontier } from "./frontier.ts";
 import { startOfLast } from "./joined-inputs.ts";
+import { type Mark, markOfEvent, markOfInput, withMarks } from "./marks.ts";
 import { isApproaching } from "./near.ts";
 import { firstOf, loaded, nearestIn, sampleAt } from "./past.ts";
 import { budgetOf, Recorder, type RecorderOptions, type Recording } from "./recorder.ts";
@@ -320,4 +321,34 @@ function startsWith(list: readonly InputRecord[], start: readonly InputRecord[])
 
 function secondsText(us: number): string {
   return `${(us / 1e6).toFixed(3).replace(/\.?0+$/, "")} s`;
+}
+
+// Records event counts and marks when a branch runs past its furthest point.
+
+/** Records what happened beyond the frontier and moves it to the current moment. Does nothing during replay. */
+function pushFrontier(branch: Branch, run: Run): void {
+  const { frontier } = branch;
+  if (!isBefore(frontier, momentOf(run))) return;
+  branch.density.note(run.world.nowUs, run.world.events - frontier.events);
+  branch.marks = withMarks(branch.marks, freshMarks(frontier, run));
+  branch.frontier = frontierOf(run);
+  branch.hash = undefined;
+}
+
+function freshMarks(frontier: Frontier, run: Run): readonly Mark[] {
+  const { world } = run;
+  const scripted = world.scenario.script?.length ?? 0;
+  const nameOf = (pid: Pid): string => world.nodes[pid.node]?.find(pid)?.label ?? pid.toString();
+  const fresh: Mark[] = [];
+  for (const event of run.domain.since(frontier.domainCount)) {
+    const mark = markOfEvent(event, nameOf, world);
+    if (mark !== undefined) fresh.push(mark);
+  }
+  for (const note of run.notes.slice(frontier.notes)) fresh.push(markOfInput(note, scripted, world));
+  const violation = run.checks.firstViolation;
+  if (violation !== undefined && !frontier.violated) {
+    const { atUs, text, checker } = violation;
+    fresh.push({ id: `violation ${checker}`, atUs, kind: "violation", text, importance: 3 });
+  }
+  return fresh.sort((a, b) => a.atUs - b.atUs);
 }

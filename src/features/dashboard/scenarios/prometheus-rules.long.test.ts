@@ -2,8 +2,7 @@
 
 import { beforeAll, expect, test } from "vitest";
 import { seriesOf } from "../../../analysis/exports/scrape.ts";
-import { FUNCTION_NAMES } from "../../../analysis/promql/calls.ts";
-import { compileQuery } from "../../../analysis/promql/compile.ts";
+import { compileQuery, FUNCTION_NAMES } from "../../../analysis/promql/compile.ts";
 import { RuleEvaluator } from "../../../analysis/promql/evaluator.ts";
 import { formatLabels } from "../../../analysis/promql/labels.ts";
 import { readRules } from "../../../analysis/promql/rules-file.ts";

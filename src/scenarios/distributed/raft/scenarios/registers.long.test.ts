@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { historyOf } from "../../../../analysis/linearizability/history-of.ts";
 import { judgeRegisters } from "../../../../analysis/linearizability/judge.ts";
 import { isCompleted, type Operation } from "../../../../analysis/linearizability/operation.ts";
-import { recordHistory } from "../../../../analysis/linearizability/recorded-run.ts";
+import { historyOf, recordHistory } from "../../../../analysis/linearizability/recorded-run.ts";
 import { verdictLine } from "../../../../analysis/linearizability/verdict.ts";
 import { Run } from "../../../../analysis/run/run.ts";
 import { testSeeds } from "../../../../dev/testkit/seeds.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { toUcum } from "./ucum.ts";
+import { toUcum } from "./otlp-metrics.ts";
 
 test.each([
   ["", ""],
