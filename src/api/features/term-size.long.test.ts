@@ -5,7 +5,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { playTeam } from "../../user-code/elixir/testkit/play-team.ts";
 import { loadCode } from "../../user-code/load.ts";
 import { openScenario, settingsOf } from "../options.ts";
-import { whyTooLarge } from "./term-size.ts";
+import { whyTooLarge } from "./agent-callback.ts";
 
 const STATE = "its state has more than 500,000 values";
 const MESSAGE = "it sent a message with more than 500,000 values";
