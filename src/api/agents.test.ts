@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { runSeed } from "../analysis/campaign/seed-run.ts";
 import { Run } from "../analysis/run/run.ts";
-import { runText } from "../cli/run-text.ts";
+import { runText } from "../cli/run.ts";
 import { defineChecker, defineFeature, exit, isTagged, runScenario } from "../index.ts";
 import { readMessageCounts, readRecentMessages } from "../platform/cluster/own-agents/message-log.ts";
 import { readOwnAgents } from "../platform/cluster/own-agents/readings.ts";

@@ -1,5 +1,6 @@
 /** Reads an Elixir project from the files and folders that a command names. */
 
+import { spawnSync } from "node:child_process";
 import {
   accessSync,
   constants,
@@ -9,6 +10,7 @@ import {
   realpathSync,
   statSync,
 } from "node:fs";
+import { homedir } from "node:os";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import type { ProjectFile } from "../elixir/project/bundle.ts";
 import type { Manifest } from "../elixir/project/checkout.ts";
@@ -22,13 +24,12 @@ import {
   type ProjectLimits,
   whyTooLarge,
 } from "../elixir/project/files.ts";
-import { markIgnored } from "../elixir/project/git-ignore.ts";
+import { createIgnoreTest, GITIGNORE, markIgnored } from "../elixir/project/git-ignore.ts";
 import { type Entry, type Folder, readCheckout as readRest } from "../elixir/project/read-checkout.ts";
-import { err, ok, type Result } from "../engine/base/index.ts";
+import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
 import { claimInput } from "../host/node/file-claims.ts";
 import { isFolder, readText, userPath, whyUnreadable } from "../host/node/files.ts";
 import { messageOf } from "../host/node/subcommand.ts";
-import { createGitIgnoreTest } from "./git-ignored.ts";
 
 /** A home folder that was named by mistake is refused before it has been searched. */
 const ENTRIES_MAX = 100_000;
@@ -212,4 +213,44 @@ export function readCheckout(
   } catch (error) {
     return err(`${paths.join(", ")}: ${messageOf(error)}`);
   }
+}
+
+// Which files of a folder on this machine Git ignores.
+
+function repositoryOf(folder: string): string | undefined {
+  if (existsSync(join(folder, ".git"))) return folder;
+  return folder === dirname(folder) ? undefined : repositoryOf(dirname(folder));
+}
+
+const rulesAt = (path: string): string =>
+  existsSync(path) && !isFolder(path) ? decodeBytes(readFileSync(path)) : "";
+
+/** The user's own rules for every repository. */
+function globalRules(repository: string): string {
+  const query = ["config", "--path", "core.excludesFile"];
+  const named = spawnSync("git", query, { cwd: repository, encoding: "utf8" }).stdout?.trim();
+  const settings = process.env["XDG_CONFIG_HOME"] || join(homedir(), ".config");
+  return rulesAt(resolve(repository, named || join(settings, "git/ignore")));
+}
+
+/**
+ * Returns a test of paths in `folder`. The rules of the repository around the folder count too, and a symbolic link is
+ * ignored if its target is.
+ */
+function createGitIgnoreTest(folder: string): (path: string) => boolean {
+  const top = realpathSync(folder);
+  const repository = repositoryOf(top);
+  const root = repository ?? top;
+  const excluded =
+    repository === undefined ? "" : `${globalRules(root)}\n${rulesAt(join(root, ".git/info/exclude"))}`;
+  const isIgnored = createIgnoreTest(
+    (inner) => `${inner === "" ? excluded : ""}\n${rulesAt(join(root, inner, GITIGNORE))}`,
+  );
+  return (path) => {
+    const place = join(top, path);
+    return [place, ...(existsSync(place) ? [realpathSync(place)] : [])].some((one) => {
+      const steps = relative(root, one).split(sep);
+      return steps[0] !== ".." && !isAbsolute(steps.join(sep)) && isIgnored(steps.join("/"));
+    });
+  };
 }

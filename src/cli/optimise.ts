@@ -1,15 +1,22 @@
 /** `optimise`: samplers on objectives with a known optimum; the best found after each trial, over many seeds. */
 
+import { writeFileSync } from "node:fs";
+import { trialsCsv } from "../analysis/exports/trials.ts";
 import { err, ok, pluralize, type Result } from "../engine/base/index.ts";
 import { outputPath } from "../host/node/files.ts";
 import { NATS_OPTIONS, natsServerOf, natsUsage } from "../host/node/nats-options.ts";
 import { type CommandBody, fail, noteUnused, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
-import { type Found, OBJECTIVES, type Objective, SAMPLERS } from "../platform/mabeam/samplers/index.ts";
+import {
+  type Found,
+  OBJECTIVES,
+  type Objective,
+  pointAt,
+  SAMPLERS,
+} from "../platform/mabeam/samplers/index.ts";
 import { isCodeFile } from "./code-file.ts";
-import { writeTrials } from "./optimise-csv.ts";
 import { type OwnObjective, ownObjective, reportOwn } from "./optimise-file.ts";
 import { holdToGates } from "./optimise-gates.ts";
-import { runSearches, type SearchPlan } from "./optimise-search.ts";
+import { runSearches, type SamplerResult, type SearchPlan } from "./optimise-search.ts";
 
 const USAGE = `usage: mabeam optimise [options]
 
@@ -116,4 +123,28 @@ function between(sorted: readonly number[], at: number): number {
   const low = sorted[Math.floor(at)] as number;
   const high = sorted[Math.ceil(at)] as number;
   return low + (at - Math.floor(at)) * (high - low);
+}
+
+/** `optimise --csv`: the trials of all searches in one table. They take no simulated time, so the time columns are empty. */
+function writeTrials(
+  path: string,
+  objective: Objective | OwnObjective,
+  results: readonly SamplerResult[],
+): void {
+  const sign = "sign" in objective ? objective.sign : 1;
+  const isOneStudy = results.length === 1 && results[0]?.searches.length === 1;
+  const records = results.flatMap(({ sampler, searches }) =>
+    searches.flatMap(({ trials }, seed) =>
+      trials.map(({ place, state, value }, number) => ({
+        number,
+        state,
+        value: value === null ? null : sign * value,
+        beganUs: null,
+        endedUs: null,
+        params: pointAt(objective.space, place),
+        ...(isOneStudy ? {} : { userAttrs: { sampler: sampler.id, seed } }),
+      })),
+    ),
+  );
+  writeFileSync(path, trialsCsv(records));
 }

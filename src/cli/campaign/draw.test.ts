@@ -4,8 +4,8 @@ import { runCli } from "../../dev/testkit/released.ts";
 import { parseOptions } from "../../host/node/subcommand.ts";
 import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
 import { carryOut, setupOf } from "./block.ts";
+import { failureText, journalText } from "./campaign.ts";
 import { coverageOf, drawFeatures } from "./draw.ts";
-import { failureText, journalText } from "./failure.ts";
 import { OPTIONS, planOf } from "./plan.ts";
 
 const SEEDS = Array.from({ length: 100 }, (_, index) => index + 1);

@@ -17,11 +17,12 @@
  * @reference cli Confinement of solutions
  */
 
-import { spawn } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
+import { readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { createInterface } from "node:readline";
+import { promisify } from "node:util";
 import { confinedCommand, type Limits } from "./command.ts";
-import { residentMb, SAMPLE_EVERY_MS } from "./resident-memory.ts";
 
 export interface ConfinedProgram {
   /** The absolute path of a JavaScript file. */
@@ -105,4 +106,25 @@ export function runConfined({ entry, input, limits, startS, onLine }: ConfinedPr
     clearTimeout(stall);
     clearInterval(sampler);
   });
+}
+
+// The memory of another process as the operating system counts it: heap, ArrayBuffers and WebAssembly alike.
+
+/** Only Linux answers without starting a program. */
+const SAMPLE_EVERY_MS = process.platform === "linux" ? 25 : 250;
+
+/** Zero for a process that has ended. */
+async function residentMb(pid: number): Promise<number> {
+  return (Number(await residentKb(pid).catch(() => 0)) || 0) / 1024;
+}
+
+async function residentKb(pid: number): Promise<string | undefined> {
+  if (process.platform === "linux")
+    return /^VmRSS:\s*(\d+)/m.exec(await readFile(`/proc/${pid}/status`, "utf8"))?.[1];
+  const run = promisify(execFile);
+  if (process.platform !== "win32") return (await run("/bin/ps", ["-o", "rss=", "-p", String(pid)])).stdout;
+  const { stdout } = await run("tasklist", ["/fi", `pid eq ${pid}`, "/fo", "csv", "/nh"], {
+    windowsHide: true,
+  });
+  return /"([^"]*)"\s*$/.exec(stdout)?.[1]?.replace(/\D/g, "");
 }

@@ -5,11 +5,11 @@
  * server until the command ends, which is how an interrupted one resumes.
  */
 
-import type { Msg } from "@nats-io/nats-core";
+import { randomUUID } from "node:crypto";
+import { type Msg, type NatsConnection, RequestError, type Subscription } from "@nats-io/nats-core";
 import { pluralize, type Result } from "../../engine/base/index.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";
 import { note } from "../../host/node/subcommand.ts";
-import { claimRun } from "./claim-run.ts";
 import { type Connection, connectTo } from "./connect.ts";
 import { type JobFiles, type JobMessage, type RemoteJob, VERSION } from "./job.ts";
 import {
@@ -272,4 +272,36 @@ class Dispatcher<J, R> {
     this.fatal ??= reason;
     this.wake();
   }
+}
+
+// A run's id names its jobs, files and results on the server.
+//
+// Invariant: no two running commands hold the same id, so none can remove what another needs. Holding an id is a
+// subscription, which ends with the command however that ends.
+
+const ANSWER_MS = 2_000;
+
+/** Where the holder of a run's id listens. */
+function holderOf(run: string): string {
+  return `_INBOX.mabeam.${run}`;
+}
+
+/**
+ * `wanted`, under which an interrupted command finds its results again; or a new id while another command holds that one.
+ * The connection must not hear its own messages.
+ */
+async function claimRun(nats: NatsConnection, wanted: string): Promise<string> {
+  // Of two commands that subscribe before they ask, at least one finds the other.
+  const subscription = hold(nats, wanted);
+  const isFree = await nats.request(holderOf(wanted), "", { timeout: ANSWER_MS }).then(
+    () => false,
+    (error: unknown) => error instanceof RequestError && error.isNoResponders(),
+  );
+  if (isFree) return wanted;
+  subscription.unsubscribe();
+  return hashOf(randomUUID());
+}
+
+function hold(nats: NatsConnection, run: string): Subscription {
+  return nats.subscribe(holderOf(run), { callback: (error, question) => void (error ?? question.respond()) });
 }

@@ -7,13 +7,14 @@
 import { hostname } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Consumer, JsMsg } from "@nats-io/jetstream";
-import { err, type Result } from "../../engine/base/index.ts";
+import { ensure, err, type Result } from "../../engine/base/index.ts";
 import { needsConsole } from "../../engine/world/console.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";
 import { messageOf, note } from "../../host/node/subcommand.ts";
+import type { RemoteWorker } from "../../host/remote-worker.ts";
+import { startRemote } from "../thread.ts";
 import { type Connection, connectTo } from "./connect.ts";
-import type { JobFiles, JobMessage } from "./job.ts";
-import { JobThread } from "./job-thread.ts";
+import type { JobFiles, JobMessage, RemoteJob } from "./job.ts";
 import {
   consumerOf,
   dataSubject,
@@ -230,5 +231,35 @@ function messageIn({ data }: JsMsg): JobMessage | undefined {
     return isValid && typeof message.job.kind === "string" ? message : undefined;
   } catch {
     return undefined;
+  }
+}
+
+type RunJob = (job: RemoteJob) => Promise<Result<unknown>>;
+
+/** One thread of a worker. It is replaced for each set of users' files, so that no command's code meets another's. */
+class JobThread {
+  private current: { readonly key: string; readonly thread: RemoteWorker<RunJob> } | undefined;
+
+  hasFiles(key: string): boolean {
+    return this.current?.key === key && !this.current.thread.hasDied();
+  }
+
+  async restart(key: string, files: JobFiles): Promise<void> {
+    await this.end();
+    const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("NATS_")));
+    this.current = { key, thread: startRemote<RunJob>("job.node-worker.js", { workerData: files, env }) };
+  }
+
+  /** One job at a time, after `restart`. */
+  run(job: RemoteJob): Promise<Result<unknown>> {
+    return ensure(this.current, "a job needs a thread")
+      .thread.call<Result<unknown>>((run) => run(job))
+      .catch((error: unknown) => err(`the worker's thread stopped: ${messageOf(error)}`));
+  }
+
+  async end(): Promise<void> {
+    const thread = this.current?.thread;
+    this.current = undefined;
+    await thread?.end();
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { answerSearch } from "../../analysis/experiments/search-answer.ts";
 import { planSearch } from "../../analysis/experiments/search-plan.ts";
-import { searchText } from "./search-output.ts";
+import { searchText } from "./search-command.ts";
 
 const size = { kind: "variable", name: "size", current: 1, min: 1, max: 2, grid: [1, 2], suggested: [] };
 const inputs = [{ atUs: 3e6, action: { kind: "set_config", path: "app.traffic", value: 4 } }];
