@@ -2,8 +2,11 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createAppendListsModel } from "../../dev/testkit/linearizability/append-lists.ts";
 import { isLinearizable } from "../../dev/testkit/linearizability/brute-force.ts";
-import { generateHistory, type Service } from "../../dev/testkit/linearizability/generated-history.ts";
-import { prepareHistoryBench } from "../../dev/testkit/linearizability/history-bench.ts";
+import {
+  generateHistory,
+  prepareHistoryBench,
+  type Service,
+} from "../../dev/testkit/linearizability/history-bench.ts";
 import { createVersionedModel } from "../../dev/testkit/linearizability/versioned-variable.ts";
 import { createPrng, type Prng } from "../../engine/base/index.ts";
 import type { Json } from "../../engine/world/client-events.ts";

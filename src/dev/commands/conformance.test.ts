@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { answerLine } from "./conformance.ts";
+import { answerLine } from "./conformance-command.ts";
 
 test("answers each scenario on a line of its own, and what it cannot run with an error", () => {
   const scenario = {

@@ -7,10 +7,12 @@ import { Run } from "../../analysis/run/run.ts";
 import { BUDGET_BYTES } from "../../analysis/timeline/recorder.ts";
 import type { Target } from "../../analysis/timeline/target.ts";
 import { Timeline } from "../../analysis/timeline/timeline.ts";
+import { WANDER_KINDS, type WanderKind, type WanderReport, wander } from "../../analysis/timeline/wander.ts";
 import { findScenario } from "../../catalog/scenarios.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile } from "../../cli/code-file.ts";
 import { configure, impliedScenario } from "../../cli/settings.ts";
 import { createPrng } from "../../engine/base/index.ts";
+import { sum } from "../../engine/numeric/index.ts";
 import type { InputRecord } from "../../engine/world/input.ts";
 import { SEED_MAX } from "../../engine/world/journal.ts";
 import { DiskCache } from "../../host/checkpoint-cache/disk-cache.ts";
@@ -27,7 +29,6 @@ import {
 } from "../../host/node/subcommand.ts";
 import { openTemporaryFile } from "../../host/node/temporary-file.ts";
 import { highestOf, medianOf, quantileOf } from "./measuring/statistics.ts";
-import { everywhereText, travelEverywhere } from "./travel-everywhere.ts";
 
 const USAGE = `usage: mabeam travel SCENARIO [options]
 
@@ -233,6 +234,92 @@ function report(result: ReturnType<typeof travel>): string {
     result.isSame
       ? "the hash is the same after all moves"
       : `DIFFERENT after the moves (${result.differing} on the way)`,
+    "",
+  ].join("\n");
+}
+
+// `travel --every-kind`: makes random timeline moves of every kind, seed after seed, and checks that each moment always has the
+// same hash.
+
+/** Opens the run of a seed with inputs. */
+type OpenSeed = (seed: number) => Parameters<typeof wander>[0]["open"];
+
+interface EverywherePlan {
+  readonly scenario: string;
+  readonly open: OpenSeed;
+  readonly firstSeed: number;
+  readonly moves: number;
+  readonly untilUs: number;
+  readonly budgetBytes: number;
+  readonly openCache: () => DiskCache | undefined;
+}
+
+/** Moves per seed, limited so that branches and memory stay small. */
+const MOVES_PER_SEED = 200;
+const CHECKPOINT_EVERY_EVENTS = 1_000;
+const TOLD_MAX = 5;
+
+interface EverywhereResult {
+  readonly scenario: string;
+  readonly seeds: number;
+  readonly moves: number;
+  readonly made: Readonly<Record<WanderKind, number>>;
+  readonly compared: number;
+  readonly fresh: number;
+  readonly branches: number;
+  readonly wallS: number;
+  readonly differing: readonly string[];
+}
+
+function travelEverywhere(plan: EverywherePlan): EverywhereResult {
+  const startMs = performance.now();
+  const reports: WanderReport[] = [];
+  const differing: string[] = [];
+  let moves = 0;
+  // Impossible moves are not counted, so reaching the total may take a few extra seeds.
+  for (let seed = plan.firstSeed; moves < plan.moves; seed++) {
+    const cache = plan.openCache();
+    const report = wander({
+      open: plan.open(seed),
+      seed,
+      moves: MOVES_PER_SEED,
+      untilUs: plan.untilUs,
+      interval: CHECKPOINT_EVERY_EVENTS,
+      budgetBytes: plan.budgetBytes,
+      cache,
+    });
+    cache?.close();
+    reports.push(report);
+    moves += sum(WANDER_KINDS.map((kind) => report.made[kind]));
+    differing.push(...report.differing.map((text) => `seed ${seed}: ${text}`));
+  }
+  const total = (read: (report: WanderReport) => number): number => sum(reports.map(read));
+  return {
+    scenario: plan.scenario,
+    seeds: reports.length,
+    moves,
+    made: Object.fromEntries(
+      WANDER_KINDS.map((kind) => [kind, total(({ made }) => made[kind])]),
+    ) as unknown as WanderReport["made"],
+    compared: total(({ compared }) => compared),
+    fresh: total(({ fresh }) => fresh),
+    branches: total(({ branches }) => branches),
+    wallS: Math.round((performance.now() - startMs) / 100) / 10,
+    differing,
+  };
+}
+
+function everywhereText(result: EverywhereResult): string {
+  const { scenario, seeds, moves, made, compared, fresh, branches, wallS, differing } = result;
+  const kinds = WANDER_KINDS.map((kind) => `${made[kind]} ${kind}`).join(", ");
+  return [
+    `${scenario}: ${moves} moves in ${seeds} runs, ${branches} branches, ${wallS} s`,
+    `moves        ${kinds}`,
+    `compared     ${compared} revisited points, ${fresh} points replayed from the start`,
+    differing.length === 0
+      ? "every revisited point has the same hash"
+      : `DIFFERENT ${differing.length} times`,
+    ...differing.slice(0, TOLD_MAX),
     "",
   ].join("\n");
 }

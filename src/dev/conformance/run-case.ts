@@ -1,16 +1,37 @@
 /** Runs one scenario on a fresh node and returns its trace. */
 
-import { createCode, EVENT_KIND, Node, type NodeOptions, SIGNAL } from "../../engine/kernel/index.ts";
+import {
+  type Blocking,
+  become,
+  type Context,
+  createCode,
+  EVENT_KIND,
+  type FunctionResult,
+  type Module,
+  Node,
+  type NodeOptions,
+  receive,
+  SIGNAL,
+  type Term,
+} from "../../engine/kernel/index.ts";
 import { OTP_MODULES } from "../../engine/otp/index.ts";
-import { actorModule } from "./actor.ts";
 import { agentFixture } from "./agent-operations.ts";
 import { checkScenario } from "./check-scenario.ts";
-import { ACTOR, command } from "./command.ts";
-import type { Scenario, ScenarioTrace, StepTrace } from "./json.ts";
+import { ACTOR, command, isCommand } from "./command.ts";
+import {
+  type JsonRecord,
+  type Op,
+  ops,
+  type Scenario,
+  type ScenarioTrace,
+  type StepTrace,
+  text,
+} from "./json.ts";
 import { MS_US } from "./operation.ts";
+import { runOperations } from "./operations.ts";
+import { raiseJson } from "./raise-json.ts";
 import { serverModule } from "./server-fixture.ts";
 import { supervisorModules } from "./supervisor-fixture.ts";
-import { taskFixture } from "./task-fixture.ts";
 import { NODE_INDEX } from "./terms.ts";
 import { World } from "./world.ts";
 
@@ -75,4 +96,45 @@ function settle(node: Node, world: World, untilUs: number): void {
     }
   }
   node.idleUntil(untilUs);
+}
+
+/** Actors: plain processes that execute a scenario's operations. Commands do not count as messages to them. */
+function actorModule(world: World): Module {
+  function* start(ctx: Context, label: string, how: JsonRecord): Blocking<FunctionResult> {
+    world.nameProcess(label, ctx.self);
+    if (how["trap"] === true) ctx.trapExit(true);
+    yield* runOperations(ctx, world, how["ops"] as readonly Op[]);
+    return how["end"] === true ? undefined : become(ACTOR, "wait", []);
+  }
+
+  function* wait(ctx: Context): Blocking<FunctionResult> {
+    const command = (yield* receive(isCommand)) as { readonly $command: readonly Op[] };
+    yield* runOperations(ctx, world, command.$command);
+    return become(ACTOR, "wait", []);
+  }
+
+  /** The node's root process: it spawns the scenario's actors and then idles. */
+  function* root(ctx: Context, actors: readonly Term[]): Blocking<FunctionResult> {
+    for (const actor of actors) {
+      const { name, trap } = actor as { readonly name: string; readonly trap: boolean };
+      world.nameProcess(name, ctx.spawn([ACTOR, "start", [name, { trap, ops: [] }]], { label: name }));
+    }
+    yield* receive(() => false);
+    return undefined;
+  }
+
+  return { name: ACTOR, functions: { start: start as never, wait: wait as never, root: root as never } };
+}
+
+// The work of a scenario's task: it takes its label, carries out its operations, and answers or raises.
+
+function taskFixture(world: World): Module {
+  function* run(ctx: Context, task: JsonRecord): Blocking<Term> {
+    world.nameProcess(text(task, "as") ?? "", ctx.self);
+    if (task["trap"] === true) ctx.trapExit(true);
+    yield* runOperations(ctx, world, ops(task));
+    if (task["raise"] !== undefined) raiseJson(world, task["raise"]);
+    return world.decode(task["v"] ?? "ok");
+  }
+  return { name: "fixture_task", functions: { run: run as never } };
 }

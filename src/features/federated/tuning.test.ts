@@ -1,7 +1,7 @@
 // Rounds beside other work, and votes that measure the global model.
 
 import { expect, test } from "vitest";
-import { playFeatures } from "../../dev/testkit/sim/play-features.ts";
+import { playFeatures } from "../../dev/testkit/sim/run-with-features.ts";
 import { readAgentStates, readProposals, readVariableValues } from "../../platform/cluster/index.ts";
 import { readFederation } from "./readings.ts";
 

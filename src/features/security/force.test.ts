@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { playFeatures } from "../../dev/testkit/sim/play-features.ts";
+import { playFeatures } from "../../dev/testkit/sim/run-with-features.ts";
 import { readTeam } from "../../platform/cluster/index.ts";
 import { isPermitted, PERMISSIONS } from "./model/policy.ts";
 

@@ -1,7 +1,7 @@
 // The serving path: its cost model, live settings, metrics and fallbacks.
 
 import { expect, test } from "vitest";
-import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/play-features.ts";
+import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/run-with-features.ts";
 import { readServerState } from "../../platform/cluster/index.ts";
 import { breakerOn } from "../../platform/foundation/circuit-breaker/index.ts";
 import { readMetrics } from "../../platform/foundation/telemetry/index.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { testSeeds } from "../../dev/testkit/seeds.ts";
-import { playFeatures } from "../../dev/testkit/sim/play-features.ts";
+import { playFeatures } from "../../dev/testkit/sim/run-with-features.ts";
 
 test.each(testSeeds([1], 3))(
   "a federated model is served through a rollout of signed nodes (seed %i)",

@@ -11,10 +11,9 @@ import { carryOut } from "./isolate.ts";
 import { type Host, measure, type Order, type Sample } from "./measure.ts";
 import { readOptions } from "./options.ts";
 import { ordersFor } from "./orders.ts";
-import { reportOf } from "./report.ts";
+import { figureText, reportOf } from "./report.ts";
 import { meanRatio, rowsOf } from "./rows.ts";
 import { runSession } from "./session.ts";
-import { figureText } from "./table.ts";
 import { levelValue, ratioOf, verdictOf } from "./verdict.ts";
 
 const ids = BENCH_CASES.map(({ id }) => id);

@@ -1,14 +1,16 @@
 /** The answer of `bench`, as JSON or as text. */
 
+import type { Spread } from "../measuring/statistics.ts";
 import { renderTable } from "../measuring/table.ts";
-import type { BeamRuns } from "./beam-metrics.ts";
-import { differingShapes, figureOf } from "./figures.ts";
-import type { Sample } from "./measure.ts";
+import { BEAM_SHAPES } from "./beam-cases.ts";
+import type { BeamRuns, ClockName } from "./beam-metrics.ts";
+import { differingShapes, type EngineFigures, figureOf } from "./figures.ts";
+import type { Level, Reading } from "./goals.ts";
+import type { Order, Sample } from "./measure.ts";
 import type { BenchOptions } from "./options.ts";
-import { rowsOf, type Session } from "./rows.ts";
+import { POPULATIONS } from "./orders.ts";
+import { meanRatio, payloadCost, type Row, rowsOf, type Session } from "./rows.ts";
 import type { SessionOutcome } from "./session.ts";
-import { slopeRows, slopesOf } from "./slopes.ts";
-import { remarks, tableRows } from "./table.ts";
 
 /**
  * Version of the JSON format: 2 = {version, method, beam, engines, rows, differing} or, for slopes, {version, method,
@@ -66,4 +68,135 @@ function slopeReport({ samples, titles }: SessionOutcome, method: object): Repor
   const slopes = Array.from(samples).flatMap(([name, taken]) => slopesOf(titles.get(name) ?? name, taken));
   const json = { version: FORMAT_VERSION, method, slopes };
   return { json, text: renderTable(slopeRows(slopes)), differing: [] };
+}
+
+// Formats the benchmark results as a text table with notes.
+
+/** 12.3 M, 456 k, 78.0: three digits of any figure. */
+export function figureText(figure: number): string {
+  const rounded = Number(figure.toPrecision(3));
+  if (rounded >= 1e6) return `${(rounded / 1e6).toPrecision(3)} M`;
+  if (rounded >= 1e3) return `${(rounded / 1e3).toPrecision(3)} k`;
+  return rounded.toPrecision(3);
+}
+
+/** The median, and how far the slowest and the fastest are from it. */
+function spreadText({ median, low, high }: Spread): string {
+  const text = figureText(median);
+  if (low === high) return text;
+  const percent = (value: number): string => `${Math.round((value / median - 1) * 100)}`;
+  return `${text} (${percent(low)} +${percent(high)} %)`;
+}
+
+const timesText = (ratio: number | undefined): string => (ratio === undefined ? "" : `${ratio.toFixed(2)}x`);
+
+/** Formats a threshold: `2x`, `40 ms`, or `2x or 10.0 M`, where the second applies without a BEAM. */
+function levelText(level: Level | undefined): string {
+  if (level === undefined) return "";
+  const parts = [
+    ...(level.timesBeam === undefined ? [] : [`${level.timesBeam}x`]),
+    ...(level.value === undefined ? [] : [figureText(level.value)]),
+  ];
+  return parts.join(" or ");
+}
+
+const READING_NAMES: Readonly<Record<Reading, string>> = {
+  rate: "per second",
+  bytes: "bytes each",
+  p99_ms: "ms, p99",
+  worst_ms: "ms, worst",
+};
+
+/** Rows of cells: the heading, then one row per reading. */
+function tableRows(
+  rows: readonly Row[],
+  engines: readonly EngineFigures[],
+  clock: ClockName,
+): readonly (readonly string[])[] {
+  const heading = ["shape", "", "BEAM", "floor", "target"];
+  for (const { engine } of engines)
+    heading.push(`${engine}${clock === "cpu" ? ", by CPU" : ""}`, "x wall", "x CPU", "reaches");
+  const cells = rows.map(({ shape, reading, unit, beam, goal, entries }) => [
+    shape,
+    reading === "rate" ? `${unit}/s` : READING_NAMES[reading],
+    beam === undefined ? "" : `${figureText(beam.value)}${beam.isMeasured ? "" : " *"}`,
+    levelText(goal?.floor),
+    levelText(goal?.target),
+    ...engines.flatMap(({ engine }) => {
+      const entry = entries.find((candidate) => candidate.engine === engine);
+      if (entry === undefined) return ["-", "", "", ""];
+      const { value, ratioWall, ratioCpu, verdict } = entry;
+      return [spreadText(value), timesText(ratioWall), timesText(ratioCpu), verdict];
+    }),
+  ]);
+  return [heading, ...cells];
+}
+
+/** The notes below the table: the source of the BEAM's figures, the means and remarks on cases. */
+function remarks(
+  rows: readonly Row[],
+  engines: readonly EngineFigures[],
+  { title, runs }: { readonly title: string | undefined; readonly runs: BeamRuns },
+): readonly string[] {
+  const lines =
+    title === undefined
+      ? ["BEAM: published figures (*), not measured here; ratios below 2 are not meaningful."]
+      : [
+          `BEAM: ${title}, one scheduler, measured in this session${runs.length === 0 ? "" : "; * published"}.`,
+        ];
+  for (const figures of engines) {
+    const { engine } = figures;
+    const reached = rows.flatMap(({ entries }) => entries.filter((entry) => entry.engine === engine));
+    const count = (verdict: string): number => reached.filter((entry) => entry.verdict === verdict).length;
+    const asked = engine.startsWith("Firefox") ? ", with each floor halved" : "";
+    lines.push(
+      `${engine}: ${count("target")} at the target, ${count("floor")} at the floor, ${count("below")} below${asked}.`,
+    );
+    for (const clock of ["wall", "cpu"] as const) {
+      const { mean, shapes } = meanRatio(rows, engine, clock);
+      const by = clock === "wall" ? "wall time" : "CPU time";
+      if (shapes > 0)
+        lines.push(`${engine}: geometric mean over ${shapes} cases, by ${by}: ${mean.toFixed(2)}x the BEAM.`);
+    }
+    for (const [shape, ns] of payloadCost(figures))
+      lines.push(`${engine}: keeping payloads costs ${ns.toFixed(1)} ns a record in ${shape}.`);
+  }
+  const noted = rows.filter(({ reading, shape }) => reading === "rate" && BEAM_SHAPES[shape]?.note);
+  return [...lines, ...noted.map(({ shape }) => `${shape}: ${BEAM_SHAPES[shape]?.note}.`)];
+}
+
+// How the cost of an operation grows with the number of processes, timers or rows that are there.
+
+/** The scaling of one case in one engine. */
+interface Slope {
+  readonly shape: string;
+  readonly engine: string;
+  /** ns per operation, by population. */
+  readonly ns: readonly (readonly [population: number, ns: number])[];
+  /** The cost at the largest population divided by the cost at the smallest. */
+  readonly growth: number;
+}
+
+/** The slopes of one engine, with the cases in request order. */
+function slopesOf(engine: string, samples: ReadonlyMap<Order, readonly Sample[]>): readonly Slope[] {
+  const byShape = new Map<string, (readonly [number, number])[]>();
+  for (const [{ id, size }, taken] of samples) {
+    const ns = byShape.get(id) ?? [];
+    byShape.set(id, ns);
+    if (taken.length > 0) ns.push([size, 1e9 / figureOf(taken).wall.median]);
+  }
+  return Array.from(byShape, ([shape, ns]) => {
+    const [first, last] = [ns[0]?.[1] ?? Number.NaN, ns.at(-1)?.[1] ?? Number.NaN];
+    return { shape, engine, ns, growth: last / first };
+  });
+}
+
+function slopeRows(slopes: readonly Slope[]): readonly (readonly string[])[] {
+  const heading = ["shape", "engine", ...POPULATIONS.map((size) => `ns at ${size}`), "last / first"];
+  const rows = slopes.map(({ shape, engine, ns, growth }) => {
+    const cells = POPULATIONS.map((size) => ns.find(([population]) => population === size)?.[1]);
+    const texts = cells.map((value) => (value === undefined ? "-" : value.toFixed(0)));
+    return [shape, engine, ...texts, `${growth.toFixed(1)}x`];
+  });
+  return [heading, ...rows];
 }

@@ -7,7 +7,9 @@ import {
   type Blocking,
   type Context,
   type Module,
+  type Node,
   type Pid,
+  type Process,
   receive,
   type Term,
 } from "../../../engine/kernel/index.ts";
@@ -20,7 +22,6 @@ import {
   supervisor,
 } from "../../../engine/otp/index.ts";
 import { type OtpWorld, otpWorld, workerSpec } from "../otp-world.ts";
-import { named } from "./process-facts.ts";
 
 export interface Family extends OtpWorld {
   /** What start_link answered. */
@@ -106,4 +107,27 @@ function watchEnd(world: OtpWorld): void {
 /** Child specs for workers with these ids that trap exits. */
 export function workers(...ids: readonly string[]): readonly ChildSpec[] {
   return ids.map((id) => workerSpec({ id, trap: true }));
+}
+
+// Accessors for process internals, so that tests do not depend on where a process keeps them.
+
+export function named(node: Node, name: string): Process | undefined {
+  return node.processes().find((process) => process.name === name);
+}
+
+export function labelled(node: Node, label: string): Process | undefined {
+  return node.processes().find((process) => process.label === label);
+}
+
+export function isLinked(process: Process | undefined, to: Pid | undefined): boolean {
+  return to !== undefined && process?.isLinkedTo(to) === true;
+}
+
+export function trapsExits(process: Process | undefined): boolean {
+  return process?.trapExit === true;
+}
+
+/** How many monitors others hold on it. */
+export function watchersOf(process: Process | undefined): number {
+  return process?.watchers().length ?? 0;
 }

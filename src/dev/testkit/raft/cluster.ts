@@ -16,6 +16,7 @@ import {
   Node,
   type RemoteSignal,
   receive,
+  receiveWithin,
   SIGNAL,
   type Term,
 } from "../../../engine/kernel/index.ts";
@@ -24,9 +25,9 @@ import {
   CONSENSUS,
   type ConsensusArgs,
   consensusModule,
+  type StateMachine,
+  submit,
 } from "../../../platform/foundation/consensus/index.ts";
-import { clientModule } from "./client.ts";
-import { listMachine } from "./list-machine.ts";
 
 export interface NetworkProfile {
   readonly minUs: number;
@@ -76,6 +77,34 @@ const CLUSTER_BOOT: Module = {
       const [, module, fn, args] = (yield* receive((message) => isTagged(message, "spawn"))) as SpawnMessage;
       ctx.spawn([module, fn, args]);
       return become("cluster_boot", "serve", []);
+    },
+  },
+};
+
+// A replicated list for tests: every command appends its value and is answered with the new length.
+
+export const LIST_MACHINE: StateMachine<readonly Term[]> = {
+  name: "list_machine",
+  initial: [],
+  apply: (state, { command }) => {
+    const next = [...state, command];
+    return { state: next, answer: next.length, notices: [["appended", command]] };
+  },
+};
+
+const listMachine: Module = { name: "list_machine", callbacks: LIST_MACHINE };
+
+/** A test client that submits commands one at a time, and retries with the same id when the outcome is unknown. */
+const clientModule: Module = {
+  name: "test_client",
+  functions: {
+    *run(ctx, session: string, sequence: number, pauseUs: number) {
+      yield* receiveWithin(pauseUs, () => false);
+      const command = `${session}/${sequence}`;
+      const result = yield* submit(ctx, { session, sequence, command, timeoutUs: 600_000 });
+      const isDone = result[0] === "ok" || result[1] === "stale_sequence";
+      if (result[0] === "ok") ctx.emit("client_done", [session, sequence, result[1], result[2]]);
+      return become("test_client", "run", [session, isDone ? sequence + 1 : sequence, pauseUs]);
     },
   },
 };

@@ -1,8 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { actor, withActor } from "../../../dev/testkit/manual/actor.ts";
-import { family } from "../../../dev/testkit/manual/family.ts";
+import { family, isLinked } from "../../../dev/testkit/manual/family.ts";
 import { pause, play, tell } from "../../../dev/testkit/manual/play.ts";
-import { isLinked } from "../../../dev/testkit/manual/process-facts.ts";
 import { type Context, exit, type Pid, receive, type Term } from "../../kernel/index.ts";
 import {
   call,

@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { family, familyOf, workers } from "../../../dev/testkit/manual/family.ts";
-import { isLinked, labelled } from "../../../dev/testkit/manual/process-facts.ts";
+import { family, familyOf, isLinked, labelled, workers } from "../../../dev/testkit/manual/family.ts";
 import { workerSpec } from "../../../dev/testkit/otp-world.ts";
 import type { Context, Module, Term } from "../../kernel/index.ts";
 import { error, exit, receive } from "../../kernel/index.ts";

@@ -1,8 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { type Family, family, workers } from "../../../dev/testkit/manual/family.ts";
+import { type Family, family, isLinked, workers } from "../../../dev/testkit/manual/family.ts";
 import { multiNode } from "../../../dev/testkit/manual/multi-node-fixture.ts";
 import { odd, oddFamily, oddSpec, simple, startIn } from "../../../dev/testkit/manual/odd-child.ts";
-import { isLinked } from "../../../dev/testkit/manual/process-facts.ts";
 import { workerSpec } from "../../../dev/testkit/otp-world.ts";
 import { type Context, error, type Module, type Pid, receive, type Term } from "../../kernel/index.ts";
 import { defineSupervisor, startRegistry, supervisor } from "../index.ts";

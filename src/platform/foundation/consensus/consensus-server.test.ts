@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Cluster, type ClusterOptions } from "../../../dev/testkit/raft/cluster.ts";
-import { LIST_MACHINE } from "../../../dev/testkit/raft/list-machine.ts";
+import { Cluster, type ClusterOptions, LIST_MACHINE } from "../../../dev/testkit/raft/cluster.ts";
 import { ensure } from "../../../engine/base/index.ts";
 import {
   type Context,

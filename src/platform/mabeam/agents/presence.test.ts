@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Team } from "../../../dev/testkit/agents/team.ts";
-import type { TeamOptions } from "../../../dev/testkit/agents/team-code.ts";
+import { Team, type TeamOptions } from "../../../dev/testkit/agents/team.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import { REGISTRY_MODULES, readRegistry, registryChild } from "../../foundation/registry/process/index.ts";

@@ -1,7 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import type { ProposalView } from "../../../dev/testkit/agents/read-variables.ts";
-import { Team } from "../../../dev/testkit/agents/team.ts";
-import type { TeamOptions } from "../../../dev/testkit/agents/team-code.ts";
+import { Team, type TeamOptions } from "../../../dev/testkit/agents/team.ts";
 import { resumePrng, SECOND_US } from "../../../engine/base/index.ts";
 import { readDirectory } from "./read-agent.ts";
 

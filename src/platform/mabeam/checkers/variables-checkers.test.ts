@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Team } from "../../../dev/testkit/agents/team.ts";
-import type { TeamOptions } from "../../../dev/testkit/agents/team-code.ts";
+import { Team, type TeamOptions } from "../../../dev/testkit/agents/team.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import { DAMAGED } from "../../../engine/kernel/damaged.ts";
 import { type Module, type Node, sendFromOutside, type Term } from "../../../engine/kernel/index.ts";

@@ -1,8 +1,7 @@
 // What may happen while agents vote: one test for each case, named after it.
 
 import { expect, it } from "vitest";
-import { Team } from "../../../dev/testkit/agents/team.ts";
-import type { TeamOptions } from "../../../dev/testkit/agents/team-code.ts";
+import { Team, type TeamOptions } from "../../../dev/testkit/agents/team.ts";
 import { VariablesLog } from "../../../dev/testkit/variables/variables-log.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";

@@ -6,7 +6,7 @@ import { incidentText } from "../../../../analysis/incident/cards.ts";
 import { readIncident } from "../../../../analysis/incident/read-incident.ts";
 import { describeRequest } from "../../../../analysis/incident/request-outcome.ts";
 import { ballotOf } from "../../../../analysis/tuning/vote-wording.ts";
-import { playFeatures, SMALL_SERVICE } from "../../../../dev/testkit/sim/play-features.ts";
+import { playFeatures, SMALL_SERVICE } from "../../../../dev/testkit/sim/run-with-features.ts";
 import { createNews } from "../../../../host/views/news.ts";
 import { readTeam, readTradeOff, readTuning } from "../../../../platform/cluster/index.ts";
 import { readFindings } from "../../view/proposals/findings.ts";
