@@ -1,5 +1,11 @@
 /** Compiles calls of functions, and captures with `&`. */
 
+/**
+ * In a script, `Application.compile_env` sees only literal `put_env` calls at its top.
+ *
+ * @difference Compilation
+ */
+
 import type { Term } from "../../engine/kernel/index.ts";
 import { canFail } from "../natives/failed-calls.ts";
 import { callRemote, codeOf, externalFun } from "../runtime/closures.ts";
@@ -16,6 +22,7 @@ import {
   isCall,
   literal,
   mapChildren,
+  remote,
   remote as remoteCall,
   type Variable,
 } from "../syntax/ast.ts";
@@ -26,8 +33,8 @@ import type { Operand } from "./builder.ts";
 import { type Clause, compileFn, raiseError } from "./clauses.ts";
 import { isMacro, remoteTarget, resolve } from "./expand.ts";
 import { readField } from "./map-syntax.ts";
+import { evaluate } from "./modules.ts";
 import { KERNEL, RETURNED, type Scope } from "./scope.ts";
-import { configureAtCompileTime } from "./script-config.ts";
 
 function finishCall(code: string, node: Call, scope: Scope, isTail: boolean): Operand {
   if (scope.context === "guard") scope.fail("cannot invoke this function inside a guard", node.line);
@@ -260,4 +267,41 @@ export function compileCapture(node: Call, scope: Scope): Operand {
       node.line,
     );
   return scope.value(call("fn", [arrow(parameters, replaced)], node.line));
+}
+
+// A script's modules are compiled before it runs, yet `Application.compile_env` must see what the lines above them have
+// configured. So those calls are also made at compile time.
+
+const APPLICATION = "Elixir.Application";
+const CHANGES = ["put_env", "put_all_env", "delete_env"];
+const DATA_FORMS: readonly unknown[] = [
+  "{}",
+  "%{}",
+  "__aliases__",
+  "<<>>",
+  "-",
+  "+",
+  "*",
+  "sigil_c",
+  "sigil_w",
+];
+
+/** Stands for a value that only the run knows. Reading it raises. */
+const RUN_TIME_VALUE = literal("$run_time_value");
+
+function isData(ast: Ast): boolean {
+  if (ast.kind === "list") return ast.items.every(isData);
+  return ast.kind === "call"
+    ? DATA_FORMS.includes(ast.target) && ast.args.every(isData)
+    : ast.kind === "literal";
+}
+
+/** `node` is a call at the top level of a script. */
+function configureAtCompileTime(node: Call, scope: Scope): void {
+  const [module, name = ""] = remoteTarget(node, scope) ?? [];
+  if (module !== APPLICATION || !CHANGES.includes(name)) return;
+  const place = node.args.slice(0, 2);
+  if (node.args.every(isData)) evaluate(node, scope, []);
+  else if (name === "put_env" && place.every(isData))
+    evaluate(remote(APPLICATION, name, [...place, RUN_TIME_VALUE], node.line), scope, []);
 }

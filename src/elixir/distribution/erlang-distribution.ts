@@ -14,7 +14,6 @@ import { CONNECT_US, connectAll, NET_TICK_US } from "../../engine/world/connecti
 import type { Distribution } from "../../engine/world/distribution.ts";
 import { isDeadLink } from "../../engine/world/link-state.ts";
 import type { World } from "../../engine/world/world.ts";
-import { allPairs, missingPairs, noteBoots } from "./discovery.ts";
 import {
   announceDown,
   announceUnreachable,
@@ -56,6 +55,43 @@ const SETUP_US = NET_TICK_US;
 const OVERLAP_NOTICE_US = 4_000;
 /** How often discovery looks whether two cookies match by now. */
 const COOKIE_POLL_US = 100_000;
+
+// Stands in for a library such as libcluster: it finds the nodes that should connect, at the start and after faults.
+
+/** With `join=seeded`, a node stays alone for up to this long after each boot. */
+const ALONE_MAX_US = 1_000_000;
+
+function allPairs({ nodes }: World): Pair[] {
+  return nodes.flatMap((a) => nodes.slice(a.index + 1).map((b): Pair => [a.index, b.index]));
+}
+
+/** Gives each node that has booted since the last call its time to join. */
+function noteBoots({ nodes, seed, nowUs }: World, state: ClusterState, { join }: ClusterOptions): void {
+  for (const { index, incarnation } of nodes) {
+    if (state.joins[index]?.[0] === incarnation) continue;
+    const aloneUs =
+      join === "seeded" ? createPrng(seed, index, "join", incarnation).nextBelow(ALONE_MAX_US) : 0;
+    state.joins[index] = [incarnation, nowUs + aloneUs];
+    for (const other of nodes) state.separated.delete(pairKey([index, other.index]));
+  }
+}
+
+/** It leaves out two nodes that reach different others, because `:global` would only disconnect them again. */
+function missingPairs(world: World, state: ClusterState, options: ClusterOptions): Pair[] {
+  if (options.join === "manual") return [];
+  const hasJoined = (index: number): boolean => (state.joins[index]?.[1] ?? 0) <= world.nowUs;
+  const reaches = (a: number, b: number): boolean => a === b || canTalk(world, [a, b]);
+  const wouldOverlap = ([a, b]: Pair): boolean =>
+    world.nodes.some(({ index }) => reaches(a, index) !== reaches(b, index));
+  return allPairs(world).filter(
+    (pair) =>
+      !state.connections.has(pairKey(pair)) &&
+      !state.separated.has(pairKey(pair)) &&
+      pair.every(hasJoined) &&
+      canTalk(world, pair) &&
+      !(options.preventsOverlap && wouldOverlap(pair)),
+  );
+}
 
 export class ErlangDistribution implements Distribution {
   private readonly world: World;

@@ -7,6 +7,12 @@
  * @difference Processes
  */
 
+/**
+ * A priority and the garbage collector's flags are accepted and have no effect. `:max_heap_size` is unsupported.
+ *
+ * @difference Processes
+ */
+
 import {
   type Context,
   isTagged,
@@ -15,27 +21,30 @@ import {
   type ProcessInfoItem,
   type Term,
 } from "../../engine/kernel/index.ts";
+import { capturedInput } from "../runtime/captures.ts";
 import { externalFun, publicModule } from "../runtime/closures.ts";
 import { findCurrentStack } from "../runtime/current-function.ts";
+import { deleteStored, dictionaryOf, putStored, storedAt, storedRows } from "../runtime/dictionary.ts";
 import { badArgument, context } from "../runtime/errors.ts";
-import { inheritLeader } from "../runtime/group-leaders.ts";
-import type { Code } from "../runtime/machine.ts";
+import { inspected } from "../runtime/execution.ts";
+import { inheritLeader, leaderOf, setLeader } from "../runtime/group-leaders.ts";
+import { type Code, MACHINE } from "../runtime/machine.ts";
+import { ownName } from "../runtime/node-names.ts";
 import { findInitialCall, spawnable } from "../runtime/processes.ts";
 import { onSharedState } from "../runtime/shared-state.ts";
 import { COST_NS, countWork } from "../runtime/work.ts";
+import { stringOf } from "../terms/binaries.ts";
 import { adoptNotice } from "../terms/foreign.ts";
-import { isFun, isTuple, moduleText } from "../terms/kinds.ts";
+import { isFun, isSmall, isTuple, moduleText, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, itemsOf, listOf } from "../terms/lists.ts";
+import { same } from "../terms/order.ts";
 import { atomArgument, listArgument, textArgument } from "./arguments.ts";
-import { DICTIONARY_MODULES } from "./dictionary.ts";
-import { GROUP_LEADER_MODULE } from "./group-leaders.ts";
 import { INITIAL_CALL_MODULE, userModuleOf } from "./initial-call.ts";
 import { haltPeer, isPeer } from "./localhost.ts";
 import { delegateTo, type Functions, type NativeModule } from "./native-module.ts";
 import { NODE_MODULES } from "./nodes.ts";
 import { OTP_BRIDGE_MODULES } from "./otp.ts";
 import { localPidArgument, optionsArgument, unsupported } from "./process-arguments.ts";
-import { FLAG_MODULE, isValidFlag, setFlag, TUNING_FLAGS } from "./process-flags.ts";
 import { REGISTRY_MODULES } from "./registry.ts";
 import { SETTING_MODULES } from "./settings.ts";
 import { SIGNAL_MODULES } from "./signals.ts";
@@ -43,6 +52,55 @@ import { TIMER_MODULES } from "./timers.ts";
 
 /** Its data is the exit code. */
 export const HALT_EVENT = "elixir.halt";
+
+// The flags of a process. All but `trap_exit` tune the BEAM's scheduler or collector, so here they are only stored.
+
+const isCount = (value: Term): boolean => isSmall(value) && value >= 0;
+const isOneOf =
+  (...values: Term[]) =>
+  (value: Term): boolean =>
+    values.includes(value);
+
+const TUNING_FLAGS = new Map<string, readonly [initial: Term, isValid: (value: Term) => boolean]>([
+  ["priority", ["normal", isOneOf("low", "normal", "high", "max")]],
+  ["message_queue_data", ["on_heap", isOneOf("on_heap", "off_heap")]],
+  ["fullsweep_after", [65535, isCount]],
+  ["min_heap_size", [233, isCount]],
+  ["min_bin_vheap_size", [46422, isCount]],
+  ["async_dist", [false, isOneOf(true, false)]],
+]);
+
+const storeOf = (pid: Pid): string => `$flags.${pid.serial}`;
+const initialValue = (flag: Term): Term => TUNING_FLAGS.get(flag as string)?.[0];
+
+const UNSUPPORTED_FLAGS: readonly Term[] = [
+  "error_handler",
+  "max_heap_size",
+  "save_calls",
+  "scheduler",
+  "sensitive",
+];
+
+function isValidFlag(flag: Term, value: Term): boolean {
+  if (flag === "trap_exit") return typeof value === "boolean";
+  return (TUNING_FLAGS.get(flag as string) ?? unsupported("process flag", flag))[1](value);
+}
+
+const setFlag = onSharedState((ctx, flag, value) => {
+  const isKnown =
+    flag === "trap_exit" || TUNING_FLAGS.has(flag as string) || UNSUPPORTED_FLAGS.includes(flag);
+  if (!isKnown) badArgument(1, "invalid process flag");
+  if (!isValidFlag(flag, value)) badArgument(2, "invalid value for this process flag");
+  if (flag === "trap_exit") return ctx.trapExit(value === true);
+  return putStored(ctx, storeOf(ctx.self), flag, value) ?? initialValue(flag);
+});
+
+const FLAG_MODULE: NativeModule = {
+  name: "elixir_process",
+  functions: {
+    "stored_flag/2": (pid, flag) => storedAt(context(), storeOf(pid as Pid), flag) ?? initialValue(flag),
+  },
+};
 
 declare module "../../engine/kernel/events.ts" {
   interface DeclaredEvents {
@@ -125,6 +183,80 @@ function processInfo(...args: Term[]): Term {
   if (!(itemsOf(items) ?? [items]).every(isInfoItem)) badArgument(2, "invalid item or item list");
   return delegateTo("elixir_process", "info")(...args);
 }
+
+/**
+ * The functions of `:elixir_leader` (group leaders) that are written in TypeScript. The others are in library/printing/group-leader.ex.
+ */
+const GROUP_LEADER_MODULE: NativeModule = {
+  name: "elixir_leader",
+  functions: {
+    /** The group leader of a process. Here and below, `nil` stands for the node's `:user` process. */
+    "stored/1": (pid) => leaderOf(context(), pid as Pid) ?? null,
+    "store/2": (pid, leader) => {
+      setLeader(context(), pid as Pid, (leader ?? undefined) as Pid | undefined);
+      return true;
+    },
+    "pass_to/1": (pid) => inheritLeader(context(), pid as Pid),
+    /** How a report names the running process if its group leader is on another node; otherwise nil. */
+    "remote_name/0": () => {
+      const ctx = context();
+      if ((leaderOf(ctx, ctx.self)?.node ?? ctx.node) === ctx.node) return null;
+      return stringOf(`#PID<${ctx.node + 1}.${ctx.self.serial}.0> on node ${inspected(ownName(ctx))}`);
+    },
+    /** The I/O device of the running process: its group leader. It is nil for `:user`, and while `capture_io` replaces the leader. */
+    "device/0": () => {
+      const leader = MACHINE.context && leaderOf(MACHINE.context, MACHINE.context.self);
+      return leader === undefined || capturedInput(context()) !== null ? null : leader;
+    },
+  },
+};
+
+const own = (): string => dictionaryOf(context().self);
+const rows = (): Tuple[] => storedRows(context(), own());
+const orElse = (value: Term, otherwise: Term): Term => (value === undefined ? otherwise : value);
+/** Elixir's functions cannot tell the value `:undefined` from an absent key. */
+const defined = (value: Term, otherwise: Term = null): Term =>
+  value === undefined || value === "undefined" ? otherwise : value;
+
+const LISTING: Functions = {
+  "get/0": () => listOf(rows()),
+  "get_keys/0": () => listOf(rows().map(([key]) => key)),
+  "get_keys/1": (value) => listOf(rows().flatMap((row) => (same(row[1], value) ? [row[0]] : []))),
+};
+
+/** The process dictionary. */
+const DICTIONARY_MODULES: readonly NativeModule[] = [
+  {
+    name: "Elixir.Process",
+    functions: {
+      ...LISTING,
+      "get/1": (key) => defined(storedAt(context(), own(), key)),
+      "get/2": (key, otherwise) => defined(storedAt(context(), own(), key), otherwise),
+      "put/2": (key, value) => defined(putStored(context(), own(), key, value)),
+      "delete/1": (key) => defined(deleteStored(context(), own(), key)),
+    },
+  },
+  {
+    name: "erlang",
+    functions: {
+      ...LISTING,
+      "get/1": (key) => orElse(storedAt(context(), own(), key), "undefined"),
+      "put/2": (key, value) => orElse(putStored(context(), own(), key, value), "undefined"),
+      "erase/1": (key) => orElse(deleteStored(context(), own(), key), "undefined"),
+      "erase/0": () => {
+        const all = rows();
+        for (const [key] of all) deleteStored(context(), own(), key);
+        return listOf(all);
+      },
+    },
+  },
+  {
+    name: "elixir_process",
+    functions: {
+      "dictionary/1": (pid) => listOf(storedRows(context(), dictionaryOf(pid as Pid))),
+    },
+  },
+];
 
 export const PROCESS_MODULES: readonly NativeModule[] = [
   FLAG_MODULE,

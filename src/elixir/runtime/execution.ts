@@ -23,7 +23,8 @@ import {
 } from "../../engine/kernel/index.ts";
 import { CONSOLE_TABLE } from "../../engine/world/console.ts";
 import { textOf } from "../terms/binaries.ts";
-import type { Binary, Tuple } from "../terms/kinds.ts";
+import { type Binary, isCons, isTreeMap, isTuple, type Tuple } from "../terms/kinds.ts";
+import { lengthOf } from "../terms/lists.ts";
 import { METER } from "../terms/meter.ts";
 import { codeById, externalFun, SITES } from "./closures.ts";
 import { withChanges } from "./code-changes.ts";
@@ -33,7 +34,6 @@ import { currentStack, type TracedRaise, traced } from "./errors.ts";
 import { type Code, MACHINE, type Scheduler, SUSPEND } from "./machine.ts";
 import { activate, type Program } from "./modules.ts";
 import { remark } from "./remarks.ts";
-import { isRunaway } from "./runaway.ts";
 import { withCaller } from "./stack-trace.ts";
 import { raiseUnsupported } from "./unsupported.ts";
 import { beginWork, COST_NS, chargeWork, QUANTUM_NS, SLICE_FUEL, workDoneNs } from "./work.ts";
@@ -343,4 +343,38 @@ export function elixirText(module: string, name: string, args: Tuple): string {
 
 export function inspected(term: Term): string {
   return elixirText("Elixir.Kernel", "inspect", [term]);
+}
+
+// Recognises an endless recursion, or an endless loop that collects, before it has used up the host's memory.
+
+/**
+ * Depth of recursion.
+ *
+ * @limit Elixir
+ */
+const FRAMES_MAX = 4_000_000;
+/**
+ * Items of a list that a loop collects.
+ *
+ * @limit Elixir
+ */
+const LIST_ITEMS_MAX = 12_000_000;
+/**
+ * Keys of a map that a loop collects.
+ *
+ * @limit Elixir
+ */
+const MAP_KEYS_MAX = 4_000_000;
+/** An accumulator is in one of the innermost frames, perhaps inside a few small tuples. */
+const FRAMES_SEARCHED = 8;
+const ITEMS_SEARCHED = 16;
+
+function isHuge(term: Term, depth: number): boolean {
+  if (isCons(term)) return lengthOf(term) > LIST_ITEMS_MAX;
+  if (isTreeMap(term)) return term.size > MAP_KEYS_MAX;
+  return depth > 0 && isTuple(term) && term.slice(0, ITEMS_SEARCHED).some((item) => isHuge(item, depth - 1));
+}
+
+function isRunaway(frames: readonly Tuple[]): boolean {
+  return frames.length > FRAMES_MAX || isHuge(frames.slice(-FRAMES_SEARCHED), 4);
 }

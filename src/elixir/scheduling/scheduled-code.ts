@@ -3,7 +3,7 @@
  *
  * A process may pause before a shared operation, a `receive`, a server's reply and its own exit. Messages
  * still arrive at once and in order, so every run is one in which the BEAM has preempted its processes at those points.
- * `seeded-timing.ts` orders the timers, and the signals of an exit.
+ * The schedule also orders the timers, and the signals of an exit.
  * A process that has run none of the user's code does not pause, so the library's own servers need not be free of races.
  *
  * A schedule's pauses are shorter than a millisecond, so a test that waits with `Process.sleep(1)` still lets the other
@@ -18,6 +18,15 @@
  * @difference ExUnit
  */
 
+/**
+ * Under a third of the seeds, the `DOWN` and `EXIT` messages of an exit can be late, so that other senders overtake them.
+ * As on the BEAM, the name and the tables go first, then the `EXIT`s, then the `DOWN`s, and `Process.alive?` is false only
+ * after all have arrived. An exit signal that kills is never late, and a supervisor or a Registry is told as early as
+ * possible.
+ *
+ * @difference ExUnit
+ */
+
 import {
   andThen,
   type Blocking,
@@ -27,11 +36,16 @@ import {
   exitReasonOf,
   isTagged,
   type Module,
+  type Node,
+  type Process,
   type ProcessFunction,
   Raise,
+  SIGNAL,
   type Term,
+  type Timing,
+  timerLeadUs,
 } from "../../engine/kernel/index.ts";
-import { type From, replyTo } from "../../engine/otp/index.ts";
+import { type From, replyTo, serverModuleOf } from "../../engine/otp/index.ts";
 import { NATIVE_MODULES } from "../natives/all.ts";
 import { deleteStored, dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context, currentStack } from "../runtime/errors.ts";
@@ -43,8 +57,17 @@ import { createElixirCode } from "../runtime/processes.ts";
 import { beginWork, chargeWork } from "../runtime/work.ts";
 import { moduleText, type Tuple } from "../terms/kinds.ts";
 import { FAILURE, type Operation, type OperationLog } from "./operation-log.ts";
-import { drawPause, type Point, putSchedule, scheduleOf } from "./policies.ts";
-import { lateNoticesUs, readClock, SEEDED_TIMING } from "./seeded-timing.ts";
+import {
+  drawPause,
+  extendBurst,
+  hashOf,
+  type Point,
+  putSchedule,
+  SCHEDULE_TABLE,
+  scheduleOf,
+  scheduleOn,
+} from "./policies.ts";
+import { TICK_US, tickAfter } from "./timers.ts";
 
 /**
  * Shared operations after which a test fails as an endless loop.
@@ -266,3 +289,84 @@ export function createScheduledCode(program: Program, log?: OperationLog): Code 
   const modules = [...createElixirCode({ program, callsMax: CALLS_MAX, scheduler, ...cluster }).values()];
   return createCode(modules.map((one) => (one.name === ELIXIR ? scheduled(one) : withLateReaction(one))));
 }
+
+// What a schedule decides besides pauses: the order of timers that are due in one millisecond, and how late the EXIT and DOWN
+// messages of an exiting process are. The BEAM promises neither.
+//
+// Invariants
+// - The timers of one process fire in the order in which it set them, and no timer leaves its millisecond.
+// - Signals from one process to another keep their order. So does the `noproc` that answers for a dead process.
+// - No DOWN arrives before an EXIT of the same exit, because the BEAM serves a process's links before its monitors.
+// - An exit signal that kills is never late, and a supervisor or a registry is told as early as possible.
+
+/** Rows of the schedule's table. */
+const [READING_ROW, LAST_NOTICE_ROW, LATE_EXIT_ROW] = [1, 2, 3];
+
+/** The longest delay of an EXIT of the last process that had a late one. */
+type LateExit = readonly [serial: number, delayUs: number];
+
+/** The last reading was `lastUs + skippedUs`. Whole milliseconds are skipped, so that many readings do not delay timers. */
+type Reading = readonly [lastUs: number, skippedUs: number];
+const NO_READING: Reading = [-1, 0];
+
+/** Timers that are a few µs apart overlap with each other's pauses. Those further apart run one after the other. */
+const TIMER_SPREADS_US = [2, 4, 4, 64];
+/** From less than one pause to several of the longest. */
+const NOTICE_DELAYS_US = [0, 0, 4, 16, 100];
+/** The other seeds deliver each signal at once, as the BEAM nearly always does. */
+const LATE_NOTICES_PERIOD = 3;
+
+/** How long it takes until every late EXIT and DOWN has arrived. */
+function lateNoticesUs(ctx: Context): number {
+  const lastUs = ctx.tableExists(SCHEDULE_TABLE) ? ctx.tableGet(SCHEDULE_TABLE, LAST_NOTICE_ROW) : undefined;
+  return lastUs === undefined ? 0 : Math.max(0, (lastUs as number) + 1 - ctx.now());
+}
+
+/** Returns how far this reading is ahead of the node's clock. No two readings are equal, because tests rely on that. */
+function readClock(ctx: Context): number {
+  if (!ctx.tableExists(SCHEDULE_TABLE)) scheduleOf(ctx);
+  const [lastUs, skippedUs] = (ctx.tableGet(SCHEDULE_TABLE, READING_ROW) ?? NO_READING) as Reading;
+  const nowUs = ctx.now() + Math.floor(ctx.leadUs());
+  const aheadUs = Math.max(0, lastUs + 1 - nowUs);
+  const restUs = aheadUs % TICK_US;
+  ctx.tablePut(SCHEDULE_TABLE, READING_ROW, [nowUs + restUs, skippedUs + aheadUs - restUs]);
+  return skippedUs + aheadUs;
+}
+
+const rowOn = (node: Node, row: number): unknown => node.tables.get(SCHEDULE_TABLE)?.get(row);
+
+function isEngineServer(process: Process): boolean {
+  return serverModuleOf(process)?.startsWith("Elixir.") === false;
+}
+
+const SEEDED_TIMING: Timing = {
+  timerUs(node, process, us) {
+    const nowUs = node.localUs(node.spentUs);
+    const [lastUs] = (rowOn(node, READING_ROW) ?? NO_READING) as Reading;
+    const dueUs = tickAfter(Math.max(nowUs, lastUs - timerLeadUs(node)) + us);
+    const salt = scheduleOn(node)?.salt ?? 0;
+    const spreadUs = TIMER_SPREADS_US[hashOf(salt, 0, "timers") % TIMER_SPREADS_US.length] as number;
+    return dueUs - nowUs + (hashOf(salt ^ (dueUs / TICK_US), process.pid.serial) % spreadUs);
+  },
+
+  noticeUs(node, to, from, kind) {
+    const salt = scheduleOn(node)?.salt;
+    if (salt === undefined || hashOf(salt, 0, "notices") % LATE_NOTICES_PERIOD !== 0) return undefined;
+    const lastUs = (rowOn(node, LAST_NOTICE_ROW) ?? -1) as number;
+    if (from === undefined) return lastUs < node.nowUs ? undefined : lastUs - node.nowUs;
+    const isExit = kind === SIGNAL.broken_link;
+    const isPrompt = isEngineServer(to) || (isExit && !to.trapExit);
+    const drawnUs = NOTICE_DELAYS_US[
+      hashOf(salt ^ from.serial, to.pid.serial) % NOTICE_DELAYS_US.length
+    ] as number;
+    const ownUs = !isPrompt && drawnUs > 0 && extendBurst(node, drawnUs) ? drawnUs : 0;
+    const [serial, exitUs] = (rowOn(node, LATE_EXIT_ROW) ?? [-1, 0]) as LateExit;
+    const longestUs = Math.max(ownUs, serial === from.serial ? exitUs : 0);
+    const delayUs = isExit ? ownUs : longestUs;
+    if (delayUs === 0) return undefined;
+    const table = node.tables.get(SCHEDULE_TABLE);
+    if (isExit) table?.put(LATE_EXIT_ROW, [from.serial, longestUs]);
+    table?.put(LAST_NOTICE_ROW, Math.max(lastUs, node.nowUs + delayUs));
+    return delayUs;
+  },
+};

@@ -1,24 +1,37 @@
 /** Makes the engine's supervisors and registries take messages, crash and report as Elixir's do. */
 
-import { andThen, type Context, exit, isTagged, type Module, type Term } from "../../engine/kernel/index.ts";
+import {
+  andThen,
+  type Blocking,
+  type Context,
+  exit,
+  isTagged,
+  type Module,
+  Pid,
+  type Term,
+} from "../../engine/kernel/index.ts";
 import {
   type Adapter,
   type AnyCallbacks,
+  type Child,
+  type ChildCounts,
   isOrderly,
   noreply,
   OTP_ADAPTER,
   reply,
   type SupervisorState,
+  unpackSupervisor,
 } from "../../engine/otp/index.ts";
 import { callFunction, noteLastMessage } from "../runtime/behaviours.ts";
+import { dictionaryOf, storedAt } from "../runtime/dictionary.ts";
 import { callElixir } from "../runtime/execution.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";
 import { stringOf } from "../terms/binaries.ts";
 import { adoptNotice, adoptReason } from "../terms/foreign.ts";
-import type { Tuple } from "../terms/kinds.ts";
-import { EMPTY, listOf } from "../terms/lists.ts";
+import { isTuple, type Tuple } from "../terms/kinds.ts";
+import { EMPTY, itemsOf, listOf } from "../terms/lists.ts";
 import { same } from "../terms/order.ts";
-import { answerCall } from "./requests.ts";
+import { checkChildSpecs, showChild, showModules, showStart } from "./child-specs.ts";
 import { showState, viewSupervisor } from "./shown-state.ts";
 
 type Callbacks = Omit<AnyCallbacks, "init">;
@@ -156,3 +169,155 @@ export const ADAPTER_MODULE: Module = {
       callFunction(ctx, "Elixir.Kernel", "apply", [module, name, listOf(args)]),
   },
 };
+
+// The calls that OTP's `:supervisor` and Elixir's `DynamicSupervisor` answer. Each takes only its own, and the engine does the work.
+
+type Result = Term | Blocking<Term>;
+
+/** A call that is being handled. */
+interface Call {
+  readonly ctx: Context;
+  /** The engine's module of the supervisor. */
+  readonly kind: string;
+  readonly state: SupervisorState;
+  /** Gives a request to the engine's supervisor. */
+  readonly ask: (request: Term) => Result;
+  /** Crashes the supervisor in `handle_call/3`. */
+  readonly fail: (reason: Term) => never;
+  /** Crashes it in another function, which has no clause for this argument and the state. */
+  readonly failIn: (name: string, argument: Term) => never;
+}
+
+function askAnd({ ask }: Call, request: Term, convert: (answer: Term) => Term): Result {
+  return andThen<Term, Term>(
+    () => ask(request),
+    (result) => (result as Tuple).with(1, convert((result as Tuple)[1])),
+  );
+}
+
+/** The engine's `undefined` would be read as `nil`. */
+const withUndefined = (answer: Term): Term =>
+  isTagged(answer, "ok") && answer[1] === undefined ? ["ok", "undefined"] : answer;
+
+const isByPid = ({ flags, childrenMax }: SupervisorState): boolean =>
+  childrenMax !== undefined || flags.strategy === "simple_one_for_one";
+
+function showRow(state: SupervisorState, child: Child): Term {
+  const pid = child.restarting ? "restarting" : (child.pid ?? "undefined");
+  return [isByPid(state) ? "undefined" : child.id, pid, child.type, showModules(child)];
+}
+
+function listChildren(state: SupervisorState): readonly Child[] {
+  const { specs, dynamic } = unpackSupervisor(state);
+  return isByPid(state) ? dynamic : specs.toReversed();
+}
+
+function showCounts(counts: Term): Term {
+  const keys = ["specs", "active", "supervisors", "workers"] as const;
+  return listOf(keys.map((key) => [key, (counts as ChildCounts)[key]]));
+}
+
+function answerCall(call: Call, request: Term): Result {
+  const { state } = call;
+  if (request === "which_children")
+    return reply(listOf(listChildren(state).map((child) => showRow(state, child))), state);
+  if (request === "count_children") return askAnd(call, request, showCounts);
+  if (!isTuple(request)) return call.fail("function_clause");
+  return state.childrenMax === undefined ? answerAsSupervisor(call, request) : answerAsDynamic(call, request);
+}
+
+function answerAsSupervisor(call: Call, request: Tuple): Result {
+  const { state } = call;
+  switch (request.length === 2 && request[0]) {
+    case "start_child":
+      return isByPid(state) ? startWithArguments(call, request[1]) : startSpec(call, request[1]);
+    case "terminate_child":
+    case "delete_child":
+    case "restart_child":
+      return askAnd(call, request, withUndefined);
+    case "get_childspec":
+      return askAnd(call, request, (answer) => {
+        if (!isTagged(answer, "ok")) return answer;
+        const spec = answer[1] as Child;
+        return ["ok", { ...spec, start: showStart(spec), modules: showModules(spec) }];
+      });
+    case "which_child":
+      return reply(findRow(state, request[1]), state);
+    default:
+      return call.fail("function_clause");
+  }
+}
+
+function findRow(state: SupervisorState, key: Term): Term {
+  if (isByPid(state) && !(key instanceof Pid)) return ["error", "simple_one_for_one"];
+  const child = listChildren(state).find((one) => same(isByPid(state) ? one.pid : one.id, key));
+  return child === undefined ? ["error", "not_found"] : ["ok", showRow(state, child)];
+}
+
+function startSpec(call: Call, spec: Term): Result {
+  const checked = checkChildSpecs(call.ctx, [spec], call.state.flags.autoShutdown);
+  if (!checked.ok) return reply(["error", checked.error], call.state);
+  const child = checked.value[0] as Child;
+  return askAnd(call, ["start_child", child], (answer) => {
+    const failure = isTagged(answer, "error") ? answer[1] : undefined;
+    if (!isTuple(failure) || !isTagged(failure[1], "child")) return withUndefined(answer);
+    return ["error", isTagged(failure[0], "already_started") ? failure[0] : [failure[0], showChild(child)]];
+  });
+}
+
+function startWithArguments(call: Call, extra: Term): Result {
+  const items = itemsOf(extra);
+  if (items !== undefined) return askAnd(call, ["start_child", items], withUndefined);
+  const [module, name, args] = showStart(unpackSupervisor(call.state).specs[0] as Child);
+  const entry = ["erlang", "apply", listOf([module, name, listOf(itemsOf(args) ?? [], extra)]), EMPTY];
+  return reply(["error", ["EXIT", ["badarg", listOf([entry])]]], call.state);
+}
+
+function answerAsDynamic(call: Call, request: Tuple): Result {
+  const [verb, subject] = request;
+  if (request.length === 2 && verb === "terminate_child") return call.ask(request);
+  if (request.length === 2 && verb === "start_child") return startDynamic(call, subject);
+  return request.length === 4 && verb === "start_task"
+    ? startTask(call, request)
+    : call.fail("function_clause");
+}
+
+/** The restart type and shutdown time, for a task supervisor that TypeScript has started. */
+const TASK_DEFAULTS = ["temporary", 5000];
+
+function startTask(call: Call, [, args, restart, shutdown]: Tuple): Result {
+  if (call.kind !== "task_supervisor") return call.fail(["badmatch", null]);
+  const defaults = (storedAt(call.ctx, dictionaryOf(call.ctx.self), "Elixir.Task.Supervisor") ??
+    TASK_DEFAULTS) as Tuple;
+  if (restart === null && defaults[0] !== "temporary") return reply(["restart", defaults[0]], call.state);
+  const module = "Elixir.Task.Supervised";
+  return startDynamic(call, [
+    [module, "start_link", args],
+    restart ?? defaults[0],
+    shutdown ?? defaults[1],
+    "worker",
+    listOf([module]),
+  ]);
+}
+
+function startDynamic(call: Call, child: Term): Result {
+  const { ctx, state } = call;
+  if (state.dynamic.size >= (state.childrenMax as number)) return reply(["error", "max_children"], state);
+  if (!isTuple(child) || child.length !== 5 || !isTuple(child[0]) || child[0].length !== 3)
+    return call.failIn("handle_start_child", child);
+  const checked = checkChildSpecs(ctx, [[nameChild(child[0]), ...child]], undefined);
+  return checked.ok ? call.ask(["start_child", checked.value[0]]) : reply(["error", checked.error], state);
+}
+
+const STARTED_BY_MODULE: readonly Term[] = [
+  "Elixir.GenServer",
+  "Elixir.Supervisor",
+  "Elixir.DynamicSupervisor",
+];
+
+/** A DynamicSupervisor is told no id, so observers get the child's module in its place. */
+function nameChild([module, , args]: Tuple): Term {
+  if (module === "Elixir.Task.Supervised") return "Elixir.Task";
+  const [first] = itemsOf(args) ?? [];
+  return STARTED_BY_MODULE.includes(module) && typeof first === "string" ? first : module;
+}

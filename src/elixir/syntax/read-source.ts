@@ -5,13 +5,9 @@ import { atomNamed } from "../terms/kinds.ts";
 import { float, integer } from "../terms/numbers.ts";
 import { ANY, type Ast, argument, block, call, isCall, list, literal, NIL, remote, tuple } from "./ast.ts";
 import { CompileError, NESTING_MAX, TOO_DEEP } from "./compile-error.ts";
-import { withKeywordsBracketed } from "./keyword-access.ts";
-import { withoutLineEndSemicolons } from "./line-end-semicolons.ts";
 import { readQuoted, unescapeBytes } from "./quoted-text.ts";
-import { withRangeStartsEnclosed } from "./signed-range.ts";
-import { syntaxError } from "./syntax-error.ts";
+import { syntaxError, tokensOf } from "./syntax-error.ts";
 import { fieldOf, namedChildren, type Parse, type SyntaxNode } from "./syntax-node.ts";
-import { withoutTrailingCommas } from "./trailing-commas.ts";
 
 export interface SourceFile {
   readonly file: string;
@@ -291,4 +287,109 @@ class Reader {
     const heads = isGuarded ? [call("when", [...patterns, this.field(left, "right")], node.line)] : patterns;
     return call("->", [list(heads), this.field(node, "right")], node.line);
   }
+}
+
+// The grammar lacks `data[key: value]`, which means `data[[key: value]]`, so the inner brackets are added to the text.
+
+const OPERAND_END = /(\w[?!]?|[)\]}"])$/;
+const KEYWORD = /\s*([\p{L}_][\p{L}\p{N}_@]*[?!]?|"[^"\n]*"):\s/uy;
+
+function collectBrackets(node: SyntaxNode, found: SyntaxNode[]): SyntaxNode[] {
+  const isBracket = (node.type === "[" || node.type === "]") && node.end > node.start;
+  // A sigil may have brackets as its delimiters.
+  if (isBracket && node.field?.startsWith("quoted_") !== true) found.push(node);
+  for (const child of node.children) collectBrackets(child, found);
+  return found;
+}
+
+/** `root` is the tree of `text`, with errors. Lines stay as they are. */
+function withKeywordsBracketed(root: SyntaxNode, text: string): string {
+  const isAccess: boolean[] = [];
+  let [result, from] = ["", 0];
+  for (const { type, start, end } of collectBrackets(root, [])) {
+    if (type === "[") {
+      KEYWORD.lastIndex = end;
+      isAccess.push(OPERAND_END.test(text.slice(Math.max(0, start - 2), start)) && KEYWORD.test(text));
+    }
+    if ((type === "[" ? isAccess.at(-1) : isAccess.pop()) !== true) continue;
+    result += text.slice(from, end) + type;
+    from = end;
+  }
+  return result + text.slice(from);
+}
+
+// In a `->` clause the grammar rejects a `;` at the end of a line, where it means nothing, so the text loses it.
+
+const LINE_END = /[ \t]*(#.*)?\r?\n/y;
+
+function collectSemicolons(node: SyntaxNode, found: Set<number>): Set<number> {
+  if (node.type === ";") found.add(node.start);
+  for (const child of node.children) collectSemicolons(child, found);
+  return found;
+}
+
+/** `root` is the tree of `text`, with errors. Lines stay as they are. */
+function withoutLineEndSemicolons(root: SyntaxNode, text: string): string {
+  const tokens = collectSemicolons(root, new Set());
+  return text.replace(/;/g, (semicolon: string, at: number) => {
+    LINE_END.lastIndex = at + 1;
+    return tokens.has(at) && LINE_END.test(text) ? " " : semicolon;
+  });
+}
+
+// The grammar rejects a trailing comma in `%{map | key: 1,}` and `data[key,]`, where Elixir allows one, so the text loses it.
+
+const OPENERS = ["{", "[", "#{"];
+const MAP_START = /%[\w.@^]*(\(.*\))?\{$/;
+const ACCESS_START = /(\w[?!]?|[)\]}"])\[$/;
+
+function leavesOf(node: SyntaxNode): SyntaxNode[] {
+  return tokensOf(node).flatMap((token) => [
+    ...token.children.filter(({ type }) => type === "interpolation").flatMap(leavesOf),
+    token,
+  ]);
+}
+
+/** `root` is the tree of `text`, with errors. Lines stay as they are. */
+function withoutTrailingCommas(root: SyntaxNode, text: string): string {
+  const tokens = leavesOf(root);
+  const allowsComma: boolean[] = [];
+  const commas = new Set<number>();
+  for (const [index, { type, end }] of tokens.entries()) {
+    if (OPENERS.includes(type))
+      allowsComma.push(
+        (type === "[" ? ACCESS_START : MAP_START).test(text.slice(Math.max(0, end - 256), end)),
+      );
+    if ((type !== "}" && type !== "]") || allowsComma.pop() !== true) continue;
+    const [item, comma] = [tokens[index - 2], tokens[index - 1]];
+    if (comma?.type === "," && ![",", ...OPENERS].includes(item?.type ?? ",")) commas.add(comma.start);
+  }
+  return text.replace(/,/g, (comma: string, at: number) => (commas.has(at) ? " " : comma));
+}
+
+// Among arguments, the grammar reads `first..-1` as the call `first(.. - 1)`, so the text gets parentheses: `(first)..-1`.
+
+const SIGNED_END = /\.\.\s*[-+]/;
+const BEGINS_WITH_SIGNED_END = /\s*\.\.\s*[-+]/y;
+
+function collectStarts(node: SyntaxNode, text: string, found: SyntaxNode[]): SyntaxNode[] {
+  const target = node.type === "call" ? fieldOf(node, "target") : undefined;
+  if (target !== undefined && target.end < node.end) {
+    BEGINS_WITH_SIGNED_END.lastIndex = target.end;
+    if (BEGINS_WITH_SIGNED_END.test(text)) found.push(target);
+  }
+  for (const child of node.children) collectStarts(child, text, found);
+  return found;
+}
+
+/** `root` is the tree of `text`. Lines stay as they are. */
+function withRangeStartsEnclosed(root: SyntaxNode, text: string): string {
+  if (!SIGNED_END.test(text)) return text;
+  const marks = collectStarts(root, text, []).flatMap(({ start, end }) => [
+    { at: start, mark: "(" },
+    { at: end, mark: ")" },
+  ]);
+  return marks
+    .sort((a, b) => b.at - a.at)
+    .reduce((result, { at, mark }) => result.slice(0, at) + mark + result.slice(at), text);
 }
