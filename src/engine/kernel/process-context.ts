@@ -5,16 +5,18 @@
  * that only have an effect do nothing (see `syscall-results.ts`).
  */
 
+import { writeToDisk } from "./barrier.ts";
 import type { Code, Mfa } from "./code.ts";
 import { compute, readLeadUs } from "./computing.ts";
 import type { Context, SpawnOptions } from "./context.ts";
-import { writeOrRaise } from "./disk-calls.ts";
 import { spawnProcess } from "./lifecycle.ts";
 import * as links from "./link-calls.ts";
+import type { Node } from "./node.ts";
 import { peersOf } from "./node-control.ts";
 import type { ObservationLog } from "./observations.ts";
 import type { AliasMode } from "./process.ts";
 import { type ProcessInfoItem, processInfo } from "./process-info.ts";
+import { error } from "./raise.ts";
 import type { TagForm } from "./reply-tag.ts";
 import { SIGNAL } from "./signal.ts";
 import { answer, isReplaying, refuseName, replay } from "./syscall-results.ts";
@@ -286,4 +288,28 @@ export class NodeContext extends TableContext implements Context {
     if (on) this.home.nodeWatchers.add(this.self);
     else this.home.nodeWatchers.delete(this.self);
   }
+}
+
+// System calls that write to a node's disk.
+//
+// A failed write raises its reason, like Erlang code that matches `ok` from the `file` module. Successful writes record no
+// syscall result, so a frame records a failure by the index of the write.
+
+/** Writes or deletes a record. Raises `enospc` or `erofs` if the disk refuses. */
+function writeOrRaise(node: Node, key: string, value: Term, isDelete: boolean): void {
+  const noted = (node.frame ?? node.replayBuffer).noted();
+  noted.writes++;
+  if (node.replayCursor >= 0) {
+    const refused = noted.refused.find(([write]) => write === noted.writes);
+    if (refused !== undefined) error(refused[1]);
+    return;
+  }
+  const refusal = node.disk.refusal(isDelete);
+  if (refusal === undefined) {
+    if (node.isConsoleTurn === true) node.isChangedByConsole = true;
+    writeToDisk(node, key, value, isDelete);
+    return;
+  }
+  noted.refused = [...noted.refused, [noted.writes, refusal]];
+  error(refusal);
 }

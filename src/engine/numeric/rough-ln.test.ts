@@ -1,9 +1,8 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { createPrng } from "../base/index.ts";
-import { sample, sampleDurationUs } from "./distribution.ts";
+import { ROUGH_LN_ERROR, roughLn, sample, sampleDurationUs } from "./distribution.ts";
 import { ln } from "./ln.ts";
-import { ROUGH_LN_ERROR, roughLn } from "./rough-ln.ts";
 
 it("keeps to its error at both ends of every cell of the table, where that is largest", () => {
   let worst = 0;

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Pid, Raise, type Term } from "../kernel/index.ts";
-import { checkClauses } from "./registry/match-check.ts";
 import { type Bindings, holds } from "./registry/match-expression.ts";
 import { matchPattern, selectTerms } from "./registry/match-spec.ts";
+import { checkClauses } from "./registry/registry.ts";
 import { sameTerm } from "./same-term.ts";
 import { compareTerms, termKey } from "./term-order.ts";
 

@@ -1,4 +1,4 @@
-/** How a plan writes a target or a field; `read-values.ts` reads the same value back. */
+/** How a plan writes a target or a field; `read-phrase.ts` reads the same value back. */
 
 import type { ProposalValue } from "./action.ts";
 import type { FieldType, TargetKind } from "./action-spec.ts";
