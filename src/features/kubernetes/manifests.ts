@@ -1,7 +1,6 @@
 /** The Kubernetes objects that the simulated cluster stands for, with unscaled times. */
 
 import { PROBE_TIMEOUT_SECONDS, type Settings, TERMINATION_GRACE_SECONDS } from "./model/settings.ts";
-import { toYaml, type Yaml } from "./yaml.ts";
 
 const NAME = "mabeam";
 const LABELS = { "app.kubernetes.io/name": NAME };
@@ -99,4 +98,30 @@ export function manifestsOf(settings: Settings, image = PLACEHOLDER_IMAGE): stri
     ...(settings.hasMaxUnavailableGate ? WITH_GATE : WITHOUT_GATE),
   ];
   return `${header.map((line) => `# ${line}\n`).join("")}${objects.map(toYaml).join("---\n")}`;
+}
+
+// Writes block-style YAML. Keys are the caller's own, and collections are never empty.
+
+type Yaml = string | number | boolean | readonly Yaml[] | { readonly [key: string]: Yaml };
+
+const PLAIN = /^[A-Za-z/][\w./-]*$/;
+/** YAML 1.1, which kubectl reads, takes these for booleans or null. */
+const RESERVED = /^(y|n|yes|no|on|off|true|false|null)$/i;
+
+function toYaml(value: Yaml): string {
+  return `${linesOf(value).join("\n")}\n`;
+}
+
+function linesOf(value: Yaml): readonly string[] {
+  if (typeof value !== "object")
+    return [
+      typeof value === "string" && PLAIN.test(value) && !RESERVED.test(value) ? value : JSON.stringify(value),
+    ];
+  if (Array.isArray(value))
+    return value.flatMap((item) => linesOf(item).map((line, index) => `${index === 0 ? "-" : " "} ${line}`));
+  return Object.entries(value).flatMap(([key, item]) =>
+    typeof item === "object"
+      ? [`${key}:`, ...linesOf(item).map((line) => `  ${line}`)]
+      : `${key}: ${linesOf(item)[0]}`,
+  );
 }

@@ -35,12 +35,11 @@ import { budgetMachine } from "./model/budget-machine.ts";
 import { budgetModule } from "./model/budget-server.ts";
 import { SYNC_EVENTS } from "./model/events.ts";
 import { MODEL_STORE_MACHINE, type ModelStore } from "./model/model-store.ts";
-import { BUDGET, MODEL_STORE, PERIOD_US, ROUNDS } from "./model/names.ts";
+import { BUDGET, MODEL_STORE, PERIOD_US, ROUNDS, type Safeguard } from "./model/names.ts";
 import { PARTY_ROLE } from "./model/role.ts";
 import { ROUNDS_MACHINE } from "./model/rounds-machine.ts";
 import { roundsModule } from "./model/rounds-server.ts";
 import { syncTasksModule } from "./model/tasks.ts";
-import { listOffers } from "./offers.ts";
 import { ARRIVALS, arrivalsUsOf, type PrimitivesParameters, TASKS_PER_MINUTE } from "./parameters.ts";
 import { readBudget, readMachines } from "./readings.ts";
 import { safeguardsIn, summarizePrimitives } from "./summary.ts";
@@ -98,6 +97,39 @@ function publishedModelSource({ heldOut }: LearningTask): ModelSource<ModelStore
     load: (weights) => ({ layers: layersOf(shapeFor(heldOut), weights), classScores: "logits" }),
   };
 }
+
+/** Long enough for the lease to expire and a successor to publish, also after an election. */
+const PAUSE_MS = 6_000;
+
+const SAFEGUARDS: Readonly<Record<Safeguard, readonly [name: string, without: string]>> = {
+  fencing: ["fencing", "a paused lock holder overwrites a newer model"],
+  barrier: ["the barrier", "an average mixes the weights of two rounds"],
+  clocks: ["clock merging", "ordered events look concurrent"],
+  escrow: ["escrow", "the nodes overspend the budget"],
+};
+
+/** This feature's fault buttons: the pause of the lock holder, and a switch for each safeguard. */
+const listOffers: NonNullable<PlatformFeature["offers"]> = (nodes) => {
+  const machines = readMachines(nodes);
+  const off: readonly string[] = machines ? safeguardsIn(machines, "off") : [];
+  const target = "network";
+  return [
+    {
+      title: "Pause the lock holder",
+      description: "Its lease expires, and its write then comes late",
+      action: { kind: "pause_lock_holder", target, ms: PAUSE_MS },
+    },
+    ...Object.entries(SAFEGUARDS).map(([safeguard, [name, without]]) => {
+      const state = off.includes(safeguard) ? "on" : "off";
+      return {
+        title: `Switch ${name} ${state}`,
+        description: `Without it, ${without}`,
+        action: { kind: "set_safeguard" as const, target, safeguard, state },
+        isCure: state === "on",
+      };
+    }),
+  ];
+};
 
 export const FEATURE: PlatformFeature<PrimitivesParameters> = {
   ...manifest.platformFeature,

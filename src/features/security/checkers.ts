@@ -1,23 +1,28 @@
 /** The invariants of access control and of the audit log. Each looks at what an entry of the Raft log did when it was first applied. */
 
-import type { Node } from "../../engine/kernel/index.ts";
+import type { Node, Term } from "../../engine/kernel/index.ts";
 import type { Checker, RunningChecker } from "../../engine/world/checkers/checker.ts";
 import { AppendMap } from "../../engine/world/checkers/memory/append-map.ts";
 import { Cell, type Memory } from "../../engine/world/checkers/memory/memory.ts";
+import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
 import type { ChangeDetector } from "../../engine/world/checkers/subscriptions.ts";
 import { watch } from "../../engine/world/checkers/watch.ts";
 import { processAt } from "../../engine/world/process-at.ts";
 import { readServerState } from "../../platform/cluster/index.ts";
-import { CONSENSUS, consensusStateOf } from "../../platform/foundation/consensus/index.ts";
+import { CONSENSUS, consensusStateOf, machineOf } from "../../platform/foundation/consensus/index.ts";
 import { firstProblem } from "../../platform/mabeam/checkers/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../platform/mabeam/coordination/index.ts";
 import { QUORUM_VOTED, uncastVoteIn, VOTES_WERE_CAST } from "../../platform/mabeam/protocols/index.ts";
+import { type Answer, coordinatorOn, openStepsIn } from "../../platform/mabeam/rounds/index.ts";
+import { machineNameFor } from "../../platform/mabeam/variables/index.ts";
 import { type AuditEntry, hashOfEntry, NO_HASH } from "../../platform/security/audit/index.ts";
+import { isSignedBy, publicKeyOf } from "../../platform/security/signatures/index.ts";
 import { readLocalPolicy } from "./model/local-policy.ts";
 import { CLUSTER, type Role, SEND_BALLOT } from "./model/names.ts";
 import { isPermitted } from "./model/policy.ts";
+import { statementOf } from "./model/requests.ts";
 import { readSecured, type SecuredState } from "./model/state.ts";
-import { updatesAuthentic } from "./update-checker.ts";
+import { updateRequest } from "./model/statements.ts";
 
 const VOTES_AUTHENTIC = "security_votes_authentic";
 
@@ -165,6 +170,49 @@ const auditComplete: Checker = {
   source: "the security policy",
   create: () =>
     watchLog({ check: (state, sinceIndex) => brokenLink(state, sinceIndex) ?? unaudited(state, sinceIndex) }),
+};
+
+/** Agents sign also while signatures are off. */
+function whyForged(answer: Answer<Term>, protocol: string): string | undefined {
+  const { principal, body, detail, credentials } = updateRequest(answer, protocol);
+  if (isSignedBy(publicKeyOf(principal), statementOf(body, principal, ""), credentials?.signature ?? ""))
+    return undefined;
+  return `${detail} of ${protocol} counts an update that ${principal} never sent`;
+}
+
+/** The invariant of updates. It looks at the answers that the round coordinators count, whatever they have decided about them. */
+const updatesAuthentic: Checker = {
+  id: "security_updates_authentic",
+  title: "Authentic updates: every update that a round counts was sent by the agent that it names.",
+  source: "the security policy",
+  create({ nodes: [first] }) {
+    const initial =
+      first &&
+      machineOf(
+        first,
+        machineNameFor(() => false),
+      ).initial;
+    const protocols = openStepsIn((initial ?? {}) as object).map(({ name }) => name);
+    const checked = new SmallMap<string, readonly Answer<Term>[]>();
+    return watch({
+      memory: [checked],
+      subscriptions: protocols.map((server) => ({
+        detector: { after: { server }, lookAt: () => 1 },
+        changeBits: 1,
+      })),
+      look: (node, compared) =>
+        firstProblem(protocols, (protocol) => {
+          const key = `${node.name} ${protocol}`;
+          const [known, answers] = [checked.get(key), coordinatorOn(node, protocol)?.open?.answers];
+          if (answers === undefined || answers.length === 0 || answers === known) return undefined;
+          checked.set(key, answers);
+          compared();
+          return firstProblem(answers, (one) =>
+            known?.includes(one) ? undefined : whyForged(one, protocol),
+          );
+        }),
+    });
+  },
 };
 
 export const SECURITY_CHECKERS: readonly Checker[] = [

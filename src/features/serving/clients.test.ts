@@ -9,7 +9,7 @@ import { readAlertHistory, readServerState, readStatus } from "../../platform/cl
 import { GATEWAY } from "./model/names.ts";
 import { countFailure, countSuccess, NO_COUNTS } from "./model/traffic.ts";
 import { countsBetween, latencyQuantileMs, readClients } from "./read-clients.ts";
-import { createRequestsExtension } from "./view/requests.ts";
+import { createRequestsExtension } from "./view/overview-extension.ts";
 
 /** The clients run on n4. */
 function play(plan: string, parameters = {}) {

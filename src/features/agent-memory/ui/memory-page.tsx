@@ -1,19 +1,23 @@
 /** The Memory page: remembered trials and what they save, the retrievals, and export and import. */
 
 import type { ReactNode } from "react";
+import { create, useStore } from "zustand";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { PanelSections } from "../../../web/parts/panels.tsx";
 import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 import { PageTopic } from "../../../web/picture/page-topic.tsx";
+import { useRun } from "../../../web/state/hooks.ts";
+import { createJobBatch } from "../../../web/state/job-batch.ts";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import type { Arm } from "../jobs.ts";
+import { manifest } from "../manifest.ts";
 import type { MemoryData } from "../view/memory-view.ts";
-import { type Comparison, nextArms } from "./comparison.ts";
+import { type Arms, type Comparison, jobOf, nextArms } from "./comparison.ts";
 import { useDetails } from "./details.ts";
 import { MemoryPicture } from "./memory-picture.tsx";
 import { type Lookup, lookupOf, outcomeOf } from "./outcome.ts";
-import { useComparison } from "./use-comparison.ts";
 
 /** Short enough to be computed within seconds, and long enough for a search that has few agents or trials. */
 const COMPARED_SECONDS = { short: 12, long: 60 } as const;
@@ -103,4 +107,53 @@ function primaryActionOf(
   return data.usesMemory
     ? { label: "Erase every memory", onPress: erase }
     : { label: "Restart with memory", onPress: () => rerun({ useMemory: true }) };
+}
+
+// Runs the baselines of the open run in pool workers. A result is kept by its seed and parameters while the page lives.
+
+const batch = createJobBatch<Arm>();
+
+/** Outside the component, because the job goes on while another page is open. */
+const useRequested = create<{ readonly run?: string | null; readonly seconds: number }>(() => ({
+  seconds: 0,
+}));
+
+function armsIn(results: Readonly<Record<string, Arm>>, prefix: string): Arms {
+  return {
+    withMemory: results[`${prefix} withMemory`],
+    withoutMemory: results[`${prefix} withoutMemory`],
+    stoppedEarly: results[`${prefix} stoppedEarly`],
+  };
+}
+
+async function compare(run: string, seconds: number): Promise<void> {
+  const request = { run, seconds };
+  useRequested.setState(request, true);
+  batch.stop();
+  batch.store.setState({ problem: null });
+  const { scenario, seed, parameters } = JSON.parse(run);
+  const prefix = `${seconds} ${run}`;
+  while (seconds > 0 && useRequested.getState() === request && batch.store.getState().problem === null) {
+    const arms = armsIn(batch.store.getState().results, prefix);
+    const jobs = nextArms(arms).map((name) => {
+      const job = jobOf(name, { seed, parameters, untilUs: seconds * 1_000_000 }, arms);
+      const order = { feature: manifest.id, scenario, parameters, job };
+      return { key: `${prefix} ${name}`, title: "The comparison", order };
+    });
+    if (jobs.length === 0) return;
+    await batch.start(jobs);
+  }
+}
+
+/** Starting it with 0 seconds only puts the comparison away. */
+function useComparison(): readonly [Comparison | undefined, (seconds: number) => void] {
+  const run = useRun(({ scenario, seed, parameters }) => JSON.stringify({ scenario, seed, parameters }));
+  const { run: requested, seconds } = useRequested();
+  const { results, problem } = useStore(batch.store);
+  return [
+    requested === run && seconds > 0
+      ? { seconds, problem, ...armsIn(results, `${seconds} ${run}`) }
+      : undefined,
+    (wanted) => void compare(run ?? "{}", wanted),
+  ];
 }

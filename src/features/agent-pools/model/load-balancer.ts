@@ -10,13 +10,20 @@ import {
   type Module,
   type Term,
 } from "../../../engine/kernel/index.ts";
-import { ln } from "../../../engine/numeric/index.ts";
+import { ln, sum } from "../../../engine/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { connectedMembers } from "../../../platform/cluster/index.ts";
 import { asService, HEALTHY, tryPersist } from "../../../platform/foundation/service/index.ts";
-import type { Balancer, Demand } from "./balancer-state.ts";
-import { advanceComparison } from "./comparison.ts";
-import { isSilent, REPORT_EVERY_US, type Report, withEntry } from "./directory.ts";
-import { dispatch, rebalance } from "./dispatch.ts";
+import type { Balancer, Batches, Demand } from "./balancer-state.ts";
+import {
+  type DirectoryEntry,
+  findAgents,
+  isSilent,
+  JOBS_MAX,
+  REPORT_EVERY_US,
+  type Report,
+  withEntry,
+} from "./directory.ts";
 import {
   type Attempt,
   admit,
@@ -24,14 +31,26 @@ import {
   dropOverdue,
   EMPTY_BOOK,
   type JobBook,
+  type OpenJob,
   RECENT_US,
   retry,
+  revise,
   takeBack,
 } from "./job-book.ts";
-import { jobOf, waveAt } from "./jobs.ts";
+import { type JobKind, jobOf, NEEDS, waveAt } from "./jobs.ts";
 import { type Message, messageIn, tell, tellSelfAfter } from "./messages.ts";
-import { FORGETS_LOST_JOBS, LOAD_BALANCER, RANGES } from "./names.ts";
-import { localCopy, type WorkloadState } from "./workload-state.ts";
+import {
+  FORGETS_LOST_JOBS,
+  LOAD_BALANCER,
+  MATCHES_ANY_CAPABILITY,
+  POOL_MANAGER,
+  RANGES,
+  STRATEGIES,
+  type Strategy,
+  type Topology,
+} from "./names.ts";
+import { type Candidate, chooseAgent } from "./strategies.ts";
+import { type BatchResult, localCopy, type WorkloadState } from "./workload-state.ts";
 
 /** For an assignment or a result that the network has lost. */
 const ATTEMPT_TIMEOUT_US = 4_000_000;
@@ -175,4 +194,151 @@ export function createLoadBalancer(nodes: number, initial: WorkloadState): Modul
     health: (ctx, balancer) =>
       isDropping(balancer, ctx.now()) ? { status: "degraded", reason: "dropping jobs" } : HEALTHY,
   });
+}
+
+// The comparison of the strategies. Arrivals pause and every pool grows to its full size; then one balancer sends the
+// same batch of jobs under each strategy in turn.
+//
+// Each strategy is measured once, and the agents' own training adds noise.
+
+const BATCH_JOBS = 30;
+
+/** For agents on standby to start, and for the other nodes' jobs to finish. */
+const WARM_UP_US = 2_500_000;
+
+/** On every tick. */
+function advanceComparison(ctx: Context, balancer: Balancer, { comparison }: WorkloadState): Balancer {
+  if (comparison?.node !== ctx.node) return { ...balancer, batches: null };
+  const { sinceUs } = comparison;
+  const { batches } = balancer;
+  const nowUs = ctx.now();
+  if (batches?.sinceUs !== sinceUs)
+    return { ...balancer, batches: { sinceUs, notBeforeUs: nowUs + WARM_UP_US, current: null, results: [] } };
+  const due = STRATEGIES[batches.results.length];
+  if (due === undefined || nowUs < batches.notBeforeUs || balancer.book.open.length > 0) return balancer;
+  if (batches.current === null) {
+    const jobs = Array.from({ length: BATCH_JOBS }, (_, index) => jobOf(index));
+    const book = jobs.reduce((next, job) => admit(next, job, nowUs, due), balancer.book);
+    return { ...balancer, book, batches: { ...batches, current: { startedUs: nowUs, completed: [] } } };
+  }
+  const results = [...batches.results, resultOf(due, batches.current)];
+  if (results.length === STRATEGIES.length)
+    tell(
+      ctx,
+      { name: POOL_MANAGER, node: ctx.node },
+      { is: "submit", command: { verb: "compared", sinceUs, results } },
+    );
+  return { ...balancer, batches: { ...batches, current: null, results } };
+}
+
+function resultOf(
+  strategy: Strategy,
+  { startedUs, completed }: NonNullable<Batches["current"]>,
+): BatchResult {
+  const latenciesUs = completed.map(({ completedUs }) => completedUs - startedUs);
+  const jobsByAgent: Record<string, number> = {};
+  for (const agent of completed.map((one) => one.agent).sort())
+    jobsByAgent[agent] = (jobsByAgent[agent] ?? 0) + 1;
+  return {
+    strategy,
+    completed: completed.length,
+    meanUs: Math.round(sum(latenciesUs) / Math.max(1, completed.length)),
+    makespanUs: Math.max(0, ...latenciesUs),
+    jobsByAgent,
+  };
+}
+
+// Which agent gets which job: the capability query, the topology, the overload filter, the strategy, and rebalancing.
+
+/** A job is moved only if this many more jobs are at its agent than at another. */
+const IMBALANCE = 3;
+
+type Target = Candidate & Pick<DirectoryEntry, "pid">;
+
+/** The nodes to which this one sends jobs. The ring skips nodes that it cannot reach. */
+function neighbours(ctx: Context, topology: Topology): readonly number[] {
+  if (topology === "local") return [ctx.node];
+  const peers = connectedMembers(ctx);
+  if (topology === "mesh") return [ctx.node, ...peers];
+  return [ctx.node, peers.find((node) => node > ctx.node) ?? peers[0] ?? ctx.node];
+}
+
+function targetsFor(
+  ctx: Context,
+  balancer: Balancer,
+  state: WorkloadState,
+  kind: JobKind,
+): readonly Target[] {
+  const capabilities = ctx.hasDefect(MATCHES_ANY_CAPABILITY) ? NEEDS[kind].slice(0, 1) : NEEDS[kind];
+  const capable = findAgents(
+    balancer.directory,
+    { capabilities, health: ["healthy", "degraded"] },
+    ctx.now(),
+  );
+  const nodes = neighbours(ctx, state.comparison === null ? state.variables.topology.value : "mesh");
+  const near = capable.filter(({ pid }) => nodes.includes(pid.node));
+  // The topology must not starve a job that no neighbour can run.
+  return (near.length > 0 ? near : capable).flatMap((entry) => {
+    const { agent, pid, type, cpu, slowdown, memoryRows, isThrottled } = entry;
+    const load = loadOf(ctx, balancer, entry);
+    if (load >= (isThrottled ? 1 : JOBS_MAX)) return [];
+    return [{ agent, pid, type, cpu, slowdown, load, memory: memoryRows / state.settings.memoryQuotaRows }];
+  });
+}
+
+/** Its own assignments count at once; those of other balancers when the agent reports them. */
+function loadOf(ctx: Context, { book }: Balancer, { agent, jobsFrom }: DirectoryEntry): number {
+  const own = book.open.filter(({ attempt }) => attempt?.agent === agent).length;
+  return own + jobsFrom.filter((node) => node !== ctx.node).length;
+}
+
+function leastLoaded(targets: readonly Target[]): Target | undefined {
+  return targets.toSorted((a, b) => a.load - b.load)[0];
+}
+
+/** Assigns every waiting job for which there is an agent, oldest first. */
+function dispatch(ctx: Context, before: Balancer, state: WorkloadState): Balancer {
+  let balancer = before;
+  const blocked = new Set<JobKind>();
+  for (const open of before.book.open) {
+    const { job, attempt, strategy, isMoved } = open;
+    if (attempt !== null || blocked.has(job.kind)) continue;
+    const { turns, tickets: ticket } = balancer;
+    const targets = targetsFor(ctx, balancer, state, job.kind);
+    const target = isMoved
+      ? leastLoaded(targets)
+      : chooseAgent(strategy ?? state.variables.strategy.value, targets, turns[job.kind]);
+    if (target === undefined) {
+      blocked.add(job.kind);
+      continue;
+    }
+    const { agent, pid } = target;
+    tell(ctx, pid, { is: "assign", assignment: { balancer: ctx.self, ticket, job } });
+    const book = revise(balancer.book, open, {
+      attempt: { ticket, agent, pid, sinceUs: ctx.now(), isRecalled: false },
+    });
+    balancer = {
+      ...balancer,
+      book,
+      tickets: ticket + 1,
+      turns: { ...turns, [job.kind]: turns[job.kind] + 1 },
+    };
+  }
+  return balancer;
+}
+
+/** Asks for one job back from a long queue, if a short one could take it. The agent keeps a job that it has started. */
+function rebalance(ctx: Context, balancer: Balancer, state: WorkloadState): Balancer {
+  const isBetterElsewhere = ({ job, attempt, isMoved, strategy }: OpenJob): boolean => {
+    if (attempt === null || attempt.isRecalled || isMoved || strategy !== null) return false;
+    const holder = balancer.directory.find(({ agent }) => agent === attempt.agent);
+    const load = holder === undefined ? 0 : loadOf(ctx, balancer, holder);
+    if (load < IMBALANCE) return false;
+    return targetsFor(ctx, balancer, state, job.kind).some((other) => other.load <= load - IMBALANCE);
+  };
+  const open = balancer.book.open.findLast(isBetterElsewhere);
+  if (open === undefined || open.attempt === null) return balancer;
+  const { attempt, job } = open;
+  tell(ctx, attempt.pid, { is: "recall", assignment: { balancer: ctx.self, ticket: attempt.ticket, job } });
+  return { ...balancer, book: revise(balancer.book, open, { attempt: { ...attempt, isRecalled: true } }) };
 }

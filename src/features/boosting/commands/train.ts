@@ -15,6 +15,7 @@ import {
 import { tableTextOf } from "../../../host/attachments/table-file.ts";
 import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { outputPath } from "../../../host/node/files.ts";
+import { startLine } from "../../../host/node/progress.ts";
 import { parseSettings, type RunPlan } from "../../../host/node/run-options.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
 import {
@@ -33,9 +34,9 @@ import {
 } from "../../../platform/mabeam/scoring/index.ts";
 import { type TrainingResult, trainingResult } from "../model-file/of-run.ts";
 import { type BoostingReading, readBoosting } from "../readings.ts";
+import { progressText, runToEnd } from "../run-to-end.ts";
 import { TRAIN_SETTINGS } from "../train-settings.ts";
 import { claimFiles, inputName, readWhole, writeAtomically } from "./streams.ts";
-import { runTraining } from "./train-run.ts";
 
 const USAGE = `usage: mabeam train FILE --target COLUMN --out MODEL [options]
 
@@ -215,4 +216,32 @@ function headLines(result: TrainingResult, reading: BoostingReading): readonly s
     `${trees}: rounds ${bestRounds}, depth ${depth}, learning rate ${learningRate}, L2 ${l2}; agents ${shards.length}, shard takeovers ${takeovers}`,
     `Model: ${result.report.model}${reading.refitted === null ? "" : `, refitted on all ${task.frame.rows} rows after the test`}`,
   ].map(printable);
+}
+
+// Runs a training to its end, and shows its progress on standard error.
+
+/** A log, unlike a terminal, keeps every line. */
+const LOG_EVERY_MS = 10_000;
+
+/** Why the training did not finish, if it did not. */
+function runTraining(run: Run): string | undefined {
+  const progress = startReporting();
+  const problem = runToEnd(run, progress.show);
+  progress.clear();
+  return problem;
+}
+
+/** A terminal gets one line that is redrawn. Anything else gets a line for each phase, and one more now and then. */
+function startReporting(): { readonly show: (reading: BoostingReading) => void; readonly clear: () => void } {
+  const line = startLine();
+  let [phase, dueMs] = ["", 0];
+  return {
+    show(reading) {
+      if (process.stderr.isTTY) return line.draw(() => progressText(reading));
+      if (reading.phase === "done" || (reading.phase === phase && performance.now() < dueMs)) return;
+      [phase, dueMs] = [reading.phase, performance.now() + LOG_EVERY_MS];
+      process.stderr.write(`${progressText(reading)}\n`);
+    },
+    clear: line.clear,
+  };
 }

@@ -27,19 +27,18 @@
  * @format Predictions
  */
 
+import { escapeFormulas, quoteField } from "../../../analysis/exports/csv.ts";
 import { ok, type Result } from "../../../engine/base/index.ts";
 import { LEAF } from "../../../platform/mabeam/boosting/index.ts";
-import type { ReaderVersion } from "../../../platform/mabeam/learning/index.ts";
+import type { Metric, ReaderVersion } from "../../../platform/mabeam/learning/index.ts";
 import {
   FrameReader,
   type NewFileOptions,
   type OutOfRange,
   type RowBatch,
 } from "../../../platform/mabeam/tables/index.ts";
-import { copyCell } from "./copy-cell.ts";
 import type { ModelFile } from "./model-file.ts";
 import { predictBatch, widthOf } from "./predictor.ts";
-import { RunningScore, type Score } from "./running-score.ts";
 
 const PREVIEW_ROWS = 8;
 /** Characters of output that wait while a column may turn out to be unreadable. The bound keeps the memory constant. */
@@ -185,4 +184,79 @@ function lineOf(cells: readonly string[]): string {
   let line = "";
   for (let at = 0; at < cells.length; at++) line += (at === 0 ? "" : ",") + copyCell(cells[at] as string);
   return line;
+}
+
+export interface Score {
+  readonly metric: Metric;
+  readonly value: number;
+  readonly rows: number;
+}
+
+/** Accuracy or R² of a stream of predictions, in constant memory. */
+class RunningScore {
+  readonly #metric: Metric;
+  #rows = 0;
+  #correct = 0;
+  #unseen = 0;
+  #squaredError = 0;
+  #mean = 0;
+  /** Around the mean, by Welford's method, which a large offset does not spoil. */
+  #squares = 0;
+
+  constructor(metric: Metric) {
+    this.#metric = metric;
+  }
+
+  /** Takes values, or indices of classes, of which −1 is one that training never saw. A row whose `actual` is NaN does not count. */
+  add(actual: number, predicted: number): void {
+    if (Number.isNaN(actual)) return;
+    this.#rows++;
+    if (this.#metric === "accuracy") {
+      this.#correct += Number(actual === predicted);
+      this.#unseen += Number(actual < 0);
+      return;
+    }
+    const step = actual - this.#mean;
+    this.#mean += step / this.#rows;
+    this.#squares += step * (actual - this.#mean);
+    this.#squaredError += (actual - predicted) * (actual - predicted);
+  }
+
+  /** Undefined without a target, and for R² if the target does not vary. */
+  result(): Score | undefined {
+    const [metric, rows] = [this.#metric, this.#rows];
+    const value = metric === "accuracy" ? this.#correct / rows : 1 - this.#squaredError / this.#squares;
+    return Number.isFinite(value) ? { metric, value, rows } : undefined;
+  }
+
+  notes(target: string): readonly string[] {
+    const rows = this.#unseen === 1 ? "1 row has" : `${this.#unseen} rows have`;
+    return this.#unseen === 0
+      ? []
+      : [`${rows} a class of ${target} that training never saw, which counts as wrong.`];
+  }
+}
+
+// Writes a cell of the user's file into the predictions: unchanged, unless a spreadsheet would take it for a formula.
+
+/** Each of these starts with a sign, but can neither call a function nor refer to a cell. */
+const SIGNED_VALUES: readonly RegExp[] = [
+  // A number with an optional unit, as in `-1 234,5`, `-$5`, `-1:30`, `-2 kg` and `-3 m/s`.
+  /^[+-] ?(?:\p{Sc} ?)?[\d.,](?:[\d\p{Zs}.,:'’]|(?<=\d)e[+-]?(?=\d))*(?:(?!e\d)[\p{L}\p{Sc}%‰°](?:[\p{L}\p{M}\p{N}\p{Sc}\p{Zs}%°.,·]|(?<=[\p{L}\p{Sc}])[/-])*)?$/iu,
+  // A telephone number, as in `+1 (555) 010-0199 x12`.
+  /^\+[\d\p{Zs}()./-]*\d(?:,? ?(?:x|ext\.?) ?\d+)?$/iu,
+  // A rating or a placeholder, as in `-`, `++` and `+/-`.
+  /^[+-][+/ -]*$/,
+];
+
+/** A spreadsheet that is set to another separator makes a cell of each such part. */
+const PART = /[^;\t\r\n]+/g;
+
+export function copyCell(cell: string): string {
+  if (/^[\w.]*$/.test(cell)) return cell;
+  return quoteField(cell.replace(PART, (part) => (isSignedValue(part.trim()) ? part : escapeFormulas(part))));
+}
+
+function isSignedValue(text: string): boolean {
+  return SIGNED_VALUES.some((pattern) => pattern.test(text));
 }

@@ -3,13 +3,20 @@
 import type { Context } from "../../../engine/kernel/index.ts";
 import { type LogClient, submitOnce } from "../../../platform/foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
-import { agentsOf, agentsUp, type VariablesState } from "../../../platform/mabeam/variables/index.ts";
+import {
+  type AgentRecord,
+  agentsOf,
+  agentsUp,
+  changeOf,
+  isUndecidedOrPending,
+  type VariablesState,
+} from "../../../platform/mabeam/variables/index.ts";
 import { announceHolders } from "./events.ts";
 import { ask, type Gathering, isComplete, withMissedDeadlines, withResult } from "./gather.ts";
 import type { Agreed, Change, Commit } from "./machine.ts";
 import { BOOSTING } from "./names.ts";
 import type { Answer } from "./protocol.ts";
-import type { Trial } from "./search.ts";
+import type { Move, Trial } from "./search.ts";
 import {
   assignShards,
   availableAgents,
@@ -21,7 +28,7 @@ import {
 } from "./shards.ts";
 import { firstAfter, keyOf, type Next, nextAfter } from "./steps.ts";
 import { dataOf } from "./training-data.ts";
-import { askToPropose, PROPOSING, voteOn } from "./voting.ts";
+import { VARIABLE_NAMES } from "./variables.ts";
 
 export const COMMIT_TIMEOUT_US = 1_000_000;
 /** At boot the agents enter the log one by one. Their shards are not taken over before this time. */
@@ -143,4 +150,34 @@ function commit(ctx: Context, state: Active, change: Change): CoordinatorState {
   const command: Commit = { step: agreed.step, holders, takeovers, change };
   const log = submitOnce(ctx, state.log, [BOOSTING, "commit", command]);
   return { ...state, log, open: null, outcome: { change, sentUs: ctx.now() } };
+}
+
+// Puts a trial to the platform's vote, and reads the outcome from the variables.
+
+/** The log refuses a proposal on a frozen variable without a trace, so attempts need an end. */
+const PROPOSING = { everyUs: 1_000_000, attempts: 4 } as const;
+
+function wantedBy({ values, move }: Trial): { readonly variable: string; readonly value: number } {
+  const { field } = move as Move;
+  return { variable: VARIABLE_NAMES[field], value: values[field] };
+}
+
+/** Undefined until its proposal has been opened. */
+function voteOn(view: VariablesState, trial: Trial): "open" | "accepted" | "rejected" | undefined {
+  const { variable, value } = wantedBy(trial);
+  for (const proposal of view.proposals) {
+    const change = proposal.number > trial.opened ? changeOf(proposal, variable) : undefined;
+    if (change === undefined || (change.proposedValue ?? change.value) !== value) continue;
+    if (isUndecidedOrPending(proposal.state)) return "open";
+    return change.version > 0 ? "accepted" : "rejected";
+  }
+  return undefined;
+}
+
+/** The agent that ran the trial proposes it; at later attempts the others take turns. */
+function askToPropose(ctx: Context, trial: Trial, running: readonly AgentRecord[], attempt: number): void {
+  const own = running.findIndex(({ agent }) => agent === trial.agent);
+  const proposer = running[(Math.max(0, own) + attempt) % running.length];
+  if (proposer !== undefined)
+    ctx.send({ name: proposer.agent, node: proposer.node }, [BOOSTING, "propose", [wantedBy(trial)]]);
 }

@@ -1,11 +1,16 @@
 /** The tree that the page shows, and the histograms from which its newest level was chosen. */
 
-import { type Histograms, LEAF, type Tree } from "../../../platform/mabeam/boosting/index.ts";
+import {
+  type Histograms,
+  LEAF,
+  maskWordsOf,
+  type Training,
+  type Tree,
+} from "../../../platform/mabeam/boosting/index.ts";
 import type { Frame } from "../../../platform/mabeam/learning/index.ts";
 import type { CoordinatorState } from "../model/drive.ts";
 import type { TrainingData } from "../model/training-data.ts";
 import type { BoostingReading } from "../readings.ts";
-import { type LevelHistograms, levelHistograms } from "./level-histograms.ts";
 
 export interface SplitRule {
   readonly column: string;
@@ -93,4 +98,79 @@ export function shownTree(
   const split = isSplit ? { tree, node } : null;
   const histograms = levelHistograms({ training: data.trainingOf(job.fit), parts, slot, column, split });
   return { ...shape, focus: node, histograms: { ...histograms, column: frame.columns[column]?.name ?? "" } };
+}
+
+// The histograms that the agents sent for one node and one column, merged into a few bars.
+
+export interface LevelHistograms {
+  /** The sum of the residuals (negative gradients) in each bar, in fixed-point units. Null for a shard that has not answered. */
+  readonly shards: readonly (readonly number[] | null)[];
+  readonly sum: readonly number[];
+  /** How many bars go to the left child; null without a split. */
+  readonly leftBars: number | null;
+}
+
+interface HistogramSource {
+  readonly training: Training;
+  /** By shard. */
+  readonly parts: readonly (Histograms | undefined)[];
+  /** The node's position among those that the parts describe. */
+  readonly slot: number;
+  readonly column: number;
+  readonly split: { readonly tree: Tree; readonly node: number } | null;
+}
+
+const BARS_MAX = 24;
+
+/** By cell, for the cells of the node that hold rows. */
+function gradientsOf(
+  { mask, sums }: Histograms,
+  firstWord: number,
+  words: number,
+): ReadonlyMap<number, number> {
+  const gradients = new Map<number, number>();
+  let at = 0;
+  for (let word = 0; word < firstWord + words; word++)
+    for (let bits = mask[word] as number; bits !== 0; bits &= bits - 1, at += 2)
+      if (word >= firstWord)
+        gradients.set(32 * (word - firstWord) + 31 - Math.clz32(bits & -bits), sums[at] as number);
+  return gradients;
+}
+
+/** `label` is a bin's upper edge or its category, and undefined for missing values. */
+function goesLeft({ tree, node }: NonNullable<HistogramSource["split"]>, label: number | undefined): boolean {
+  if (label === undefined) return tree.missingLeft[node] === 1;
+  return tree.categories[node]?.includes(label) ?? label <= (tree.threshold[node] as number);
+}
+
+function merged(cells: readonly number[], size: number): readonly (readonly number[])[] {
+  return Array.from({ length: Math.ceil(cells.length / size) }, (_, bar) =>
+    cells.slice(bar * size, (bar + 1) * size),
+  );
+}
+
+/** Bins without rows are left out, and no bar has bins from both sides of the split. */
+function levelHistograms({ training, parts, slot, column, split }: HistogramSource): LevelHistograms {
+  const { features, starts } = training.binned;
+  const words = maskWordsOf(training.binned);
+  const gradients = parts.map((part) => part && gradientsOf(part, slot * words, words));
+  const [left, right]: [number[], number[]] = [[], []];
+  const labels = features[column]?.labels ?? [];
+  for (let bin = 0; bin <= labels.length; bin++) {
+    const cell = (starts[column] as number) + bin;
+    if (gradients.some((one) => one?.has(cell)))
+      (split && goesLeft(split, labels[bin - 1]) ? left : right).push(cell);
+  }
+  const size = Math.max(1, Math.ceil((left.length + right.length) / (BARS_MAX - 1)));
+  const bars = [...merged(left, size), ...merged(right, size)];
+  const shards = gradients.map((one) =>
+    one === undefined
+      ? null
+      : bars.map((cells) => cells.reduce((sum, cell) => sum - (one.get(cell) ?? 0), 0)),
+  );
+  return {
+    shards,
+    sum: bars.map((_, bar) => shards.reduce((sum, one) => sum + (one?.[bar] ?? 0), 0)),
+    leftBars: split && Math.ceil(left.length / size),
+  };
 }

@@ -3,15 +3,26 @@
 import { describeOutcome } from "../../../analysis/faults/outcome.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { type Node, readObservations } from "../../../engine/kernel/index.ts";
-import type { ClassroomAssigns, DrawingResult } from "../../../host/assigns/classroom.ts";
+import type {
+  BallotAssigns,
+  ClassroomAssigns,
+  DrawingResult,
+  SeatAssigns,
+} from "../../../host/assigns/classroom.ts";
 import { type Driving, type LiveView, numberParam } from "../../../host/live-view.ts";
-import { memberNodes, readTeam } from "../../../platform/cluster/index.ts";
+import {
+  CAST_VOTES,
+  type CastVote,
+  memberNodes,
+  readAgentStates,
+  readTeam,
+} from "../../../platform/cluster/index.ts";
 import { roundTo2Digits } from "../../../platform/mabeam/agents/index.ts";
-import { variableOf } from "../../../platform/mabeam/variables/index.ts";
+import { metricOf, variableOf } from "../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 import { CLASSIFICATIONS, type Classification } from "../model/classifier.ts";
-import { HOLD_MARGIN_US, readBallots } from "../readings.ts";
-import { ballotAssigns } from "./ballot.ts";
+import { STUDENT_BALLOTS, type StudentBallot } from "../model/student-votes.ts";
+import { type BallotReading, HOLD_MARGIN_US, readBallots, verdictOn } from "../readings.ts";
 
 const NOTES_READ = 200;
 /** By then the classifier has answered, unless it has crashed or is paused. */
@@ -89,5 +100,48 @@ function createFaultReader(): (run: Run, faultUs: number) => ClassroomAssigns["f
         text: describeOutcome(run, note, domain.since(note.domainFrom)).text,
       };
     return { atUs, text: told.text };
+  };
+}
+
+/** One ballot, with each agent's measurement and vote. */
+function ballotAssigns(nodes: readonly Node[], reading: BallotReading | undefined): BallotAssigns | null {
+  const team = readTeam(nodes);
+  const proposal = team.proposals.findLast(({ number }) => number === reading?.proposal);
+  if (reading === undefined || proposal === undefined) return null;
+  const { name = "Validation loss", isMaximized = false } = metricOf(team, proposal) ?? {};
+  const states = readAgentStates(nodes, team);
+  const cast = readObservations<CastVote>(nodes, CAST_VOTES, proposal.number);
+  const students = readObservations<StudentBallot>(nodes, STUDENT_BALLOTS, proposal.number);
+  const shown = (loss: number): number => Number((isMaximized ? -loss : loss).toPrecision(3));
+  const seats = proposal.electorate.map(({ agent, incarnation }): SeatAssigns => {
+    const isOwn = (one: { readonly agent: string }): boolean => one.agent === agent;
+    const { evaluation = null, decision: own = null } = reading.measurements.find(isOwn) ?? {};
+    const { accept = [], reject = [] } = students.find(isOwn) ?? {};
+    const counted = proposal.votes.find(isOwn);
+    const vote = counted ?? cast.findLast(isOwn);
+    return {
+      agent,
+      isDown: vote === undefined && states.get(agent)?.incarnation !== incarnation,
+      measured: evaluation && {
+        current: shown(evaluation.currentLoss),
+        proposed: shown(evaluation.proposedLoss),
+      },
+      own,
+      cast: vote?.decision ?? null,
+      isCounted: counted !== undefined,
+      accept,
+      reject,
+    };
+  });
+  return {
+    proposal: proposal.number,
+    holdUs: reading.holdUs,
+    changes: proposal.changes.map(({ variable, baseValue, value }) => {
+      return { variable, from: String(baseValue), to: String(value) };
+    }),
+    metric: name,
+    isMaximized,
+    outcome: verdictOn(proposal),
+    seats,
   };
 }

@@ -6,6 +6,7 @@
  */
 
 import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { normalCdf } from "../../../engine/numeric/index.ts";
 import {
   type AgentRole,
   type AgentState,
@@ -21,7 +22,6 @@ import { BUGS, ECONOMY } from "../names.ts";
 import { LISTING_ROUNDS } from "../rules/marketplace.ts";
 import { SLOTS_PER_BID } from "../rules/slot-auction.ts";
 import { ANNOUNCED, type Announcement, BID } from "./auction.ts";
-import { betOn } from "./betting.ts";
 import { BID_TIMEOUT_US, BIDDER, type Intent } from "./bidder.ts";
 import {
   DELIVERED,
@@ -33,6 +33,7 @@ import {
   takeStatement,
   testDelivery,
 } from "./deliveries.ts";
+import { submitCommand } from "./follow-log.ts";
 import { type Statement, UPDATED } from "./market-data.ts";
 import { tradingOf, withTrading } from "./trading-state.ts";
 import { type Valuation, valueOrders, valueTraining } from "./valuation.ts";
@@ -134,4 +135,32 @@ export function traderRole(setup: RoleSetup): AgentRole {
       return undefined;
     },
   };
+}
+
+// An agent's bet on a proposal, from the measurement that it made for its vote.
+
+type Ballot = Parameters<NonNullable<AgentRole["beforeVote"]>>[2];
+
+const STAKE = 100;
+const Z_95 = 1.96;
+
+/** The chance that another agent's measurement, as noisy as its own, clears the margin that a vote in favour needs. */
+function beliefOf({ evaluation, decision }: Ballot): number {
+  if (evaluation === undefined || evaluation.margin === 0) return Number(decision === "accept");
+  const { currentLoss, proposedLoss, margin } = evaluation;
+  return normalCdf((currentLoss - proposedLoss - margin) / ((Math.SQRT2 * margin) / Z_95));
+}
+
+/** Splits the stake by its belief, as a Kelly bettor does, so the market's odds are the mean belief. */
+function betOn(ctx: Context, agent: string, ballot: Ballot): void {
+  if (ballot.decision === "abstain") return;
+  const { number, changes } = ballot.proposal;
+  const yes = Math.min(STAKE - 1, Math.max(1, Math.round(STAKE * beliefOf(ballot))));
+  const question = changes.map(({ variable, value }) => `${variable} = ${value}`).join(", ");
+  const bet = { agent, yes, no: STAKE - yes };
+  submitCommand(
+    ctx,
+    { session: `bets/${agent}`, sequence: number },
+    { kind: "bet", proposal: number, question, bet },
+  );
 }

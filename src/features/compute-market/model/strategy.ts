@@ -1,6 +1,6 @@
 /**
  * What an agent asks of the incentive mechanisms, honestly or as a deviator. An agent reads only its own deviations and, to
- * collude, who its partners are. The deviations in reviews and audits are in `reviewing.ts` and `deliveries.ts`.
+ * collude, who its partners are. The deviations in reviews and audits are in `deliveries.ts` and `deliveries.ts`.
  */
 
 import { deviatorsOf } from "../incentives/scoreboard.ts";

@@ -6,10 +6,10 @@ import { balanceOf, MONEY_SUPPLY } from "./ledger.ts";
 import { applyCommand, openEconomy } from "./machine.ts";
 import { makerQuotes } from "./market-maker.ts";
 import { bestListing } from "./marketplace.ts";
-import { clearCall, matchContinuously } from "./matching.ts";
 import { payoutsOf } from "./predictions.ts";
 import { procure } from "./procurement.ts";
 import { reputationOf, scoreOf } from "./reputation.ts";
+import { clearCall, matchContinuously } from "./resale.ts";
 import { priceAuction } from "./slot-auction.ts";
 
 const SETTINGS = {

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { playPreset } from "../../../dev/testkit/sim/play-preset.ts";
 import { manifest } from "../manifest.ts";
 import { createFederatedView } from "../view/federated-view.ts";
-import { declareDetails } from "./details.ts";
+import { declareDetails } from "./federated-page.tsx";
 
 test("each form opens on the value that the run has now", () => {
   const parameters = { aggregator: "median", poisoned: 1, stragglers: 3, dropoutPercent: 5 };

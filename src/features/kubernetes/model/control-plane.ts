@@ -18,14 +18,20 @@ import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { reportDone } from "../../../engine/world/outcomes.ts";
 import { ENDPOINTS, OUTSIDE_CLIENTS, outsideNode } from "../../../platform/cluster/index.ts";
 import { autoscale } from "./autoscaler.ts";
-import { type Cluster, initialCluster, isAvailable, type PodStatus, votersReporting } from "./cluster.ts";
+import {
+  type Cluster,
+  initialCluster,
+  isAvailable,
+  type Operation,
+  type Pod,
+  type PodStatus,
+  votersReporting,
+} from "./cluster.ts";
 import { runContainers, takeStatus } from "./containers.ts";
-import { drain } from "./eviction.ts";
-import { CONTROL_PLANE, type Command, KUBECTL } from "./names.ts";
-import { beginOperation, endOperations } from "./operations.ts";
+import { CONTROL_PLANE, COUNTS_TERMINATING, type Command, KUBECTL, PROBE_NAMES, podName } from "./names.ts";
 import { readOutages } from "./outages.ts";
-import { quorumOf, type Settings } from "./settings.ts";
-import { rollUpdate, scale, schedule } from "./stateful-set.ts";
+import { quorumOf, type Settings, scaledUs } from "./settings.ts";
+import { deletePod, rollUpdate, scale, schedule } from "./stateful-set.ts";
 
 /** Tag of a kubelet's `[POD_STATUS, PodStatus]`. */
 export const POD_STATUS = "pod_status";
@@ -110,6 +116,59 @@ function handle(ctx: Context, message: Term, state: ControlPlane): ControlPlane 
     cluster: stored(ctx, reconciled),
     timer: ctx.startTimer(TICK_US, ctx.self, "tick"),
   };
+}
+
+const RETRY_SECONDS = 5;
+
+/** `kubectl drain` and the Eviction API, with the default `unhealthyPodEvictionPolicy: IfHealthyBudget`. */
+function drain(ctx: Context, cluster: Cluster): Cluster {
+  let next: Cluster = { ...cluster, drains: [] };
+  for (const { worker, retryAtUs } of cluster.drains) {
+    const pods = next.pods.filter((pod) => pod.worker === worker);
+    if (pods.length === 0) {
+      emit(ctx, "k8s.drained", { worker });
+      continue;
+    }
+    const isDue = ctx.now() >= retryAtUs;
+    for (const pod of pods) if (isDue && pod.deletion === null) next = evict(ctx, next, pod);
+    const waiting = { worker, retryAtUs: isDue ? ctx.now() + scaledUs(RETRY_SECONDS) : retryAtUs };
+    next = { ...next, drains: [...next.drains, waiting] };
+  }
+  return next;
+}
+
+function evict(ctx: Context, cluster: Cluster, pod: Pod): Cluster {
+  const { allowed, refused } = cluster.evictions;
+  if (mayEvict(ctx, cluster, pod))
+    return deletePod(ctx, { ...cluster, evictions: { allowed: allowed + 1, refused } }, pod, "eviction");
+  emit(ctx, "k8s.eviction_refused", { pod: podName(pod.ordinal) });
+  return { ...cluster, evictions: { allowed, refused: refused + 1 } };
+}
+
+function mayEvict(ctx: Context, { settings, replicas, pods }: Cluster, pod: Pod): boolean {
+  if (settings.maxUnavailable === null || pod.container === null) return true;
+  const isHealthy = ctx.hasDefect(COUNTS_TERMINATING) ? (one: Pod) => one.status?.isReady : isAvailable;
+  const healthyAfter = pods.filter((one) => one !== pod && isHealthy(one)).length;
+  return healthyAfter >= replicas - settings.maxUnavailable;
+}
+
+// Keeps the latest rollouts and drains, and notes when they are over.
+
+const OPERATIONS_KEPT = 8;
+
+function beginOperation(ctx: Context, cluster: Cluster, kind: Operation["kind"]): Cluster {
+  const { readinessProbe, maxUnavailable } = cluster.settings;
+  const budget = maxUnavailable === null ? "no budget" : `a budget of ${maxUnavailable}`;
+  const safeguard = kind === "rollout" ? PROBE_NAMES[readinessProbe] : budget;
+  const begun = { kind, safeguard, startedUs: ctx.now(), isOver: false };
+  return { ...cluster, operations: [...cluster.operations, begun].slice(-OPERATIONS_KEPT) };
+}
+
+function endOperations(_ctx: Context, cluster: Cluster): Cluster {
+  const { rolloutSinceUs, drains, settings, operations } = cluster;
+  const isOver =
+    rolloutSinceUs === null && drains.length === 0 && votersReporting(cluster) === settings.voters;
+  return isOver ? { ...cluster, operations: operations.map((one) => ({ ...one, isOver })) } : cluster;
 }
 
 export const controlPlaneModule: Module = defineServer<ControlPlane>(CONTROL_PLANE, {

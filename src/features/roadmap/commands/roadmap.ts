@@ -1,15 +1,22 @@
 /** `roadmap`: measures the roadmap's success criteria on the platform at one stage. */
 
 import { availableParallelism } from "node:os";
+import type { JobOutcome } from "../../../analysis/experiments/order.ts";
 import { ensure } from "../../../engine/base/index.ts";
-import type { FeatureCommandBody } from "../../../host/node/feature-command.ts";
-import { NATS_OPTIONS, natsServerOf, natsUsage } from "../../../host/node/nats-options.ts";
-import { fail, noteUnused, parseOptions, wholeNumbers } from "../../../host/node/subcommand.ts";
+import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
+import { NATS_OPTIONS, type NatsServer, natsServerOf, natsUsage } from "../../../host/node/nats-options.ts";
+import { startProgress } from "../../../host/node/progress.ts";
+import { fail, note, noteUnused, parseOptions, wholeNumbers } from "../../../host/node/subcommand.ts";
 import { LAST_STAGE } from "../../../platform/cluster/index.ts";
-import { evaluate, planJobs } from "../measure/evaluate.ts";
+import { CRITERIA } from "../criteria/all.ts";
+import { CRITERION_BUGS } from "../criteria/bugs.ts";
+import type { Configuration, Criterion, Readings } from "../criteria/criterion.ts";
+import { evaluate, jobKey, planJobs, type Results, type Verdict } from "../measure/evaluate.ts";
+import { formatResult, formatTarget, formatValue } from "../measure/format.ts";
+import type { Job } from "../measure/job.ts";
+import { orderOf } from "../measure/order.ts";
 import { readRequest } from "../measure/request.ts";
-import { reportJson, reportTable } from "./report.ts";
-import { runJobs } from "./run-jobs.ts";
+import { isStandIn, type Tally, tally } from "../measure/tally.ts";
 
 const USAGE = `usage: mabeam roadmap [options]
 
@@ -80,3 +87,106 @@ export const roadmapCommand: FeatureCommandBody = {
     return 0;
   },
 };
+
+// Runs the roadmap's jobs on local threads, or on workers of other machines.
+
+/** `where` is a number of threads or a server. Rejects with the first job that fails. */
+async function runJobs(
+  cli: CommandContext,
+  jobs: readonly Job[],
+  where: number | NatsServer,
+  notesTimes: boolean,
+): Promise<Results> {
+  const progress = startProgress(jobs.length, "jobs");
+  const results = new Map<string, Readings>();
+  const describe = ({ experiment, seed }: Job): string => `experiment ${experiment}, seed ${seed}`;
+  const onOutcome = ({ result, ms }: JobOutcome, job: Job): void => {
+    results.set(jobKey(job), result as Readings);
+    if (notesTimes) note(`${jobKey(job)} took ${Math.round(ms)} ms`);
+    else progress.update(results.size);
+  };
+  try {
+    await cli.runJobs({ jobs, orderOf, describe, onOutcome }, where);
+    return results;
+  } finally {
+    progress.clear();
+  }
+}
+
+// The output of `roadmap`, as JSON and as a table.
+
+interface Row {
+  readonly criterion: Criterion;
+  readonly verdict: Verdict;
+}
+
+function reportJson({ stage, defects = [] }: Configuration, rows: readonly Row[]): string {
+  const criteria = rows.map(({ criterion, verdict: { samples, value, met } }) => {
+    const { id, title, kind, standIn } = criterion;
+    return {
+      id,
+      title,
+      kind,
+      samples,
+      value,
+      target: formatTarget(criterion),
+      met,
+      defects: criterion.defects ?? [],
+      standIn,
+    };
+  });
+  return `${JSON.stringify({ stage, defects, criteria, summary: tallyOf(rows) })}\n`;
+}
+
+function reportTable(configuration: Configuration, rows: readonly Row[], withDetails: boolean): string {
+  const header = ["phase", "criterion", "kind", "samples", "value", "target", "met"];
+  const cells = rows.map(({ criterion, verdict }) => [
+    String(criterion.phase),
+    criterion.id,
+    criterion.kind,
+    String(verdict.samples),
+    formatResult(verdict.value, criterion),
+    formatTarget(criterion),
+    verdict.met ? "yes" : "NO",
+  ]);
+  const widths = header.map((title, at) =>
+    Math.max(title.length, ...cells.map((row) => row[at]?.length ?? 0)),
+  );
+  const line = (row: readonly string[]): string =>
+    row
+      .map((cell, at) => cell.padEnd(widths[at] ?? 0))
+      .join("  ")
+      .trimEnd();
+  const body = rows.flatMap((row, at) => [line(cells[at] ?? []), ...(withDetails ? detailLines(row) : [])]);
+  return [line(header), ...body, "", ...summaryLines(configuration, rows), ""].join("\n");
+}
+
+function tallyOf(rows: readonly Row[]): Tally {
+  return tally(rows.map(({ criterion: { kind }, verdict: { met } }) => ({ kind, met })));
+}
+
+function summaryLines({ stage, defects = [] }: Configuration, rows: readonly Row[]): string[] {
+  const { measured, standIns } = tallyOf(rows);
+  const apart = rows.filter(({ criterion }) => isStandIn(criterion));
+  return [
+    `Stage ${stage}: ${measured.met} of ${measured.total} criteria met.`,
+    ...(apart.length === 0
+      ? []
+      : [
+          `Counted apart, because only a stand-in can be measured: ${standIns.met} of ${standIns.total} met.`,
+        ]),
+    ...apart.map(({ criterion }) => `  ${criterion.id}: ${criterion.standIn}`),
+    ...defects.map((name) => {
+      const catchers = CRITERIA.filter((criterion) => criterion.defects?.includes(name)).map(({ id }) => id);
+      return `Seeded bug ${name} is on, which must fail ${catchers.join(", ")}. ${CRITERION_BUGS[name]}`;
+    }),
+  ];
+}
+
+function detailLines({ criterion, verdict }: Row): string[] {
+  const figures = (criterion.details ?? []).map(
+    ({ title, unit }, at) => `${title}: ${formatValue(verdict.details[at] ?? null, unit)}`,
+  );
+  const bugs = criterion.defects?.length ? [`Seeded bugs: ${criterion.defects.join(", ")}`] : [];
+  return [`${criterion.title}. ${criterion.method}`, ...figures, ...bugs].map((text) => `        ${text}`);
+}

@@ -2,13 +2,13 @@
 
 import type { Sample } from "../../../analysis/run/samples.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { readMetric } from "../../../platform/cluster/index.ts";
+import { featureSample, type PlatformSample, readMetric } from "../../../platform/cluster/index.ts";
 import { openStepsIn } from "../../../platform/mabeam/rounds/index.ts";
 import type { AuditEntry } from "../../../platform/security/audit/index.ts";
+import { manifest } from "../manifest.ts";
 import type { Role } from "../model/names.ts";
 import { principalsOf, readSecured, roleOf, type SecuredState } from "../model/state.ts";
-import { readSecurity, type SecurityReading } from "../readings.ts";
-import { readScores, type Scores } from "./scores.ts";
+import { readSecurity, type SecurityReading, type SecuritySample } from "../readings.ts";
 
 export interface SecurityData extends SecurityReading {
   readonly scores: Scores;
@@ -71,5 +71,30 @@ export function createSecurityView(): LiveView<"security"> {
             };
       return { data };
     },
+  };
+}
+
+export interface Scores {
+  readonly agents: number | null;
+  /** Their control models keep the initial settings, so no vote reaches them. */
+  readonly control: number | null;
+  /** The agents' score in the last sample before the forgery took effect. */
+  readonly beforeForgery: number | null;
+}
+
+/** The agents' accuracy now, and before the latest forgery that succeeded. */
+function readScores(samples: readonly Sample[]): Scores {
+  const forgedIn = (sample: Sample | undefined): number =>
+    (sample &&
+      featureSample<SecuritySample | undefined>(sample.custom, manifest.platformFeature.id)?.lastForged) ??
+    0;
+  const meanOf = (sample: Sample | undefined, name: "accuracy" | "baseline"): number | null =>
+    (sample && (sample.custom as PlatformSample)[name]?.mean) ?? null;
+  const latest = Math.max(0, ...samples.map(forgedIn));
+  const before = latest === 0 ? undefined : samples[samples.findIndex((one) => forgedIn(one) === latest) - 1];
+  return {
+    agents: meanOf(samples.at(-1), "accuracy"),
+    control: meanOf(samples.at(-1), "baseline"),
+    beforeForgery: meanOf(before, "accuracy"),
   };
 }

@@ -12,6 +12,7 @@ import {
 } from "../../../engine/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
 import { userRequestIn } from "../../../engine/world/requests.ts";
+import { currentTaskOf } from "../../../platform/cluster/index.ts";
 import {
   type Answered,
   handleLogMessage,
@@ -25,12 +26,15 @@ import {
   submitOnce,
   tickLog,
 } from "../../../platform/foundation/consensus/index.ts";
+import { hasDrifted } from "../../../platform/mabeam/agents/index.ts";
 import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
 import { flawedCopy } from "./flaws.ts";
 import { parseLabelled } from "./labelled.ts";
-import { type Flaw, MODEL_REGISTRY } from "./names.ts";
+import { largestOf } from "./measurement.ts";
+import { type Flaw, KEEPS_STALE_SCORE, MODEL_REGISTRY } from "./names.ts";
 import { type Command, dueEndOfBake, type Registry, type RegistryEvent } from "./registry.ts";
-import { dueRescoring } from "./rescoring.ts";
+import { predictRow, validationRow } from "./served-rows.ts";
+import { loadModel } from "./stored-model.ts";
 
 export const REGISTRY_ROW = "registry";
 const TICK_US = 1_000_000;
@@ -125,4 +129,22 @@ function conclude(ctx: Context, state: RegistryServer, { request, answer }: Answ
   if (request === null || reason === undefined) return state;
   emit(ctx, "serving.refused", { reason });
   return { ...state, refusal: reason };
+}
+
+// After a drift of the data, the stable version's score describes rows that no longer occur, and a better model could not beat it.
+// So the registry's server beside the Raft leader scores the stable version again.
+
+/** A publisher may have measured just before the drift, so from then on each new stable version is scored once here too. */
+function dueRescoring(ctx: Context, registry: () => Registry | undefined): Command | undefined {
+  if (ctx.hasDefect(KEEPS_STALE_SCORE)) return undefined;
+  const isDrifted = hasDrifted(ctx);
+  const stable = isDrifted === undefined ? undefined : registry()?.stable;
+  if (isDrifted === undefined || stable?.score == null || stable.isScoredOnDrift === isDrifted)
+    return undefined;
+  const [task, predictor] = [currentTaskOf(ctx), loadModel(ctx, stable)];
+  const { labels } = task.heldOut;
+  const right = labels.filter(
+    (label, row) => largestOf(predictRow(task, predictor, validationRow(task, row))) === label,
+  );
+  return ["rescore", stable.version, { score: right.length / labels.length, isScoredOnDrift: isDrifted }];
 }

@@ -31,7 +31,7 @@ export type Candidate = StoredModel & {
   readonly fitsLabelsBetterThan?: number;
 };
 
-/** A score that the registry's server has measured after the data changed; see `rescoring.ts`. */
+/** A score that the registry's server has measured after the data changed; see `registry-server.ts`. */
 type Rescored = { readonly score: number; readonly isScoredOnDrift: boolean };
 
 export type ModelVersion = Candidate & {

@@ -13,7 +13,7 @@ import { pixelsOf } from "../../../platform/drawing.ts";
 import { readLeader } from "../../../platform/foundation/consensus/index.ts";
 import { readRegistry, summarizeServing } from "../readings.ts";
 import { createPredictionReading } from "../view/prediction.ts";
-import { statusOf } from "./prediction-status.ts";
+import { statusOf } from "./prediction-card.tsx";
 
 const target = "network";
 const request = JSON.stringify(

@@ -6,7 +6,7 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../engine/world/give-input.ts";
 import { createServingView } from "../view/serving-view.ts";
 import { nextStep, releaseOutcome } from "./release-outcome.ts";
-import { ReleaseScene } from "./release-picture.tsx";
+import { ReleaseScene } from "./release-topic.tsx";
 
 function open(seed: number) {
   const run = new Run(optionsFor("serving", seed, {}));

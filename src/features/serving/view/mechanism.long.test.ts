@@ -8,8 +8,7 @@ import { giveInput } from "../../../engine/world/give-input.ts";
 import { domainRow } from "../../../host/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../../../host/views/index.ts";
 import { featureSample, readAgents, readClientFigures } from "../../../platform/cluster/index.ts";
-import { explainServing } from "./mechanism.ts";
-import { declareTelemetry } from "./telemetry.ts";
+import { declareTelemetry, explainServing } from "./telemetry.ts";
 
 async function landing(more = {}) {
   const { preset } = SUMMARIES.find(({ id }) => id === "platform");

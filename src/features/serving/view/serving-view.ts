@@ -1,6 +1,7 @@
 /** Reads the registry, the traffic, the replicas and the user's last request into what the page shows. */
 
 import type { Run } from "../../../analysis/run/run.ts";
+import { nodeName } from "../../../engine/base/index.ts";
 import type { Node } from "../../../engine/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
@@ -13,10 +14,11 @@ import {
 import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
 import type { ServingParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
-import { guardName } from "../model/attempts.ts";
+import { type Attempt, guardName } from "../model/attempts.ts";
 import { errorRate, lateShare, TOLERANCE, verdictText } from "../model/canary-analysis.ts";
+import type { Exchange } from "../model/exchanges.ts";
 import type { Gateway } from "../model/gateway.ts";
-import { GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "../model/names.ts";
+import { CLIENT, GATEWAY, MODEL_REGISTRY, REPLICAS, TRACKS, type Track } from "../model/names.ts";
 import type { Registry, VersionRecord } from "../model/registry.ts";
 import type { RegistryServer } from "../model/registry-server.ts";
 import type { Replica } from "../model/replica.ts";
@@ -32,7 +34,6 @@ import {
   type TrackSample,
 } from "../readings.ts";
 import { readRequestFigures } from "../request-figures.ts";
-import { type ExchangeAssigns, showExchange } from "./exchange.ts";
 import { createPredictionReading, type PredictionAssigns } from "./prediction.ts";
 import { createReleaseReading, type Release } from "./release.ts";
 
@@ -185,5 +186,104 @@ function replicaRow(
     meanBatchSize: replica?.batches ? Math.round((100 * replica.served) / replica.batches) / 100 : null,
     openBreakers: nodes.filter((one) => one.up && (breakerOn(one, guard)?.phase ?? "closed") !== "closed")
       .length,
+  };
+}
+
+// A user's request as the page shows it: both bodies, and the messages between the processes.
+
+interface Arrow {
+  readonly from: string;
+  readonly to: string;
+  readonly kind: string;
+  readonly sentUs: number;
+  readonly receivedUs: number | null;
+  readonly detail?: string;
+}
+
+export interface ExchangeAssigns {
+  readonly request: string;
+  /** Null while the request is under way. */
+  readonly answer: { readonly status: number; readonly body: string } | null;
+  readonly lanes: readonly {
+    readonly id: string;
+    readonly label: string;
+    readonly note: string;
+    readonly tone?: "bad";
+  }[];
+  readonly messages: readonly Arrow[];
+  readonly phases: readonly { readonly label: string; readonly startUs: number }[];
+}
+
+function laneOf({ node, track }: Attempt): string {
+  return `${nodeName(node)} ${track}`;
+}
+
+function arrowsOf(attempt: Attempt): Arrow[] {
+  const { sentUs, endedUs, inference } = attempt;
+  if (sentUs === null) return [];
+  const replica = laneOf(attempt);
+  if (inference === null)
+    return [
+      { from: GATEWAY, to: replica, kind: "failed call", sentUs, receivedUs: null, detail: attempt.error },
+    ];
+  return [
+    { from: GATEWAY, to: replica, kind: "call", sentUs, receivedUs: inference.startedUs },
+    { from: replica, to: GATEWAY, kind: "reply", sentUs: inference.repliedUs, receivedUs: endedUs },
+  ];
+}
+
+function phasesOf({ inference, error, queuedUs, sentUs, endedUs, node }: Attempt): ExchangeAssigns["phases"] {
+  const waits =
+    queuedUs === undefined || queuedUs === sentUs ? [] : [{ label: "Waits for a batch", startUs: queuedUs }];
+  if (inference === null)
+    return [...waits, { label: `${nodeName(node)} failed: ${error}`, startUs: endedUs }];
+  return [
+    ...waits,
+    { label: `Inference, batch of ${inference.batchSize}`, startUs: inference.startedUs },
+    { label: "Reply", startUs: inference.repliedUs },
+  ];
+}
+
+function showExchange({ request, sentUs, answer }: Exchange): ExchangeAssigns {
+  const attempts = answer?.attempts ?? [];
+  const replicas = attempts.map((attempt) => {
+    const id = laneOf(attempt);
+    return [
+      id,
+      {
+        id,
+        label: id,
+        note: attempt.error ?? `v${attempt.version}`,
+        ...(attempt.error && { tone: "bad" as const }),
+      },
+    ] as const;
+  });
+  const response = answer && {
+    from: GATEWAY,
+    to: CLIENT,
+    kind: "response",
+    sentUs: attempts.at(-1)?.endedUs ?? answer.atUs,
+    receivedUs: answer.atUs,
+  };
+  return {
+    request,
+    answer: answer?.response ?? null,
+    lanes: [
+      { id: CLIENT, label: "You", note: "" },
+      { id: GATEWAY, label: "Gateway", note: answer?.gateway === undefined ? "" : nodeName(answer.gateway) },
+      ...new Map(replicas).values(),
+    ],
+    messages: [
+      {
+        from: CLIENT,
+        to: GATEWAY,
+        kind: "request",
+        sentUs,
+        receivedUs: attempts[0]?.queuedUs ?? attempts[0]?.sentUs ?? sentUs,
+      },
+      ...attempts.flatMap(arrowsOf),
+      ...(response ? [response] : []),
+    ],
+    phases: attempts.flatMap(phasesOf),
   };
 }

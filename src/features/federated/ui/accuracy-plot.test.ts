@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { placeLabels } from "./marker-labels.ts";
+import { placeLabels } from "./accuracy-plot.tsx";
 
 it.each([
   ["centres labels that have room", [50, 150], [50, 150]],

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createPrng } from "../../../engine/base/index.ts";
 import { gridOf } from "./shard-cards.tsx";
-import { edgeTo, layOutTree, pathTo } from "./tree-layout.ts";
+import { edgeTo, layOutTree, pathTo } from "./tree-drawing.tsx";
 
 /** Breadth first; below the root a node is split with this chance. */
 function randomTree(depth: number, chance: number): readonly number[] {

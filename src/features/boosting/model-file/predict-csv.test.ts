@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { copyCell } from "./copy-cell.ts";
+import { copyCell } from "./predict-csv.ts";
 
 it.each([
   ...["+49 30 12340", "+1 (555) 010-0199 x12", "+49-30-12340", "+49 (0)30/12340", "+33.1.23.45.67.89"],
