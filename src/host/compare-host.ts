@@ -11,12 +11,15 @@ import { differenceOf } from "../analysis/compare/difference.ts";
 import { type Divergence, Lockstep } from "../analysis/compare/divergence.ts";
 import { firstFieldDifference } from "../analysis/compare/field-difference.ts";
 import type { Run } from "../analysis/run/run.ts";
+import type { Target } from "../analysis/timeline/target.ts";
+import { Timeline } from "../analysis/timeline/timeline.ts";
 import { type BandSubject, readBandSubject } from "../analysis/variants/band-subject.ts";
-import type { VariantRecord } from "../analysis/variants/recorder.ts";
-import { describeError, labelNode } from "../engine/base/index.ts";
+import { openVariant } from "../analysis/variants/open-variant.ts";
+import { type VariantRecord, VariantRecorder } from "../analysis/variants/recorder.ts";
+import { describeError, labelNode, ok } from "../engine/base/index.ts";
 import { sumBy } from "../engine/numeric/index.ts";
 import { readVariables, variablesOf } from "../platform/mabeam/variables/index.ts";
-import type { MetricSeries } from "./assigns/views.ts";
+import type { MetricSeries, RunAssigns, ViewName } from "./assigns/views.ts";
 import { withMeasurementSeries } from "./board/measurement-board.ts";
 import { changeFeatures } from "./change-features.ts";
 import type {
@@ -31,14 +34,12 @@ import type {
   VariantRequest,
   Variations,
 } from "./compare-protocol.ts";
-import { CompareViewport } from "./compare-viewport.ts";
-import type { Driving } from "./live-view.ts";
+import type { Driving, LiveView } from "./live-view.ts";
 import { type LoadResource, loadSpec, openSpec } from "./open-spec.ts";
 import type { CarriedParameters, FeatureChange, Parameters, Reply } from "./protocol.ts";
-import { VariantHost } from "./variant-host.ts";
 import { bugProblem, variationsOf } from "./variations.ts";
 import { eventRow } from "./views/event-rows.ts";
-import { loadView } from "./views/index.ts";
+import { createView, loadView } from "./views/index.ts";
 import { createTelemetryView } from "./views/telemetry-view.ts";
 
 export interface CompareHostOptions {
@@ -219,4 +220,97 @@ function curvesOf(run: Run): RunCurves {
     telemetry: { timeS, series: { ...readClientSeries(run, timeS), ...withMeasurementSeries(run, series) } },
     variables: { history },
   };
+}
+
+/** A band's values and its baselines fit. The variant that was asked for longest ago is dropped. */
+const OPEN_MAX = 32;
+
+/** The worker side of variants that the page follows. It keeps their worlds open, so that a run that grows is not computed again. */
+class VariantHost {
+  readonly #loadResource: LoadResource;
+  readonly #open = new Map<string, VariantRecorder>();
+
+  constructor(loadResource: LoadResource) {
+    this.#loadResource = loadResource;
+  }
+
+  async advance(request: VariantRequest, hasTime: () => boolean): Promise<Reply<VariantRecord>> {
+    const { id, variant, fromS, untilS, hasDetails } = request;
+    let recorder = this.#open.get(id);
+    this.#open.delete(id);
+    if (!recorder?.extend(variant)) {
+      const loaded = await loadSpec(variant, this.#loadResource);
+      if (!loaded.ok) return loaded;
+      const run = openVariant(loaded.value.source, loaded.value.variant);
+      if (!run.ok) return ok({ seconds: [], problem: run.error });
+      recorder = new VariantRecorder(run.value, variant, hasDetails);
+    }
+    this.#open.set(id, recorder);
+    for (const oldest of [...this.#open.keys()].slice(0, -OPEN_MAX)) this.#open.delete(oldest);
+    recorder.advance(untilS, hasTime);
+    return ok({ seconds: recorder.seconds.slice(fromS), problem: recorder.problem });
+  }
+}
+
+// A seekable copy of run B for side-by-side pages, separate from the two lockstep runs. Created on first use.
+//
+// Invariants
+// - B is drawn by the same live views as the run on screen, from a complete run.
+// - Views cache what they have read, so they are recreated after a jump.
+
+const EVENTS_PER_SLICE = 256;
+
+/** Half the checkpoint budget of the run on screen, because this run is only viewed. */
+const BUDGET_BYTES = 32 * 1024 * 1024;
+const CHECKPOINT_EVERY_MS = 40;
+
+class CompareViewport {
+  readonly #timeline: Timeline;
+  readonly #clock: () => number;
+  readonly #views = new Map<ViewName, LiveView<ViewName>>();
+  #goalUs: number | undefined;
+  #jumps = 0;
+
+  /** `clock`: wall clock in milliseconds; it decides when to checkpoint and when to reply. */
+  constructor(run: Run, clock: () => number) {
+    run.world.flights.recording = true;
+    this.#clock = clock;
+    this.#timeline = new Timeline({
+      run,
+      meter: clock,
+      interval: CHECKPOINT_EVERY_MS,
+      budgetBytes: BUDGET_BYTES,
+    });
+  }
+
+  get run(): Run {
+    return this.#timeline.run;
+  }
+
+  /** Seeks for at most `budgetMs`, and renders the view on arrival. The view's code must already be loaded. */
+  look({ view, params, atUs }: LookRequest, budgetMs: number): Look {
+    const target: Target = { kind: "time", us: atUs };
+    const timeline = this.#timeline;
+    const endMs = this.#clock() + budgetMs;
+    if (this.#goalUs !== atUs) timeline.seek(target);
+    this.#goalUs = atUs;
+    let isThere = false;
+    do {
+      if (this.run.stopped) this.run.goOn();
+      isThere = timeline.goTowards(target, EVENTS_PER_SLICE);
+    } while (!isThere && this.#clock() < endMs);
+    const { nowUs } = this.run.world;
+    if (!isThere) return { atUs: nowUs, assigns: null };
+    const render = (name: ViewName) =>
+      this.#viewOf(name)?.render(this.run, AT_REST, name === view ? params : {});
+    return { atUs: nowUs, assigns: render(view) ?? null, run: render("run") as RunAssigns };
+  }
+
+  #viewOf(name: ViewName): LiveView<ViewName> | undefined {
+    if (this.#timeline.jumps !== this.#jumps) this.#views.clear();
+    this.#jumps = this.#timeline.jumps;
+    const view = this.#views.get(name) ?? createView(name);
+    if (view !== undefined) this.#views.set(name, view);
+    return view;
+  }
 }

@@ -24,29 +24,29 @@ import type { PlannedInput } from "./check-plan.ts";
 import { Driver } from "./driver.ts";
 import { FramePacer } from "./frame-pacing.ts";
 import { createFrames, type Frames } from "./frames.ts";
-import { greet } from "./hello.ts";
 import { inputFacts } from "./input-facts.ts";
 import type { Driving } from "./live-view.ts";
 import { loadCode, NOT_LOADED, prefetchCode } from "./load-code.ts";
 import { prepareInputs } from "./load-console.ts";
 import { openSpec } from "./open-spec.ts";
-import type {
-  Action,
-  CarriedParameters,
-  Completions,
-  ExportFile,
-  FeatureChange,
-  HaltMessage,
-  Hello,
-  InputRecord,
-  Journal,
-  MountRequest,
-  Opened,
-  OpenRequest,
-  RepeatedInput,
-  Reply,
-  Transport,
-  WorkerApi,
+import {
+  type Action,
+  type CarriedParameters,
+  type Completions,
+  type ExportFile,
+  type FeatureChange,
+  type HaltMessage,
+  type Hello,
+  type InputRecord,
+  type Journal,
+  type MountRequest,
+  type Opened,
+  type OpenRequest,
+  PROTOCOL_VERSION,
+  type RepeatedInput,
+  type Reply,
+  type Transport,
+  type WorkerApi,
 } from "./protocol.ts";
 import { createTicker, type HostOptions, type NextSlice, type Ticker } from "./ticker.ts";
 import { codeIn } from "./user-code.ts";
@@ -335,4 +335,14 @@ export class RunHost implements WorkerApi {
     };
     this.#port?.postMessage(message);
   }
+}
+
+/** The worker's handshake, which refuses a page with another protocol version. */
+function greet(version: number): Reply<Hello> {
+  if (version !== PROTOCOL_VERSION) {
+    const error = `this worker uses protocol version ${PROTOCOL_VERSION}, not ${version}; reload the page`;
+    return { ok: false, error };
+  }
+  const value = { protocolVersion: PROTOCOL_VERSION };
+  return { ok: true, value };
 }

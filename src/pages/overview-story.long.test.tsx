@@ -4,8 +4,8 @@
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { openLivePage } from "../dev/testkit/live-page.tsx";
-import { createNews } from "../host/views/news.ts";
-import { storyOf as whyOf } from "../host/views/why-story.ts";
+import { createNews } from "../host/views/run-view.ts";
+import { storyOf as whyOf } from "../host/views/why-rows.ts";
 import { readProposals } from "../platform/cluster/index.ts";
 import { runStore } from "../web/state/hooks.ts";
 import { outcomeOf } from "./decisions/ui/proposals/outcome.ts";

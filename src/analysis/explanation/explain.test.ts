@@ -4,7 +4,7 @@ import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import type { DomainEvent } from "../../engine/world/domain-log.ts";
 import { giveInput } from "../../engine/world/give-input.ts";
 import type { Action } from "../../engine/world/input.ts";
-import { storyOf } from "../../host/views/why-story.ts";
+import { storyOf } from "../../host/views/why-rows.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import { textOf } from "../narration/facts.ts";
 import { isNotable } from "../narration/narrate.ts";

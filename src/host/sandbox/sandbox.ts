@@ -1,11 +1,12 @@
 /** A worker for a run with a user's code: the same interface as a `Worker`, but without network and storage. See README.md. */
 
+import { folder, names } from "virtual:python-files";
 import { isElixirFile } from "../../elixir/project/files.ts";
 import { describeError, ensure } from "../../engine/base/index.ts";
 import { fileNameOf } from "../../engine/world/attachments.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
+import type { Parameters, Resources } from "../../engine/world/scenario.ts";
 import { keepParts } from "../keep-offline.ts";
-import { loadCode } from "../load-code.ts";
+import { loadBytes, loadCode } from "../load-code.ts";
 import type { Reply } from "../protocol.ts";
 import { isProgress } from "../remote-worker.ts";
 import { loadEveryResource } from "../resources.ts";
@@ -13,7 +14,6 @@ import { codeIn, isPython, programsIn } from "../user-code.ts";
 import { isApproved } from "./approval.ts";
 import { loadExtraScript } from "./extra-scripts.ts";
 import type { SandboxRole, SandboxSignal, SandboxStart } from "./protocol.ts";
-import { loadPythonFiles } from "./python-files.ts";
 import { createFrameCheck, isAnswer, isStatus } from "./validate.ts";
 
 const HEARTBEAT_MS = 1_000;
@@ -37,6 +37,31 @@ const SILENCE_MAX: Readonly<Record<SandboxRole, number>> = {
 
 /** Starting the engine or Python, or compiling an Elixir project, blocks for some seconds, and much longer on a slow device. */
 const BOOT_SILENCE_MAX = 120;
+
+let loading: Promise<Resources> | undefined;
+
+/**
+ * Fetches Pyodide from this app's own folder, for the sandboxes that run a Python file.
+ *
+ * By file name. After a failure, the next call tries again.
+ */
+function loadPythonFiles(): Promise<Resources> {
+  loading ??= Promise.all(names.map(fetchFile)).then(
+    (entries) => {
+      keepParts("python");
+      return Object.fromEntries(entries);
+    },
+    (error: unknown) => {
+      loading = undefined;
+      throw error;
+    },
+  );
+  return loading;
+}
+
+async function fetchFile(name: string): Promise<readonly [string, Uint8Array]> {
+  return [name, await loadBytes(folder + name)];
+}
 
 export class Sandbox extends EventTarget {
   /** The id of the file's scenario once it has loaded, or why it has not. */

@@ -1,6 +1,6 @@
 /** The inspector's page of a process: what it runs, holds, waits for, and why it last did something. */
 
-import { formatDuration, formatTime } from "../../analysis/figures/numbers.ts";
+import { formatCount, formatDuration, formatTime } from "../../analysis/figures/numbers.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { successorOf } from "../../analysis/run/successor.ts";
 import { listedUpTo, nodeName, pluralize } from "../../engine/base/index.ts";
@@ -9,10 +9,12 @@ import {
   formatTerm,
   type Node,
   type Process,
+  readElixirTable,
+  type TableContents,
   type Term,
   type TraceRecord,
 } from "../../engine/kernel/index.ts";
-import { callbackStateOf, readSupervisor, serverStateOf } from "../../engine/otp/index.ts";
+import { callbackStateOf, entriesInRows, readSupervisor, serverStateOf } from "../../engine/otp/index.ts";
 import { parsePid } from "../../engine/world/input.ts";
 import type { Sequence } from "../assigns/sequence.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
@@ -22,7 +24,6 @@ import { levelOf, namesOf } from "./names.ts";
 import { factsOf, statusOf } from "./process-facts.ts";
 import { recentMessages } from "./process-messages.ts";
 import { purposeOf } from "./process-purpose.ts";
-import { tablesOf } from "./process-tables.ts";
 import { toldRow } from "./told-rows.ts";
 import { type WhyContext, whyOf } from "./why-rows.ts";
 import { newsAbout } from "./why-subject.ts";
@@ -262,4 +263,49 @@ function actionsOf(process: Process, target: string): InspectorAction[] {
       ? { label: "Resume", key: "P", danger: false, action: { kind: "resume_process", target } }
       : { label: "Suspend", key: "P", danger: true, action: { kind: "suspend_process", target } },
   ];
+}
+
+// The ETS tables that a process owns, as sections of the inspector.
+
+/** Of the tables in which the Elixir runtime keeps its own records. */
+const RUNTIME_PREFIX = "$";
+const TABLES_MAX = 20;
+const ROWS_MAX = 50;
+const ROW_LENGTH_MAX = 200;
+
+function tablesOf(node: Node, process: Process): readonly InspectorSection[] {
+  const isRegistry = callbackStateOf(process)?.module === "registry_partition";
+  const asElixir = (term: Term): string => formatElixir(term, ROW_LENGTH_MAX, node);
+  const sections: InspectorSection[] = [];
+  for (const table of node.tables.values()) {
+    if (table.owner !== process.pid) continue;
+    const rows: [key: Term, value: Term][] = [];
+    for (const row of table.rows) if (rows.push(row) === ROWS_MAX) break;
+    const contents = { name: table.name, size: table.rows.size, rows };
+    const ets = readElixirTable(table.name, rows[0]?.[1], ROWS_MAX);
+    if (ets !== undefined) sections.push(sectionOf(ets, asElixir));
+    else if (isRegistry) {
+      // A Registry's other table is an index of the same entries.
+      if (!table.name.endsWith(".entries")) continue;
+      const entries = entriesInRows(rows);
+      const size = entries.length + contents.size - rows.length;
+      sections.push(sectionOf({ name: table.name, size, rows: entries.slice(0, ROWS_MAX) }, asTerm));
+    } else if (!table.name.startsWith(RUNTIME_PREFIX)) sections.push(sectionOf(contents, asTerm));
+    if (sections.length > TABLES_MAX)
+      return sections.with(-1, { title: "More tables", rows: [], empty: `Only ${TABLES_MAX} are shown.` });
+  }
+  return sections;
+}
+
+function asTerm(term: Term): string {
+  return formatTerm(term, ROW_LENGTH_MAX);
+}
+
+function sectionOf({ name, size, rows }: TableContents, write: (term: Term) => string): InspectorSection {
+  const rest = size > rows.length ? [`and ${formatCount(size - rows.length)} more`] : [];
+  return {
+    title: `Table ${write(name)}`,
+    rows: [...rows.map(write), ...rest].map((text) => ({ text, detail: null, target: null })),
+    empty: "No rows.",
+  };
 }

@@ -5,20 +5,24 @@
  * Invariant: a subsystem is listed with all its metrics or not at all, so a card keeps its place in it.
  */
 
+import { eventIdText } from "../../analysis/narration/why.ts";
+import { eventsOfNames } from "../../analysis/run/event-index.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
 import { metricDescription } from "../../analysis/tuning/wording.ts";
+import { SECOND_US } from "../../engine/base/index.ts";
 import { labelOf } from "../../engine/world/messages.ts";
 import { shownMetrics } from "../../platform/cluster/index.ts";
+import { type AlertsReading, readAlertServers } from "../../platform/foundation/alerts/index.ts";
 import {
   type MetricDefinition,
   type MetricReading,
   quantilesOf,
 } from "../../platform/foundation/telemetry/index.ts";
+import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../assigns/alerts.ts";
 import type { MetricCard, MetricSeries, Subsystem, TelemetryAssigns } from "../assigns/views.ts";
 import { measurementBoard } from "../board/measurement-board.ts";
 import type { LiveView } from "../live-view.ts";
-import { alertsOf } from "./alert-rows.ts";
 import { accuracyIn, perSecond, scenarioSeries, shownSamples, timeOf } from "./scenario-series.ts";
 
 /** Defined where there are agents that learn. */
@@ -216,4 +220,82 @@ function curvesOf(run: Run, defined: ReadonlySet<string>): Curves {
   add("otp", { id: "mailboxes", title: "Queued messages", unit: "", lines: { waiting } });
   add("otp", { id: "processes", title: "Processes alive", unit: "", lines: { processes } });
   return { timeS: timeOf(shown), series, groups };
+}
+
+// The alerts of a run as rows: rules with their current values, open alerts and recently resolved ones.
+
+type Rule = AlertsReading["rules"][number];
+
+/** Null in a run in which no node has rules. */
+export function alertsOf(run: Run): AlertsAssigns | null {
+  const servers = readAlertServers(run.world.nodes);
+  if (servers.length === 0) return null;
+  const labelled = <Row extends { readonly title: string }>(row: Row): Row => ({
+    ...row,
+    title: labelOf(row.title, run.world.scenario.messages),
+  });
+  return {
+    rules: servers.flatMap((server) => server.rules.map((rule) => labelled(ruleRow(server, rule)))),
+    open: servers.flatMap((server) => openRows(run, server).map(labelled)),
+    lately: servers.flatMap(latelyRows),
+  };
+}
+
+function ruleRow({ target, watches, book }: AlertsReading, rule: Rule): AlertRuleRow {
+  const { id, title, when, threshold, unit, windowUs, forUs } = rule;
+  const values = watches.flatMap((watch) => (watch.rule === id && watch.value !== null ? [watch.value] : []));
+  const silences = book.silences.flatMap((silence) => (silence.rule === id ? [silence.untilUs] : []));
+  const worst = when === "above" ? Math.max(...values) : Math.min(...values);
+  return {
+    rule: id,
+    target,
+    title,
+    when,
+    threshold,
+    unit,
+    windowS: windowUs / SECOND_US,
+    forS: forUs / SECOND_US,
+    value: values.length === 0 ? null : worst,
+    open: book.open.filter((alert) => alert.rule === id).length,
+    silentUntilUs: silences.length === 0 ? null : Math.max(...silences),
+  };
+}
+
+function openRows(run: Run, { target, rules, book }: AlertsReading): readonly AlertRow[] {
+  if (book.open.length === 0) return [];
+  const calls = eventsOfNames(run.domain, "alerts.raised");
+  return book.open.flatMap((alert) => {
+    const rule = rules.find(({ id }) => id === alert.rule);
+    if (rule === undefined) return [];
+    const { subject, raisedUs, value, threshold } = alert;
+    const call = calls.find(
+      ({ atUs, data }) => atUs === raisedUs && data.rule === rule.id && data.subject === subject,
+    );
+    return [
+      {
+        id: `${target} ${rule.id} ${subject} ${raisedUs}`,
+        rule: rule.id,
+        target,
+        subject,
+        title: rule.title,
+        when: rule.when,
+        unit: rule.unit,
+        raisedUs,
+        value,
+        threshold,
+        isSilent: book.silences.some((silence) => silence.rule === rule.id && silence.subject === subject),
+        event: call === undefined ? null : eventIdText(call.node, call.seq),
+      },
+    ];
+  });
+}
+
+function latelyRows({ target, book }: AlertsReading): readonly PastAlertRow[] {
+  return book.lately.map(({ rule, subject, raisedUs, resolvedUs }) => ({
+    id: `${target} ${rule} ${subject} ${raisedUs}`,
+    rule,
+    subject,
+    raisedUs,
+    resolvedUs,
+  }));
 }

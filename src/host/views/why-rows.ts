@@ -6,10 +6,11 @@
  * view asks for it.
  */
 
+import { type Explanation, explain } from "../../analysis/explanation/explain.ts";
 import { describeInput } from "../../analysis/narration/action-descriptions.ts";
-import { tellEnd } from "../../analysis/narration/chain-ends.ts";
+import { tellEnd, tellOrigin } from "../../analysis/narration/chain-ends.ts";
 import { foldChain, foldOf } from "../../analysis/narration/fold-chain.ts";
-import { eventIdText, whyChain } from "../../analysis/narration/why.ts";
+import { eventIdText, type ReadRecord, whyChain } from "../../analysis/narration/why.ts";
 import { isScripted } from "../../analysis/run/input-note.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { CauseFinder, type FoundChain } from "../../analysis/timeline/cause-finder.ts";
@@ -19,9 +20,9 @@ import type { EventId, TraceRecord } from "../../engine/kernel/index.ts";
 import type { WhyStory } from "../assigns/events.ts";
 import type { EventRow, WhyAssigns } from "../assigns/views.ts";
 import type { Driving, ViewParams } from "../live-view.ts";
+import { domainRow, inputRow } from "./domain-rows.ts";
 import { levelOf, namesOf } from "./names.ts";
 import { toldRow } from "./told-rows.ts";
-import { storyOf } from "./why-story.ts";
 
 /** What a view needs in order to build a causal chain. */
 export interface WhyContext {
@@ -133,4 +134,27 @@ function originRow(run: Run, { origin }: FoundChain): EventRow | undefined {
   });
   const id = `input ${origin.number}`;
   return { ...row, id, atUs: input.atUs, kind: "input", text: withTitles(world.scenario, text) };
+}
+
+/** The short answer to "Why?" as rows of plain sentences, the root cause first. */
+export function storyOf(run: Run, event: EventId, read: ReadRecord): WhyStory {
+  const { causes, effect, origin }: Explanation = explain(run, event, read);
+  const steps = causes.flatMap((cause) =>
+    typeof cause === "number" ? (inputRow(run, cause) ?? []) : domainRow(run, cause, "novice"),
+  );
+  const last = effect === undefined ? recordRow(run, read(event)) : domainRow(run, effect, "novice");
+  return {
+    steps: last === undefined ? [] : [...steps, last],
+    ...(typeof causes[0] === "number" && { input: causes[0] }),
+    origin: origin === null ? null : tellOrigin(origin),
+  };
+}
+
+/** The sentence of a trace record leaves out its subject. */
+function recordRow(run: Run, record: ReturnType<ReadRecord>): EventRow | undefined {
+  if (record === undefined) return undefined;
+  const row = toldRow(run, record, "novice", namesOf(run).nameOf);
+  const name =
+    row.actor === null ? undefined : (namesOf(run).childName(row.actor) ?? row.actor.replace(/ <.*>$/, ""));
+  return { ...row, text: `${name === undefined ? row.node : `${name} (${row.node})`}: ${row.text}.` };
 }
