@@ -11,7 +11,7 @@ import {
   serverChild,
   started,
 } from "../index.ts";
-import { storedEventRow } from "../pages/events/view/stored-event-row.ts";
+import { storedEventRow } from "../pages/events/view/events-extension.ts";
 import { readHealth, readServices, readStoredEvents } from "../platform/cluster/index.ts";
 import * as api from "./platform.ts";
 import { report, runPlatform, scripted, sleepUntil } from "./testkit/platform.ts";

@@ -10,7 +10,7 @@ import { summaryLines } from "../cli/summary-text.ts";
 import { readObservations } from "../engine/kernel/index.ts";
 import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
 import { notableEvents } from "../host/views/why-subject.ts";
-import { curvesOf } from "../pages/overview/ui/charts/curve-chart.tsx";
+import { curvesOf } from "../pages/overview/ui/charts/chart-cards.tsx";
 import { loadCode } from "../user-code/load.ts";
 import { settingsOf } from "./options.ts";
 

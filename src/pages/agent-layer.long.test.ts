@@ -5,7 +5,7 @@ import { Run } from "../analysis/run/run.ts";
 import { optionsFor } from "../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../engine/world/give-input.ts";
 import { LANDING_RUN } from "../web/state/session-address.ts";
-import { restartToDraw } from "./supervisors/ui/restarted-part.ts";
+import { restartToDraw } from "./supervisors/ui/last-restart.tsx";
 import { createSupervisionView } from "./supervisors/view/supervision-view.ts";
 
 test("one kill of agent_layer stops its node, because the old branch still holds a name", {

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { JOB_RUNNER } from "../../features/roadmap/jobs.ts";
-import { assembleStory } from "./ui/story-jobs.ts";
+import { assembleStory } from "./ui/roadmap-page.tsx";
 
 const SEED = 1;
 

@@ -14,8 +14,8 @@ import { readFacts } from "../../features/roadmap/story/record.ts";
 import { STEPS } from "../../features/roadmap/story/steps.ts";
 import { LAST_STAGE } from "../../platform/cluster/index.ts";
 import { DEBT_PROGRAMS } from "../../web/playground/roadmap-code.ts";
-import { diffLines } from "./ui/diff.ts";
 import { RECORDED } from "./ui/recorded.ts";
+import { diffLines } from "./ui/roadmap-page.tsx";
 import { describeStep, formatMetric, judgeStep, SCORECARD } from "./ui/wording.ts";
 
 const host = { resources: optionsFor("platform", 1).resources };

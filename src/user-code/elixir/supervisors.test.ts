@@ -6,7 +6,7 @@ import { Timeline } from "../../analysis/timeline/timeline.ts";
 import { compareForecasts } from "../../dev/testkit/sim/compare-forecasts.ts";
 import { prepareInputs } from "../../host/load-console.ts";
 import { createRegistryView } from "../../pages/registry/view/registry-view.ts";
-import { restartToDraw } from "../../pages/supervisors/ui/restarted-part.ts";
+import { restartToDraw } from "../../pages/supervisors/ui/last-restart.tsx";
 import { createProcessesView } from "../../pages/supervisors/view/processes/processes-view.ts";
 import { createSupervisionView } from "../../pages/supervisors/view/supervision-view.ts";
 import { foldTree } from "../../web/picture/supervision/tree-fold.ts";

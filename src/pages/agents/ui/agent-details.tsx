@@ -1,14 +1,15 @@
 /** What opens below the Agents page's picture: the selected agent's predictions and its votes. */
 
 import type { ReactNode } from "react";
+import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
-import { OutcomeText } from "../../../web/picture/topic.tsx";
+import { baselinesText } from "../../../web/picture/score.ts";
+import { OutcomeText, type TopicOutcome } from "../../../web/picture/topic.tsx";
 import { useBaselines } from "../../../web/report/use-baselines.ts";
-import { lossChangeText, STATE_WORDS, VOTE_WORDS, voteKind } from "../../shared/view/messages.ts";
+import { lossChangeText, METRICS, STATE_WORDS, VOTE_WORDS, voteKind } from "../../shared/view/messages.ts";
 import type { AgentsData, AgentVote } from "../view/assigns.ts";
-import { agentsOutcome } from "./agents-outcome.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
 import { PredictionWall } from "./prediction-wall.tsx";
 
@@ -77,4 +78,27 @@ export function AgentVotes(
       />
     </Card>
   );
+}
+
+/** The sentence above an agent's predictions: how well it predicts. */
+export function agentsOutcome({ detail, metric }: AgentsData, baselines?: TableBaselines): TopicOutcome {
+  if (detail === null) return { tone: "pending", text: "No agent has started yet." };
+  const { agent, status, accuracy } = detail.agent;
+  if (detail.predictions === null || accuracy === null)
+    return status === "failed" || status === "stopped"
+      ? { tone: "warning", text: `${agent} has ${status}, so it predicts nothing.` }
+      : { tone: "pending", text: `${agent} has not validated its model yet.` };
+  const { target } = detail.predictions;
+  const score = METRICS[metric].text(accuracy);
+  const beside = baselines === undefined ? "" : ` (${baselinesText(baselines)})`;
+  if (metric === "r2")
+    return {
+      tone: "neutral",
+      text: `${agent} predicts ${target} with an R² of ${score}${beside}; 1 would be perfect.`,
+    };
+  const what = target === null ? "digits" : "rows";
+  return {
+    tone: "neutral",
+    text: `${agent} gets ${score} of the validation ${what} right${beside}.`,
+  };
 }

@@ -7,9 +7,9 @@ import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
 import { runStore } from "../../../web/state/hooks.ts";
 import { EMPTY_RUN } from "../../../web/state/run-store.ts";
 import { CAPTIONS } from "./captions.ts";
+import { useKeys } from "./demo.tsx";
 import { createDirector } from "./director.ts";
 import { SCENES } from "./scenes.ts";
-import { useKeys } from "./use-keys.ts";
 
 afterEach(cleanup);
 

@@ -3,19 +3,25 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { NotesWindow, useNotesPlace } from "../../../web/presenter/notes-window.tsx";
+import { useRemoteKeys } from "../../../web/presenter/use-remote-keys.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
+import { shortcutFor, togglePlay } from "../../../web/shell/shortcuts.ts";
+import { startDemo } from "../../../web/shell/start-demo.ts";
+import { mayRun } from "../../../web/shell/use-shortcuts.ts";
 import { runStore, uiStore, useRunState } from "../../../web/state/hooks.ts";
+import { INPUTS_MAX } from "../../../web/state/input-codec.ts";
+import { addressOfHash } from "../../../web/state/run-spec.ts";
+import type { Session } from "../../../web/state/session.ts";
 import { LANDING_RUN } from "../../../web/state/session-address.ts";
+import { addNotice, dismissNotice } from "../../../web/state/ui-store.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
+import { formatTime } from "../../../web/widgets/format.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { CAPTIONS, REWOUND_CAPTION } from "./captions.ts";
 import { type Bookmark, createDirector, type Director } from "./director.ts";
 import { factsOf } from "./facts.ts";
-import { rememberRun } from "./replaced-run.ts";
-import { chosenBookmark, keepBookmark, lastBookmark, offerResume, withdrawOffer } from "./resume.ts";
 import { SCENES, type Scene } from "./scenes.ts";
 import { STEPS } from "./steps.ts";
-import { useKeys } from "./use-keys.ts";
 import "./demo.css";
 import "./subjects.css";
 
@@ -253,4 +259,99 @@ function WaysOn({ director }: { readonly director: Director }): ReactNode {
       <Button onPress={() => endOnThisRun(director)}>Explore this day</Button>
     </div>
   );
+}
+
+// A presenter leaves the demo to show another page. A notice then offers the way back to the same step, and so does the next demo, also after a reload.
+
+const LABEL = "Resume the demo";
+/** A bookmark fits only the script that it was made with, so the key changes with the steps. */
+const STORAGE_KEY = "mabeam-demo-bookmark-3";
+let chosen: Bookmark | undefined;
+
+/** Undefined for a demo that has ended, or has hardly begun. */
+function offerResume(bookmark: Bookmark | undefined): void {
+  keepBookmark(bookmark);
+  if (bookmark === undefined) return;
+  const press = (): void => {
+    chosen = bookmark;
+    startDemo();
+  };
+  addNotice(uiStore, "info", `You left the demo in step\u00a0${bookmark.step + 1}.`, { label: LABEL, press });
+}
+
+/** Where a demo that is starting has to resume, if the offer was taken. */
+function chosenBookmark(): Bookmark | undefined {
+  return chosen;
+}
+
+/** Stores where the demo was left, for this tab. */
+function keepBookmark(bookmark: Bookmark | undefined): void {
+  try {
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify(bookmark ?? null));
+  } catch {
+    // Without storage, only the notice offers the way back.
+  }
+}
+
+/** Where the last demo in this tab was left. */
+function lastBookmark(): Bookmark | undefined {
+  try {
+    const kept = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? "null") as Bookmark | null;
+    const isValid =
+      kept && kept.step in STEPS && typeof kept.hash === "string" && Array.isArray(kept.startsUs);
+    return isValid ? kept : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Once a demo has started, the offer is out of date. */
+function withdrawOffer(): void {
+  chosen = undefined;
+  for (const { id, action } of uiStore.getState().notices)
+    if (action?.label === LABEL) dismissNotice(uiStore, id);
+}
+
+// The demo opens a run of its own, and the browser's Back does not restore interventions. So it offers the earlier run when it ends.
+
+/** Call it before the demo opens its run. The returned function makes the offer, if the run had interventions or branches and fits a link. */
+export function rememberRun(session: Session): () => void {
+  const { inputs = [], branchOrder = [], runId } = runStore.getState().assigns.timeline ?? {};
+  const isUntouched = inputs.length === 0 && branchOrder.length < 2;
+  const address =
+    isUntouched || inputs.length > INPUTS_MAX ? null : addressOfHash(session.linkHash(), runStore);
+  return () => {
+    if (address === null) return;
+    // The time keeps this offer apart from that of an earlier demo.
+    const offer = `The demo replaced your run at ${formatTime(address.atUs)}.`;
+    const press = (): void => {
+      for (const { id, text } of uiStore.getState().notices) if (text === offer) dismissNotice(uiStore, id);
+      void session.openLink({ ...address, runId }, false);
+    };
+    addNotice(uiStore, "info", offer, { label: "Back to my run", press });
+  };
+}
+
+// The demo's keys, which are those of a presenter's remote. Any other key or click on the page makes the demo wait longer.
+
+/** A remote's button for a blank screen sends one of these, which would open Compare or move the run. */
+const BLANK_KEYS = ["b", "B", "."];
+
+export function useKeys(
+  director: Director,
+  end: () => void,
+  toggleNotes: () => void,
+  popup: Window | null,
+): void {
+  const findCommand = (event: KeyboardEvent): (() => void) | undefined => {
+    if (BLANK_KEYS.includes(event.key)) return director.postpone;
+    const shortcut = shortcutFor(event);
+    return shortcut?.run === togglePlay && mayRun(shortcut, event.target) ? director.togglePause : undefined;
+  };
+  const { takeOver: turn, postpone: onOtherKey } = director;
+  useRemoteKeys({ home: ".demo", turn, end, toggleNotes, findCommand, onOtherKey }, popup);
+  useEffect(() => {
+    window.addEventListener("pointerdown", director.postpone, true);
+    return () => window.removeEventListener("pointerdown", director.postpone, true);
+  }, [director]);
 }

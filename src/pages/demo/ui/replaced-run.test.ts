@@ -7,7 +7,7 @@ import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import { defaultAddress } from "../../../web/state/session-address.ts";
 import { writeAddress } from "../../../web/state/url-state.ts";
-import { rememberRun } from "./replaced-run.ts";
+import { rememberRun } from "./demo.tsx";
 
 const CRASH = { atUs: 1_000_000, action: { kind: "crash_node", target: "n2" } };
 

@@ -1,7 +1,16 @@
 /** The Diagnosis page: the picture of a user's Elixir project, the roadmap's metrics, and all findings. */
 
 import { memo, type ReactNode, useMemo, useState, useSyncExternalStore } from "react";
-import type { Diagnosis, Finding, Moment, Place, Progress } from "../../../elixir/diagnosis/report.ts";
+import type {
+  Diagnosis,
+  Finding,
+  FindingKind,
+  Metrics,
+  Moment,
+  Place,
+  Progress,
+} from "../../../elixir/diagnosis/report.ts";
+import { groupBy, percentText } from "../../../engine/base/index.ts";
 import { attach } from "../../../host/attachments/attach.ts";
 import { type DiagnosisJob, diagnosisOf } from "../../../host/diagnosis/client.ts";
 import { projectIn, withTests } from "../../../host/diagnosis/projects.ts";
@@ -10,7 +19,7 @@ import { approveCode } from "../../../host/sandbox/approval.ts";
 import { CODE_PARAMETER, codeIn, EXAMPLE_PROJECTS, isProjectScenario } from "../../../host/user-code.ts";
 import type { PageProps, TopicRun } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
-import { StatCards } from "../../../web/parts/stat-cards.tsx";
+import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import type { TopicOf } from "../../../web/picture/contract.ts";
 import { PageTopic } from "../../../web/picture/page-topic.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
@@ -22,11 +31,10 @@ import { addNotice, type Notice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import { ExampleTwin } from "../../shared/ui/example-twin.tsx";
 import { scenarioOf } from "./crash-action.ts";
 import { topicOfDiagnosis, topicOfProgress } from "./diagnosis-topic.tsx";
-import { FindingList } from "./finding-list.tsx";
-import { metricCards } from "./metric-cards.ts";
 import { OpenPlace } from "./place-link.tsx";
 import { placeText } from "./wording.ts";
 import "./diagnosis.css";
@@ -189,5 +197,106 @@ export function PageComponent(page: PageProps<"diagnosis">): ReactNode {
       reason="Drop the folder of a Mix project on the page."
       action={{ label: "Diagnose an example", onPress }}
     />
+  );
+}
+
+const share = (part: number | null): string => (part === null ? "none" : percentText(part));
+
+/** The roadmap's metrics of a diagnosis, as headline figures. */
+function metricCards(metrics: Metrics, awaitsTests: boolean): readonly Stat[] {
+  const { supervisedProcesses: supervised, unsupervisedProcesses: unsupervised, leaks, sleeps } = metrics;
+  const warning = (count: number): Stat["tone"] => (count > 0 ? "warning" : undefined);
+  const ofTests = (stat: Stat): Stat =>
+    awaitsTests ? { label: stat.label, value: "–", detail: "after the tests" } : stat;
+  return [
+    {
+      label: "Supervision coverage",
+      value: share(metrics.supervisionCoverage),
+      detail: `${formatCount(supervised)} of ${counted(supervised + unsupervised, "process", "processes")}`,
+      tone: warning(unsupervised),
+    },
+    {
+      label: "GenServer calls",
+      value: formatCount(metrics.calls),
+      detail: `against ${counted(metrics.casts, "cast")}`,
+      hint: `The source has ${counted(metrics.callSites, "call")} and ${counted(metrics.castSites, "cast")}`,
+    },
+    ofTests({
+      label: "Leaks",
+      value: formatCount(leaks),
+      detail: `in ${counted(metrics.testsRun, "test")}`,
+      tone: warning(leaks),
+    }),
+    ofTests({ label: "Sleeps", value: formatCount(sleeps), detail: "in the tests", tone: warning(sleeps) }),
+    {
+      label: "Code that ran",
+      value: share(metrics.codeCoverage),
+      detail: `${formatCount(metrics.linesRun)} of ${counted(metrics.lines, "line")}`,
+    },
+    ofTests({
+      label: "Tests passed",
+      value: formatCount(metrics.testsRun - metrics.testsNotPassed),
+      detail: `of ${formatCount(metrics.testsRun)}`,
+      hint: "The others failed, reached something unsupported, or were cut off",
+      tone: warning(metrics.testsNotPassed),
+    }),
+  ];
+}
+
+// All findings of a diagnosis by kind, each with its place, its evidence and its remedy.
+
+const TITLES: Readonly<Record<FindingKind, string>> = {
+  bottleneck: "Bottlenecks",
+  unsupervised: "Unsupervised processes",
+  "unused-backend": "Unused backends",
+  leak: "Leaks from tests",
+  sleep: "Tests that sleep",
+};
+
+/** Further findings of a kind are folded away, so that every kind is within reach. */
+const UNFOLDED_MAX = 6;
+
+interface Openers {
+  readonly openPlace: (place: Place) => void;
+  readonly openMoment: (moment: Moment, finding: Finding) => void;
+}
+
+function FindingList(props: Openers & { readonly findings: readonly Finding[] }): ReactNode {
+  const { findings, ...openers } = props;
+  return [...groupBy(findings, ({ kind }) => kind)].map(([kind, rows]) => (
+    <Card key={kind} title={TITLES[kind]} hint={counted(rows.length, "finding")}>
+      <Rows rows={rows.slice(0, UNFOLDED_MAX)} {...openers} />
+      {rows.length > UNFOLDED_MAX && (
+        <details className="findings-more">
+          <summary>{rows.length - UNFOLDED_MAX} more</summary>
+          <Rows rows={rows.slice(UNFOLDED_MAX)} {...openers} />
+        </details>
+      )}
+    </Card>
+  ));
+}
+
+function Rows({ rows, openPlace, openMoment }: Openers & { readonly rows: readonly Finding[] }): ReactNode {
+  return (
+    <ul className="findings">
+      {rows.map(({ moment, ...row }, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a line may have several findings, and a report does not change
+        <li key={index}>
+          <div className="control-row finding-head">
+            <button type="button" className="link-button finding-place data" onClick={() => openPlace(row)}>
+              {placeText(row)}
+            </button>
+            <span className="hint finding-evidence">
+              {row.observed ? "Observed" : "Read from the source"}
+            </span>
+            {moment && <Button onPress={() => openMoment(moment, row)}>Open at its moment</Button>}
+          </div>
+          <p>{row.message}</p>
+          <p className="hint">
+            <b>Remedy:</b> {row.remedy}
+          </p>
+        </li>
+      ))}
+    </ul>
   );
 }

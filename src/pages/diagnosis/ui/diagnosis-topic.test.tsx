@@ -13,7 +13,7 @@ import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { topicOfDiagnosis } from "./diagnosis-topic.tsx";
 import { reportOf } from "./report.ts";
-import { flattened, layOutTree } from "./tree-layout.ts";
+import { flattened, layOutTree } from "./tree-panel.tsx";
 
 const EMPTY = {
   findings: [],

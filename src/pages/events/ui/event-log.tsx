@@ -3,10 +3,11 @@
 import type { EventRow } from "../../../host/assigns/views.ts";
 import { useTextScale, useWidth } from "../../../web/charts/use-width.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import { DataGrid } from "../../../web/widgets/data-grid.tsx";
+import { DataGrid, type GridColumn } from "../../../web/widgets/data-grid.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import { formatTime } from "../../../web/widgets/format.ts";
+import { isEvent, partiesText } from "../../../web/widgets/why-messages.ts";
 import { counted } from "../../../web/widgets/words.ts";
-import { NARROW_COLUMNS, PLAIN_COLUMNS, TIGHT_COLUMNS, WIDE_COLUMNS } from "./event-columns.tsx";
 import type { Log } from "./use-log.ts";
 
 const ROW_PX = 28;
@@ -14,6 +15,77 @@ const ROW_NARROW_PX = 48;
 
 /** Room for two, three and four lines of a sentence. A narrow row also has a heading. */
 const SENTENCE_ROW_PX = { wide: 34, tight: 48, narrow: 86 } as const;
+
+// The columns of the log. On a phone everything about an event stands in one cell of two lines.
+
+/** A column grows with its text, which is larger on a projector. */
+const widthOf = (rem: number): string => `max(${rem}rem, ${rem} * 1.15 * var(--text-s))`;
+
+const WIDE_COLUMNS: readonly GridColumn<EventRow>[] = [
+  column("time", "Time", widthOf(7.6), (row) => <span className="event-time">{formatTime(row.atUs)}</span>),
+  column("node", "Node", widthOf(4.2), (row) => row.node),
+  column("kind", "Kind", widthOf(7), (row) => <span className="event-kind">{row.kind}</span>),
+  column("parties", "Actor → peer", widthOf(13), (row) => <span className="data">{partiesText(row)}</span>),
+  column("text", "Description", "", (row) => <span title={row.text}>{row.text}</span>),
+];
+
+/** Columns for when the causes panel is open. It names the parties, so the log leaves their space to the description. */
+const TIGHT_WIDTHS: Readonly<Partial<Record<string, string>>> = { time: widthOf(6.2), kind: widthOf(5.8) };
+
+const TIGHT_COLUMNS: readonly GridColumn<EventRow>[] = WIDE_COLUMNS.filter(({ id }) => id !== "parties").map(
+  (wide) => ({ ...wide, width: TIGHT_WIDTHS[wide.id] ?? wide.width }),
+);
+
+const NARROW_COLUMNS: readonly GridColumn<EventRow>[] = [
+  column("event", "Event", "", (row) => (
+    <span className="event-stacked">
+      <span className="event-stacked-head">
+        <span className="event-kind">{row.kind}</span>
+        <span className="data">{partiesText(row)}</span>
+        <span className="event-time">{formatTime(row.atUs)}</span>
+      </span>
+      <span className="event-stacked-text">{row.text}</span>
+    </span>
+  )),
+];
+
+const sentence = (row: EventRow) => (
+  <span className="event-sentence" data-input={!isEvent(row)} title={row.text}>
+    {row.text}
+  </span>
+);
+
+const PLAIN_TIME = column("time", "Time", widthOf(6.6), (row) => (
+  <span className="event-time">{formatTime(row.atUs)}</span>
+));
+const PLAIN_TEXT = column("text", "What happened", "", sentence);
+
+/** For domain events, whose sentences name the node and the parties themselves. */
+const PLAIN_COLUMNS = {
+  wide: [
+    PLAIN_TIME,
+    column("kind", "Subject", widthOf(7.5), (row) => <span className="event-time">{row.kind}</span>),
+    PLAIN_TEXT,
+  ],
+  tight: [PLAIN_TIME, PLAIN_TEXT],
+  narrow: [
+    column("event", "Event", "", (row) => (
+      <span className="event-stacked">
+        <span className="event-stacked-head event-time">{`${formatTime(row.atUs)} · ${row.kind}`}</span>
+        {sentence(row)}
+      </span>
+    )),
+  ],
+} as const;
+
+function column(
+  id: string,
+  title: string,
+  width: string,
+  render: (row: EventRow) => React.ReactNode,
+): GridColumn<EventRow> {
+  return { id, title, width, numeric: false, sortable: false, render };
+}
 
 const COLUMNS = { wide: WIDE_COLUMNS, tight: TIGHT_COLUMNS, narrow: NARROW_COLUMNS } as const;
 

@@ -3,22 +3,24 @@
  * of the selected one. It follows the run until the user scrolls or moves in it, then pauses and counts newer events.
  */
 
-import { type ReactNode, useCallback, useEffect } from "react";
+import { type ReactNode, useCallback, useEffect, useId } from "react";
 import { isEventId } from "../../../engine/base/index.ts";
-import type { MarkKind, WhyAssigns } from "../../../host/assigns/views.ts";
+import type { EventsAssigns, MarkKind, WhyAssigns } from "../../../host/assigns/views.ts";
 import { useWidth } from "../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { KeyEventList, NarrationList } from "../../../web/parts/event-lists.tsx";
 import { PageIntro } from "../../../web/parts/story-cards.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useUi } from "../../../web/state/hooks.ts";
+import { FilterBox } from "../../../web/widgets/filter-box.tsx";
+import { formatCount } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { isEvent, isFold } from "../../../web/widgets/why-messages.ts";
+import { counted } from "../../../web/widgets/words.ts";
 import type { IncidentSpan } from "../view/event-digest.ts";
-import { EventFilters } from "./event-filters.tsx";
 import { EventLanes } from "./event-lanes.tsx";
 import { EventLog } from "./event-log.tsx";
-import { type EventParams, LIMIT_STEP, nextLimit, readEventParams } from "./event-params.ts";
+import { type EventParams, LIMIT_STEP, nextLimit, readEventParams, toggleKind } from "./event-params.ts";
 import { useLog } from "./use-log.ts";
 import { WhyPanel } from "./why-panel.tsx";
 import "./events.css";
@@ -227,4 +229,104 @@ function useLevel({ params }: PageProps<"events">, push: Push): void {
 /** Returns the chain only if it is for the requested event: the answer to an older request may still be present. */
 function answerTo(asked: string | null, why: WhyAssigns | null): WhyAssigns | null {
   return why?.event === asked ? why : null;
+}
+
+// The filters above the log: text, node, and a chip per event kind with its count.
+
+interface EventFiltersProps {
+  readonly assigns: EventsAssigns;
+  readonly params: EventParams;
+  readonly onChange: (change: Partial<EventParams>) => void;
+}
+
+function EventFilters({ assigns, params, onChange }: EventFiltersProps) {
+  const id = useId();
+  const { matching, kept, kinds } = assigns;
+  const result =
+    matching === kept ? keptWords(assigns) : `${formatCount(matching)} of ${formatCount(kept)} match`;
+  return (
+    <header className="event-filters">
+      <div className="control-row event-filter-line">
+        <FilterBox
+          label="Filter events"
+          placeholder={assigns.source === "trace" ? "text, pid or event id" : "any text"}
+          value={params.filter}
+          result={result}
+          onChange={(filter) => onChange({ filter })}
+        />
+        <label className="event-node" htmlFor={id}>
+          on
+          <select
+            id={id}
+            value={params.node}
+            onChange={(event) => onChange({ node: event.currentTarget.value })}
+          >
+            <option value="">all nodes</option>
+            {withChosen(assigns.nodes, params.node).map((node) => (
+              <option key={node} value={node}>
+                {assigns.nodeLabels?.[node] ?? node}
+              </option>
+            ))}
+          </select>
+        </label>
+        {assigns.source === "trace" ? null : (
+          <Chip
+            label="Include routine events"
+            count={null}
+            pressed={params.routine}
+            onPress={() => onChange({ routine: !params.routine })}
+          />
+        )}
+        <p className="hint event-count number">{result}</p>
+      </div>
+      <fieldset className="event-kinds" data-source={assigns.source}>
+        <legend className="visually-hidden">
+          {`Event kinds; counts cover the newest ${formatCount(kept)}`}
+        </legend>
+        <Chip
+          label={assigns.source === "trace" ? "all kinds" : "All"}
+          count={null}
+          pressed={params.kinds.length === 0}
+          onPress={() => onChange({ kinds: [] })}
+        />
+        {withChosen(Object.keys(kinds), ...params.kinds).map((kind) => (
+          <Chip
+            key={kind}
+            label={kind}
+            count={kinds[kind] ?? 0}
+            pressed={params.kinds.includes(kind)}
+            onPress={() => onChange({ kinds: toggleKind(params.kinds, kind) })}
+          />
+        ))}
+      </fieldset>
+    </header>
+  );
+}
+
+interface ChipProps {
+  readonly label: string;
+  readonly count: number | null;
+  readonly pressed: boolean;
+  readonly onPress: () => void;
+}
+
+function Chip({ label, count, pressed, onPress }: ChipProps) {
+  return (
+    <button type="button" className="button event-chip" aria-pressed={pressed} onClick={onPress}>
+      {label}
+      {count === null ? null : <span className="event-chip-count">{formatCount(count)}</span>}
+    </button>
+  );
+}
+
+/** What the log holds: all events of the run, or the newest of them. */
+function keptWords({ kept, total }: EventsAssigns): string {
+  return kept === total
+    ? counted(total, "event")
+    : `newest ${formatCount(kept)} of ${counted(total, "event")}`;
+}
+
+/** Keeps a chosen filter in the options even when no retained event matches it. */
+function withChosen(known: readonly string[], ...chosen: readonly string[]): readonly string[] {
+  return [...known, ...chosen.filter((one) => one !== "" && !known.includes(one))];
 }

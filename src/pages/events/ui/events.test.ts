@@ -11,7 +11,7 @@ import {
   whyText,
 } from "../../../web/widgets/why-messages.ts";
 import { LIMIT_MAX, LIMIT_STEP, nextLimit, readEventParams, toggleKind } from "./event-params.ts";
-import { holdLog, newerCount, shownRows } from "./follow.ts";
+import { holdLog, newerCount, shownRows } from "./use-log.ts";
 
 const plain = (text: string) => text.replaceAll("\u00a0", " ");
 

@@ -4,8 +4,7 @@ import { eventIdText, parseEventId, whyChain } from "../../../analysis/narration
 import { sequenceFixture } from "../../../dev/testkit/assigns/sequence.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import { Trace } from "../../../engine/kernel/index.ts";
-import { readNewestEvents } from "./newest-events.ts";
-import { createSequenceView } from "./sequence-view.ts";
+import { createSequenceView, readNewestEvents } from "./sequence-view.ts";
 
 const PAUSED = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 

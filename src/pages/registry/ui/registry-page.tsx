@@ -1,7 +1,8 @@
 /** The Registry page: which process on which node holds each name, and what a lookup returns. */
 
 import type { ReactNode } from "react";
-import type { OwnershipAssigns } from "../../../host/assigns/registry.ts";
+import { labelAgent } from "../../../engine/base/index.ts";
+import type { ChosenName, NameLane, OwnershipAssigns } from "../../../host/assigns/registry.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Choice } from "../../../web/parts/choice.tsx";
@@ -12,9 +13,9 @@ import { FilterBox } from "../../../web/widgets/filter-box.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { counted } from "../../../web/widgets/words.ts";
-import { LookupCard } from "./lookup-card.tsx";
-import { cardsOf, shortName } from "./name-cards.ts";
-import { NodeNames } from "./node-names.tsx";
+import { NameLanes } from "../../shared/ui/name-lanes.tsx";
+import { cardsOf, describeGap, findLatestGap, shortName } from "./name-cards.ts";
+import "./node-row.css";
 import "./registry.css";
 
 const INTRO = "Processes find each other by name. A registry says which process holds each name.";
@@ -110,5 +111,111 @@ export function PageComponent(page: PageProps<"ownership">): ReactNode {
         </section>
       </div>
     </Page>
+  );
+}
+
+interface LookupCardProps {
+  readonly chosen: ChosenName;
+  readonly nowUs: number;
+  readonly onInspect: (pid: string) => void;
+  readonly onSeek: ((event: string) => void) | undefined;
+}
+
+/** The chosen name and its neighbours, each with an arrow to what a lookup has returned over time. */
+function LookupCard({ chosen, nowUs, onInspect, onSeek }: LookupCardProps): ReactNode {
+  const { holder, story, metadata, answers, isClusterWide } = chosen;
+  const isGapOver = story?.during.holderCount === 0 && story.after !== null;
+  return (
+    <section className="part-card name-lookup" aria-label={`Look up ${shortName(chosen)}`}>
+      <header>
+        <h3>{`What a lookup returns${isClusterWide && answers.length === 0 ? " on the name’s own node" : ""}`}</h3>
+        {metadata !== "" && (
+          <details>
+            <summary>Metadata</summary>
+            {metadata}
+          </details>
+        )}
+        {isGapOver && onSeek !== undefined && (
+          <button type="button" className="button" onClick={() => onSeek(story.during.event)}>
+            Rewind to the gap
+          </button>
+        )}
+        {holder !== null && (
+          <button type="button" className="button" onClick={() => onInspect(holder.pid)}>
+            Inspect
+          </button>
+        )}
+      </header>
+      <NameLanes lanes={[chosen, ...chosen.neighbours]} nowUs={nowUs} />
+    </section>
+  );
+}
+
+// The names by node: a column for each node, with a tile for each name that a process on it holds, or held last.
+
+interface NodeNamesProps extends Pick<OwnershipAssigns, "nodes" | "lanes" | "nowUs"> {
+  /** The id of the name that stands out. */
+  readonly chosen: string | undefined;
+  readonly onChoose: (id: string) => void;
+}
+
+function NodeNames({ nodes, lanes, nowUs, chosen, onChoose }: NodeNamesProps): ReactNode {
+  const byId = new Map(lanes.map((lane) => [lane.id, lane]));
+  return (
+    <ul className="node-names">
+      {nodes.map(({ label, status, names, moreCount }) => (
+        <li key={label} className="node-row" data-status={status} aria-label={label}>
+          <p>
+            <span className="node-disc">{label}</span>{" "}
+            {status !== "up" && <span className="node-status">{status}</span>}
+          </p>
+          <div>
+            {names.map(({ id, pid }) => {
+              const lane = byId.get(id);
+              return lane && <Tile key={id} isChosen={id === chosen} {...{ lane, pid, nowUs, onChoose }} />;
+            })}
+          </div>
+          <span className="hint">{moreCount > 0 && `${formatCount(moreCount)} more`}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+interface TileProps extends Pick<NodeNamesProps, "nowUs" | "onChoose"> {
+  readonly lane: NameLane;
+  /** Its holder on this node. */
+  readonly pid: string | null;
+  readonly isChosen: boolean;
+}
+
+function Tile({ lane, pid, nowUs, isChosen, onChoose }: TileProps): ReactNode {
+  const { id, label, group, periods } = lane;
+  const [now, gap] = [periods.at(-1), findLatestGap(periods)];
+  const isShared = (now?.holderCount ?? 0) > 1;
+  const number = labelAgent(label);
+  return (
+    <button
+      type="button"
+      className="tile-button name-tile"
+      title={`${label} in ${group}`}
+      data-state={now?.state}
+      aria-pressed={isChosen}
+      onClick={() => onChoose(id)}
+    >
+      <i aria-hidden="true" data-agent={number === label ? undefined : number} />
+      <span>
+        <b translate="no">{label}</b> {pid !== null && <code>{pid}</code>}{" "}
+        {(isShared || gap || number === label) && (
+          <span data-gap={isShared ? now?.state : gap?.state}>
+            {isShared
+              ? `${formatCount(now?.holderCount ?? 0)} holders`
+              : gap
+                ? describeGap(gap, nowUs)
+                : group.replace(/ on \S+$/, "")}
+          </span>
+        )}
+      </span>
+    </button>
   );
 }

@@ -1,8 +1,14 @@
 /** The Roadmap page: five steps on recorded runs, and folded below them what concerns the open run and all criteria. */
 
-import { memo, type ReactNode, useEffect, useRef } from "react";
+import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import type { Story } from "../../../features/roadmap/index.ts";
+import {
+  type FaultStep,
+  type MetricId,
+  orderOf,
+  type Story,
+  type StoryJob,
+} from "../../../features/roadmap/index.ts";
 import { EXAMPLE_PROJECTS } from "../../../host/user-code.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
@@ -10,22 +16,33 @@ import { PageIntro } from "../../../web/parts/story-cards.tsx";
 import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 import { showDetails } from "../../../web/picture/page-topic.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
+import { DEBT_PROGRAMS, ROADMAP_SNIPPETS, runSnippet } from "../../../web/playground/roadmap-code.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useCompare } from "../../../web/state/compare-store.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+import { Icon } from "../../../web/widgets/icon.tsx";
 import { findStep, type RoadmapPageId, STEP_IDS, type StepId } from "../view/steps.ts";
+import { jobStore, retryJobs, useJobs } from "./background-jobs.ts";
 import { choices } from "./choices.ts";
 import { AllCriteria } from "./details/all-criteria.tsx";
 import { DataService } from "./details/data-service.tsx";
 import { RegistryBackends } from "./details/registry-backends.tsx";
 import { FlagSwitches, Stepper } from "./details/stage-controls.tsx";
 import { TestSuites } from "./details/test-suites.tsx";
-import { MeasureAgain } from "./measure-again.tsx";
-import { openSide } from "./open-runs.ts";
+import type { WantedJob } from "./job-queue.ts";
+import { openProgram, openSide } from "./open-runs.ts";
 import { type SideIndex, StepPicture } from "./pictures/step-picture.tsx";
 import { RECORDED } from "./recorded.ts";
-import { FailoverCard, FixCard, MetricCard, SnippetCards } from "./step-cards.tsx";
 import { changeParams, useSlideAsStep, useStepKeys } from "./use-step.ts";
-import { describeOpenedSide, describeStep, STEP_TITLES } from "./wording.ts";
+import {
+  describeOpenedSide,
+  describeStep,
+  describeTarget,
+  formatMetric,
+  METRIC_TITLES,
+  SCORECARD,
+  STEP_TITLES,
+} from "./wording.ts";
 import "./details/details.css";
 import "./roadmap.css";
 
@@ -166,4 +183,205 @@ function StepButtons({ step }: { readonly step: StepId }): ReactNode {
       ))}
     </nav>
   );
+}
+
+// Says where the page's figures come from, and computes all of them again in the pool's workers, on the next seed.
+
+function listWantedJobs(seed: number): readonly WantedJob[] {
+  return listStoryJobs(seed).map((job) => ({
+    key: JSON.stringify(job),
+    kind: "recordings",
+    order: orderOf(job),
+  }));
+}
+
+/** The figures change together once all have arrived, so the page never mixes two seeds. */
+function MeasureAgain(): ReactNode {
+  const story = useStore(choices, (state) => state.story);
+  const [seed, setSeed] = useState<number | null>(null);
+  const jobs = useMemo(() => (seed === null ? [] : listWantedJobs(seed)), [seed]);
+  useJobs(jobs);
+  const recordings = useStore(jobStore, (state) => state.recordings);
+  const problem = useStore(jobStore, ({ problems }) => jobs.flatMap(({ key }) => problems[key] ?? [])[0]);
+  const done = jobs.filter(({ key }) => key in recordings).length;
+  useEffect(() => {
+    if (seed === null || done < jobs.length) return;
+    choices.setState({ story: assembleStory(seed, (job) => recordings[JSON.stringify(job)]) });
+    setSeed(null);
+  }, [seed, done, jobs, recordings]);
+  const isMeasuring = seed !== null && problem === undefined;
+  const source = `${story === RECORDED ? "Recorded" : "Measured here"} on seed ${story.seed}`;
+  const press = (): void => {
+    retryJobs();
+    setSeed(isMeasuring ? null : story.seed + 1);
+  };
+  return (
+    <div className="control-row">
+      <span className={problem === undefined ? "hint" : "error-text"} role="status">
+        {isMeasuring
+          ? `Measuring on seed ${seed}`
+          : problem === undefined
+            ? source
+            : `The measurement failed: ${problem}`}
+      </span>
+      {isMeasuring && <progress aria-label="Measurements done" value={done} max={jobs.length} />}
+      <button type="button" className="link-button" onClick={press}>
+        {isMeasuring ? "Cancel" : "Measure again"}
+      </button>
+    </div>
+  );
+}
+
+// The jobs that measure everything on the page for one seed, and how their results form a story.
+
+const STEPS: readonly FaultStep[] = ["registry", "supervision", "calls", "failover"];
+
+function listStoryJobs(seed: number): readonly StoryJob[] {
+  return [...STEPS.map((step) => ({ seed, step })), ...SCORECARD.map((metric) => ({ seed, metric }))];
+}
+
+export function assembleStory(seed: number, resultOf: (job: StoryJob) => unknown): Story {
+  return {
+    seed,
+    steps: Object.fromEntries(STEPS.map((step) => [step, resultOf({ seed, step })])),
+    metrics: Object.fromEntries(SCORECARD.map((metric) => [metric, resultOf({ seed, metric })])),
+  } as Story;
+}
+
+// The cards below a step's picture: the fix and the metric that it moves, or the roadmap's snippets.
+
+const DIFF_LINES_MAX = 5;
+const SIGNS = { removed: "−", added: "+", kept: " " } as const;
+
+const FIXES = {
+  registry: "The fix: call the configured backend",
+  supervision: "The fix: start it under a supervisor",
+  calls: "The fix: cast instead of call",
+} as const;
+
+function FixCard({ debt }: { readonly debt: keyof typeof FIXES }): ReactNode {
+  const session = useSession();
+  const { before, after } = DEBT_PROGRAMS[debt];
+  const buttons = (
+    <div className="control-row">
+      <Button onPress={() => void openProgram(session, debt, "before")}>Run before</Button>
+      <Button variant="primary" onPress={() => void openProgram(session, debt, "after")}>
+        Run after
+      </Button>
+    </div>
+  );
+  return (
+    <Card title={FIXES[debt]} hint="in Elixir" action={buttons}>
+      <div className="roadmap-code">
+        {diffLines(before.text, after.text, DIFF_LINES_MAX).map(({ change, text }) => (
+          <code key={change + text} data-change={change}>{`${SIGNS[change]} ${text}`}</code>
+        ))}
+      </div>
+    </Card>
+  );
+}
+
+function FailoverCard({ onWatch }: { readonly onWatch: () => void }): ReactNode {
+  return (
+    <Card
+      title="The fix: supervise across nodes"
+      action={
+        <Button variant="primary" onPress={onWatch}>
+          Watch it recover
+        </Button>
+      }
+    >
+      <p className="roadmap-prose">
+        A supervisor restarts only the processes of its own node, and dies with that node. The distributed
+        supervisor records in the cluster's Raft log where each agent runs. When a node stops answering, it
+        starts that node's agents on the others.
+      </p>
+    </Card>
+  );
+}
+
+/** The metric of each step, and the phases after which it is shown. */
+const STEP_METRICS: Readonly<Record<FaultStep, readonly [MetricId, readonly number[]]>> = {
+  registry: ["backend_delegation", [0, 1]],
+  supervision: ["supervision_coverage", [0, 1, 3]],
+  calls: ["call_reduction", [1, 2]],
+  failover: ["agents_lost", [3, 4]],
+};
+
+function MetricCard({ story, step }: { readonly story: Story; readonly step: FaultStep }): ReactNode {
+  const [id, stages] = STEP_METRICS[step];
+  const metric = story.metrics[id];
+  const cells = stages.map((stage) => ({ stage, value: null, met: false, ...metric.cells[stage] }));
+  const isMet = cells.at(-1)?.met === true;
+  return (
+    <Card title={METRIC_TITLES[id][0]}>
+      <ol className="roadmap-figures">
+        {cells.map(({ stage, value, met }, index) => (
+          <li key={stage} data-tone={met ? "good" : index === 0 ? "bad" : "warning"}>
+            <strong>{formatMetric(id, value)}</strong>{" "}
+            <span className="hint">{index === 0 ? "before" : `after phase ${stage}`}</span>
+          </li>
+        ))}
+      </ol>
+      <p className="roadmap-target" data-met={isMet}>
+        <Icon name={isMet ? "check" : "close"} size={18} />
+        {`Target ${isMet ? "met" : "not met"}: ${describeTarget(id, metric)}`}
+      </p>
+    </Card>
+  );
+}
+
+/** Its first call, with the arguments on a line of their own. */
+function abbreviateSnippet(text: string): string {
+  const [call = ""] = text.replace(/^\{.*?\} = /, "").split("\n");
+  return call
+    .replace(/%\{.*\}/, "%{…}")
+    .replace("(", "(\n  ")
+    .replaceAll(".", "\u200b.");
+}
+
+function SnippetCards(): ReactNode {
+  const session = useSession();
+  return Object.values(ROADMAP_SNIPPETS).map(({ title, text }, index, all) => {
+    const variant = index === all.length - 1 ? "primary" : "plain";
+    const run = (
+      <Button variant={variant} onPress={() => void runSnippet(session, text)}>
+        Run
+      </Button>
+    );
+    return (
+      <Card key={title} title={title} action={run}>
+        <code className="roadmap-snippet">{abbreviateSnippet(text)}</code>
+      </Card>
+    );
+  });
+}
+
+// The lines in which a program differs before and after its fix.
+
+export interface DiffLine {
+  readonly change: "removed" | "added" | "kept";
+  readonly text: string;
+}
+
+/**
+ * One hunk from the first to the last line that differs, without its common indentation. A neighbouring line that is not
+ * blank is added above and then below, as long as the hunk has fewer than `linesMax`.
+ */
+export function diffLines(before: string, after: string, linesMax: number): readonly DiffLine[] {
+  const [old, fixed] = [before.split("\n"), after.split("\n")];
+  const shorter = Math.min(old.length, fixed.length);
+  let [head, tail] = [0, 0];
+  while (head < shorter && old[head] === fixed[head]) head++;
+  while (head + tail < shorter && old.at(-1 - tail) === fixed.at(-1 - tail)) tail++;
+  const mark = (change: DiffLine["change"], texts: readonly (string | undefined)[]): DiffLine[] =>
+    texts.flatMap((text) => (text?.trim() ? { change, text } : []));
+  const lines = [
+    ...mark("removed", old.slice(head, old.length - tail)),
+    ...mark("added", fixed.slice(head, fixed.length - tail)),
+  ];
+  if (lines.length < linesMax) lines.unshift(...mark("kept", [old[head - 1]]));
+  if (lines.length < linesMax) lines.push(...mark("kept", [old[old.length - tail]]));
+  const indent = Math.min(...lines.map(({ text }) => text.search(/\S/)));
+  return lines.map(({ change, text }) => ({ change, text: text.slice(indent) }));
 }

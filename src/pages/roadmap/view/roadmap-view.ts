@@ -1,5 +1,6 @@
 /** The Roadmap page: the running stage, a test bench, and the criteria evaluated on the readings that the page has collected. */
 
+import type { Node } from "../../../engine/kernel/index.ts";
 import {
   type Configuration,
   CRITERIA,
@@ -14,10 +15,23 @@ import {
   type Results,
 } from "../../../features/roadmap/index.ts";
 import { type LiveView, numberParam, type ViewParams } from "../../../host/live-view.ts";
-import { FLAGS, LAST_STAGE, readStage } from "../../../platform/cluster/index.ts";
-import type { Cell, Measurement, Report } from "./assigns.ts";
-import { readBench } from "./benches.ts";
-import { findStep, type RoadmapPageId } from "./steps.ts";
+import {
+  type BenchState,
+  DRILL_RESULTS,
+  FLAGS,
+  LAST_STAGE,
+  memberNodes,
+  REGISTRY_BENCH,
+  readCalls,
+  readServerState,
+  readStage,
+  readTests,
+  SUITES,
+  TEST_RUNNER,
+} from "../../../platform/cluster/index.ts";
+import { readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
+import type { Bench, Cell, Measurement, RegistryData, Report, TestsData } from "./assigns.ts";
+import { findStep, type RoadmapPageId, type StepId } from "./steps.ts";
 
 const SEEDS_MAX = 100;
 
@@ -91,4 +105,43 @@ function reportOf(params: ViewParams): Report {
   const jobs = new Map([...withBugs, ...planned].map((job) => [jobKey(job), job]));
   const missing = [...jobs].filter(([key]) => !results.has(key)).map(([key, job]) => ({ key, job }));
   return { rows, jobs: jobs.size, missing };
+}
+
+// What the test bench of each debt reads from the open run.
+
+function readBench(step: StepId, nodes: readonly Node[]): Bench | null {
+  if (step === "registry") return { step, data: readRegistry(nodes) };
+  if (step === "supervision") return { step, data: readSuites(nodes) };
+  return step === "calls" ? { step, data: readCalls(nodes) } : null;
+}
+
+function readRegistry(nodes: readonly Node[]): RegistryData {
+  const reports = nodes.flatMap((node) =>
+    (readServerState<BenchState>(node, REGISTRY_BENCH)?.reports ?? []).map(({ atUs, summary }) => ({
+      node: node.name,
+      atUs,
+      text: DRILL_RESULTS.find((drill) => drill.summary === summary)?.text ?? summary,
+    })),
+  );
+  return {
+    backends: memberNodes(nodes).map((node) => ({
+      node: node.name,
+      status: readRegistryStatus(node) ?? null,
+    })),
+    reports: reports.sort((a, b) => b.atUs - a.atUs),
+  };
+}
+
+function readSuites(nodes: readonly Node[]): TestsData {
+  const runners = nodes
+    .filter(({ up, names }) => up && names.has(TEST_RUNNER))
+    .map((node) => ({ node: node.name, ...readTests(node) }));
+  return {
+    suites: SUITES,
+    nodes: runners.map(({ node }) => node),
+    queue: runners.flatMap(({ node, queue }) => queue.map((suite) => ({ node, suite }))),
+    results: runners
+      .flatMap(({ node, results }) => results.map((result) => ({ ...result, node })))
+      .sort((a, b) => b.atUs - a.atUs),
+  };
 }

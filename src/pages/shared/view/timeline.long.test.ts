@@ -24,7 +24,7 @@ import { arrangeRows } from "../../../web/parts/timeline-layout.ts";
 import { readNoteContext } from "../../agents/view/agent-notes.ts";
 import { createRegistryView } from "../../registry/view/registry-view.ts";
 import { createAlertsView } from "../../telemetry/view/alerts-view.ts";
-import { nodeLanes } from "../../telemetry/view/lanes.ts";
+import { nodeLanes } from "../../telemetry/view/board.ts";
 
 const SURGE = "generate 1000 inference requests per second";
 

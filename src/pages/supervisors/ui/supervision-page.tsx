@@ -1,16 +1,20 @@
 /** Supervisors: one node's live tree with the story of the last crash, or that crash step by step. */
-import { type ReactNode, useState } from "react";
+import { type ReactNode, use, useState } from "react";
+import { findNewestUs, type Incident } from "../../../analysis/incident/incident.ts";
+import { listedUpTo } from "../../../engine/base/index.ts";
+import type { CrashStory } from "../../../host/assigns/supervision.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Choice } from "../../../web/parts/choice.tsx";
-import { PageIntro } from "../../../web/parts/story-cards.tsx";
+import { IncidentCards } from "../../../web/parts/incident-cards.tsx";
+import { PageIntro, type StoryCard, StoryCards } from "../../../web/parts/story-cards.tsx";
 import { ProcessTree } from "../../../web/picture/supervision/process-tree.tsx";
 import { KillButton, NodeChoice, treeKeys } from "../../../web/picture/supervision/subject-controls.tsx";
 import { isDistributedSupervisor } from "../../../web/picture/supervision/tree-entries.ts";
 import { useSubject } from "../../../web/picture/supervision/use-subject.ts";
+import { ShowsOpenRun } from "../../../web/shell/incident-line.tsx";
 import { uiStore, useRun } from "../../../web/state/hooks.ts";
 import { setPage } from "../../../web/state/ui-store.ts";
 import { RevealedDetails } from "../../shared/ui/revealed-details.tsx";
-import { CrashCards } from "./crash-cards.tsx";
 import { LastRestart } from "./last-restart.tsx";
 import { ProcessDetails } from "./process-details.tsx";
 import { SubjectCards } from "./subject-cards.tsx";
@@ -78,4 +82,50 @@ function Supervisors(props: PageProps<"supervision">): ReactNode {
       )}
     </div>
   );
+}
+
+// The three cards of the Supervisors page: the latest crash, or the run's incident where that is about an agent or a node.
+
+interface CrashCardsProps extends Pick<PageProps<"supervision">, "assigns"> {
+  /** Whether the full account is open. */
+  readonly isExplained: boolean;
+  readonly onExplain: (isOn: boolean) => void;
+}
+
+function isIncidentTold(incident: Incident | null | undefined, crash: CrashStory | undefined): boolean {
+  if (incident?.cause.kind !== "action") return false;
+  if (!crash?.isByUser) return true;
+  const atUs = findNewestUs(incident);
+  if (atUs !== crash.atUs) return atUs > crash.atUs;
+  return incident.responses.some(
+    (one) => one.kind === "restart" && one.isAgent && (one.atUs ?? atUs) >= atUs,
+  );
+}
+
+function CrashCards({ assigns: { crash, order, rows }, isExplained, onExplain }: CrashCardsProps): ReactNode {
+  const isIncident = useRun(({ incident, cluster }) => Boolean(cluster) && isIncidentTold(incident, crash));
+  if (use(ShowsOpenRun) && isIncident) return <IncidentCards />;
+  if (crash === undefined)
+    return <StoryCards cards={[quietCard(order.filter((id) => rows[id]?.state === "down"))]} />;
+  const actions = (
+    <button type="button" onClick={() => onExplain(!isExplained)}>
+      {isExplained ? "Live tree" : "Why?"}
+    </button>
+  );
+  return (
+    <StoryCards
+      cards={crash.cards.map((card) => (card === crash.cards.at(-1) ? { ...card, actions } : card))}
+    />
+  );
+}
+
+function quietCard(down: readonly string[]): StoryCard {
+  if (down.length === 0)
+    return {
+      tone: "prompt",
+      title: "Select a process and kill it.",
+      detail: "Square boxes are supervisors.",
+    };
+  const title = `${listedUpTo(3, down)} ${down.length === 1 ? "is" : "are"} down.`;
+  return { tone: "problem", title, detail: "A node’s supervisors stop with it." };
 }

@@ -6,8 +6,10 @@ import {
   crashCards,
   crashLines,
   describeOtherCrashes,
+  type NameGap,
   type Telling,
 } from "../../../analysis/crash/crash-words.ts";
+import { listLostNames } from "../../../analysis/crash/recovery.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import { isScripted } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
@@ -26,10 +28,10 @@ import type {
   StoryStep,
   SupervisionAssigns,
 } from "../../../host/assigns/supervision.ts";
+import { periodsOf, recordedNames } from "../../../host/views/name-lanes.ts";
 import { namesOf } from "../../../host/views/names.ts";
 import { type FactsInTree, factsInTree } from "../../../host/views/process-facts.ts";
 import { type DrawnExit, restartOf } from "../../../host/views/restart-steps.ts";
-import { listNameGaps } from "./name-gaps.ts";
 import { formatChildId } from "./supervision-lives.ts";
 
 type Rows = SupervisionAssigns["rows"];
@@ -268,4 +270,22 @@ function drawnExits(telling: Telling, exited: readonly ExitedRow[]): DrawnExit[]
         : { row, reason, kind: "stopped", cause: causeText(telling, exit) },
     ];
   });
+}
+
+// What a crash did to registered names. A crash is not over until a lookup finds its processes again.
+
+/**
+ * The names of restarted processes, and those that living processes lost with a registry's table. The gap that ended last
+ * comes first, and one that lasts comes before it.
+ */
+function listNameGaps(run: Run, exits: readonly Exit[]): readonly NameGap[] {
+  const gaps = listLostNames(run.world, exits, recordedNames(run)).map(({ of: name, ...lost }): NameGap => {
+    const lengthsUs = periodsOf(name).flatMap(({ holderCount, fromUs, toUs }) =>
+      holderCount === 0 && fromUs >= lost.lostUs && toUs !== null && toUs <= (lost.backUs ?? 0)
+        ? toUs - fromUs
+        : [],
+    );
+    return { ...lost, name: name.label, lengthUs: Math.max(0, ...lengthsUs) };
+  });
+  return gaps.sort((a, b) => (b.backUs ?? Number.MAX_VALUE) - (a.backUs ?? Number.MAX_VALUE));
 }

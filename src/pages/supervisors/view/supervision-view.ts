@@ -5,13 +5,19 @@
 
 import { Family } from "../../../analysis/application/family.ts";
 import { backlogOf } from "../../../analysis/application/process-contents.ts";
+import { type Exit, exitsOf, FORECAST_US, keyOf } from "../../../analysis/crash/crash.ts";
+import { isTooLargeToCopy, survivorsOf } from "../../../analysis/crash/forecast.ts";
+import { eventsOfNames } from "../../../analysis/run/event-index.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { labelNode, SECOND_US } from "../../../engine/base/index.ts";
-import type { Node, Process } from "../../../engine/kernel/index.ts";
+import { firstOf, loaded, nearestIn } from "../../../analysis/timeline/past.ts";
+import type { Timeline } from "../../../analysis/timeline/timeline.ts";
+import { labelNode, nodeName, SECOND_US } from "../../../engine/base/index.ts";
+import { type Node, Pid, type Process } from "../../../engine/kernel/index.ts";
 import { describeDeadlock } from "../../../engine/world/deadlock.ts";
 import { findProcess } from "../../../engine/world/find-process.ts";
 import { processName } from "../../../engine/world/process-name.ts";
 import { readTree, type Tree, type TreeRow } from "../../../engine/world/read-tree.ts";
+import type { Failover, Move } from "../../../host/assigns/supervision.ts";
 import type { RestartBudget, SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import { Background } from "../../../host/background.ts";
 import { type LiveView, textParam } from "../../../host/live-view.ts";
@@ -20,8 +26,6 @@ import { namesOf } from "../../../host/views/names.ts";
 import { kindOf, restartsOf } from "../../../host/views/process-facts.ts";
 import { purposeOf } from "../../../host/views/process-purpose.ts";
 import { readCrash } from "./supervision-crash.ts";
-import { createDelayedExits } from "./supervision-delayed.ts";
-import { readFailover } from "./supervision-failover.ts";
 import { focusOf } from "./supervision-focus.ts";
 import { formatChildId, Lives } from "./supervision-lives.ts";
 import { type IsListed, LISTED_MAX, listing, looseRows, relationsOf } from "./supervision-loose.ts";
@@ -302,4 +306,73 @@ function budgetOf(nowUs: number, supervisor: NonNullable<TreeRow["supervisor"]>)
   const oldestS = Math.floor(nowUs / SECOND_US) - period;
   const restartsUs = supervisor.restartsUs.filter((atUs) => Math.floor(atUs / SECOND_US) >= oldestS);
   return { used: restartsUs.length, max: intensity, periodS: period, restartsUs };
+}
+
+/** The replay lacks a whole entry, so it cannot tell the effects of a kill from those of the entry's other expressions. */
+const SOLE_KILL = /^\s*Process\.exit\([^;\n]*\)\s*$/;
+
+/** The exits that a user's kill caused through a timer or by polling. They are those that a replay without the kill does not have. */
+function createDelayedExits(
+  background: Background,
+): (run: Run, timeline: Timeline | undefined) => readonly Exit[] {
+  let comparedUs: number | undefined;
+  let survivors: ReadonlySet<number> | undefined;
+  function* replay(
+    { run: { world }, branch }: Timeline,
+    inputUs: number,
+    untilUs: number,
+  ): Generator<void, void> {
+    const checkpoint = nearestIn(branch, ({ nowUs }) => nowUs < inputUs) ?? firstOf(branch);
+    const snapshot = loaded(branch, checkpoint).capture.world;
+    try {
+      survivors = yield* survivorsOf(
+        { world, snapshot },
+        branch.given.filter(({ atUs }) => atUs < inputUs),
+        untilUs,
+      );
+    } catch {
+      // A mistake in a user's code that only the copy has reached must not halt the run itself.
+    }
+  }
+  return ({ world, notes, crashes: { shown } }, timeline) => {
+    if (shown?.suspects === undefined || timeline === undefined || isTooLargeToCopy(world)) return [];
+    const { atUs } = shown.exits[0];
+    const given = notes.filter(({ number }) => number > (world.scenario.script?.length ?? 0));
+    const kill = notes.findLast(({ record }) => record.atUs <= atUs);
+    if (kill === undefined || !given.includes(kill)) return [];
+    const { action } = kill.record;
+    if (action.kind === "console" && !SOLE_KILL.test(action.text)) return [];
+    if (comparedUs !== atUs) {
+      [comparedUs, survivors] = [atUs, undefined];
+      background.start("delayed exits", replay(timeline, kill.record.atUs, atUs + FORECAST_US));
+    }
+    // The replay lacks the later inputs too, so it says nothing about what follows them.
+    const next = given.find((note) => note !== kill && note.record.atUs >= kill.record.atUs);
+    return exitsOf(world, shown.suspects).filter(
+      (exit) => survivors?.has(keyOf(exit.pid)) && (next === undefined || exit.atUs < next.record.atUs),
+    );
+  };
+}
+
+// Finds the children that the distributed supervisor has just restarted. It reads start events, because a lost node reports no exits.
+
+const SHOWN_US = 30 * SECOND_US;
+/** Starts this close together belong to one failover. */
+const TOGETHER_US = 2 * SECOND_US;
+
+function readFailover({ domain, crashes, world }: Run): Failover | undefined {
+  const nodes = new Map<string, string>();
+  let moves: (Move & { readonly atUs: number })[] = [];
+  for (const { data, node, atUs } of eventsOfNames(domain, "placement.copy_started")) {
+    const [child, to] = [String(data.id), nodeName(node)];
+    const from = nodes.get(child);
+    nodes.set(child, to);
+    if (from === undefined || world.nowUs - atUs >= SHOWN_US + TOGETHER_US) continue;
+    // A restart on the same node is shown with its crash, not as a failover.
+    if (from === to && data.pid instanceof Pid && crashes.nameOf(data.pid) !== undefined) continue;
+    const others = moves.filter((move) => move.child !== child && atUs - move.atUs < TOGETHER_US);
+    moves = [...others, { child, pid: String(data.pid), from, to, atUs }];
+  }
+  const atUs = moves.at(-1)?.atUs;
+  return atUs === undefined || world.nowUs - atUs >= SHOWN_US ? undefined : { atUs, moves };
 }

@@ -3,6 +3,7 @@
  * silencing an alert (for five minutes) are ordinary interventions: they are in the journal, the link and undo.
  */
 
+import { type KeyboardEvent, useState } from "react";
 import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../../../host/assigns/alerts.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";
@@ -10,7 +11,6 @@ import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration, formatNumber, formatTime } from "../../../web/widgets/format.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { IncidentLink } from "../../../web/widgets/incident-link.tsx";
-import { ThresholdField } from "./threshold-field.tsx";
 import "./alerts.css";
 
 const SILENCE_S = 300;
@@ -151,4 +151,47 @@ function watchText({ title, windowS, forS, silentUntilUs }: AlertRuleRow): strin
 /** A time in the unit that suits it; anything else as it is measured. */
 function amountText(value: number | null, unit: string): string {
   return unit === "ms" && value !== null ? formatDuration(value * 1_000) : formatNumber(value, unit);
+}
+
+interface ThresholdFieldProps {
+  readonly rule: AlertRuleRow;
+  readonly act: (action: Action) => void;
+}
+
+/** Inline editor for a rule's threshold: Enter or blur submits it, Escape restores the text. */
+function ThresholdField({ rule: { rule, target, when, threshold, unit }, act }: ThresholdFieldProps) {
+  const [text, setText] = useState(String(threshold));
+  /** The last submitted value, so that a blur after Enter does not submit again. */
+  const [ordered, setOrdered] = useState(threshold);
+  const value = text.trim() === "" ? Number.NaN : Number(text.replace(",", "."));
+  const isNumber = Number.isFinite(value);
+  const give = () => {
+    if (!isNumber) setText(String(threshold));
+    if (!isNumber || value === ordered) return;
+    setOrdered(value);
+    act({ kind: "set_threshold", target, rule, threshold: value });
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    event.stopPropagation();
+    if (event.key === "Enter") give();
+    if (event.key === "Escape") setText(String(threshold));
+  };
+  return (
+    <label className="alert-threshold">
+      {when}
+      <input
+        className="data"
+        type="text"
+        inputMode="decimal"
+        autoComplete="off"
+        aria-label={`${rule} fires ${when}, in ${unit}`}
+        aria-invalid={!isNumber}
+        value={text}
+        onChange={(event) => setText(event.currentTarget.value)}
+        onKeyDown={onKeyDown}
+        onBlur={give}
+      />
+      {unit}
+    </label>
+  );
 }

@@ -3,19 +3,24 @@
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { formatExactSeconds } from "../../../analysis/figures/numbers.ts";
-import { PROMETHEUS_VERSIONS, type PrometheusVersion } from "../../../analysis/promql/version.ts";
+import {
+  DEFAULT_VERSION,
+  PROMETHEUS_VERSIONS,
+  type PrometheusVersion,
+} from "../../../analysis/promql/version.ts";
 import { decodeText } from "../../../engine/base/index.ts";
 import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Section } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
+import { createSharedStore } from "../../../web/storage/shared-store.ts";
+import { isObject } from "../../../web/storage/stored-record.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { usePush } from "../../../web/widgets/use-push.ts";
 import { counted } from "../../../web/widgets/words.ts";
 import { Status, timeColumn } from "../../shared/ui/page-elements.tsx";
 import type { AlertRow, MetricRow, PendingRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
-import { rulesStore } from "./rules-store.ts";
 import "./prometheus-rules.css";
 
 const APPLIED_HINT = "evaluated on this run's metrics for every virtual second so far";
@@ -52,6 +57,36 @@ const RULE_COLUMNS: readonly Column<RuleRow>[] = [
   { title: "Expression", value: ({ expr }) => expr },
   { title: "Note", value: ({ note }) => note },
 ];
+
+/**
+ * The local storage key `mabeam.rules` has the rules of the Alerts page as a JSON object: the text in the editor as `draft`,
+ * the text that is evaluated as `applied`, and the `version` of Prometheus.
+ *
+ * @format Stored alert rules
+ */
+interface Rules {
+  readonly draft: string;
+  readonly applied: string;
+  readonly version: PrometheusVersion;
+}
+
+function salvageRules(json: unknown): Rules | undefined {
+  if (!isObject(json)) return undefined;
+  const { draft, applied, version } = json;
+  return {
+    draft: typeof draft === "string" ? draft : "",
+    applied: typeof applied === "string" ? applied : "",
+    version: PROMETHEUS_VERSIONS.find((one) => one === version) ?? DEFAULT_VERSION,
+  };
+}
+
+/** The user's Prometheus rules, which outlive the page, the run and a reload. */
+const rulesStore = createSharedStore<Rules>("mabeam.rules", {
+  initial: { draft: "", applied: "", version: DEFAULT_VERSION },
+  salvage: salvageRules,
+  perTab: [],
+  merge: () => ({}),
+});
 
 const ALERT_COLUMNS: readonly Column<AlertRow>[] = [
   { title: "Alert", value: ({ alert }) => alert, widthPx: 170 },

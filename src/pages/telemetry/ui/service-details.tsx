@@ -1,18 +1,20 @@
 /** The sections below the Services tab's grid: the settings with the agents' fallback, dependencies, and coordination. */
 import { type ReactNode, useState } from "react";
-import type { ConfigReading, ServiceRow } from "../../../platform/cluster/index.ts";
+import { formatSeconds } from "../../../analysis/figures/numbers.ts";
+import type { Census, ConfigReading, ServiceRow } from "../../../platform/cluster/index.ts";
 import { checkUpdate } from "../../../platform/foundation/config/index.ts";
+import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Form, type FormProps } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";
-import { Card } from "../../../web/parts/page.tsx";
+import { Card, Grid } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";
 import { Details } from "../../../web/picture/topic.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
+import { Status } from "../../shared/ui/page-elements.tsx";
 import type { ServicesData } from "../view/assigns.ts";
 import { plainWords, serviceName } from "./health-outcome.ts";
-import { SupervisionCards } from "./supervision-cards.tsx";
 
 const DEPENDENCY_COLUMNS: readonly Column<ServiceRow>[] = [
   { title: "Service", value: ({ name }) => serviceName(name), widthPx: 176 },
@@ -141,5 +143,88 @@ function Settings({ settings, act }: SettingsProps): ReactNode {
         onSubmit={submit}
       />
     </div>
+  );
+}
+
+// Two cards of the Services page: the health of proposals and their participants, and the unsupervised processes.
+
+type Orphan = Census["orphans"][number];
+type Suspicion = ProposalHealth["suspicions"][number];
+
+const TONES = { healthy: undefined, ended: undefined, "at risk": "warning", stalled: "bad" } as const;
+
+function describe({ agent, owes, delayUs, hasAnswered }: Suspicion): string {
+  const what = owes === "vote" ? "vote" : "ack";
+  return hasAnswered
+    ? `${agent}: ${what} came late`
+    : `${agent}: no ${what} after ${formatSeconds(delayUs / 1e6)}`;
+}
+
+const PROPOSAL_COLUMNS: readonly Column<ProposalHealth>[] = [
+  { title: "No.", value: ({ number }) => number, numeric: true, widthPx: 60 },
+  {
+    title: "Health",
+    value: ({ status }) => status,
+    render: ({ status, state }) => (
+      <Status tone={TONES[status]}>{status === "ended" ? state.replace("_", " ") : status}</Status>
+    ),
+    widthPx: 104,
+  },
+  {
+    title: "Participants",
+    value: ({ participants, suspicions }) =>
+      suspicions.map(describe).join("; ") || `${participants}, none suspected`,
+  },
+];
+
+const ORPHAN_COLUMNS: readonly Column<Orphan>[] = [
+  { title: "Process", value: ({ label }) => label },
+  { title: "Pid", value: ({ pid }) => pid, widthPx: 104 },
+];
+
+interface Props {
+  readonly census: Census;
+  readonly proposals: readonly ProposalHealth[];
+  readonly selection: string | null;
+  readonly select: (pid: string) => void;
+}
+
+function SupervisionCards({
+  census: { processes, orphans },
+  proposals,
+  selection,
+  select,
+}: Props): ReactNode {
+  const suspicions = proposals.flatMap((proposal) => proposal.suspicions);
+  const late = suspicions.filter(({ hasAnswered }) => hasAnswered).length;
+  const coverage = Math.floor((100 * (processes - orphans.length)) / Math.max(1, processes));
+  return (
+    <Grid columnMinPx={440}>
+      <Card
+        title="Coordination health"
+        hint={`${suspicions.length} suspected, of whom ${late} answered after all`}
+      >
+        <Table
+          label="Health of proposals"
+          columns={PROPOSAL_COLUMNS}
+          rows={proposals}
+          rowId={({ id }) => id}
+          visibleRowsMax={6}
+          empty="No proposal has been monitored. Monitoring starts at stage 4."
+        />
+      </Card>
+      <Card title="Unsupervised processes" hint={`supervision covers ${coverage}% of ${processes} processes`}>
+        <Table
+          label="Unsupervised processes"
+          columns={ORPHAN_COLUMNS}
+          rows={orphans}
+          rowId={({ pid }) => pid}
+          selected={selection}
+          onSelect={({ pid }) => select(pid)}
+          visibleRowsMax={6}
+          empty="Every process is supervised."
+        />
+      </Card>
+    </Grid>
   );
 }

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { telemetryFixture } from "../../../dev/testkit/assigns/telemetry.ts";
 import type { MetricCard, TelemetryAssigns } from "../../../host/assigns/views.ts";
 import { seriesData } from "../../../web/charts/series-chart.tsx";
-import { metricStat } from "./metric-stat.ts";
+import { metricStat } from "./all-metrics.tsx";
 import { PageComponent } from "./telemetry-page.tsx";
 
 afterEach(cleanup);

@@ -3,8 +3,10 @@
 import { listRecent } from "../../../../analysis/faults/fault.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { memoizeByObject, nodeName } from "../../../../engine/base/index.ts";
+import { World } from "../../../../engine/world/world.ts";
 import { faultsNow } from "../../../../host/views/instant.ts";
 import {
+  countMessageEvents,
   type Envelope,
   hasBegunAt,
   readCrashes,
@@ -14,9 +16,15 @@ import {
 } from "../../../../platform/cluster/index.ts";
 import { createNamer } from "./agent-names.ts";
 import { copyId, createEndFinder, shortText } from "./arrows.ts";
-import { type LaneMessage, OTHERS, type OwnRow, type TeamLane, type TeamSequence } from "./assigns.ts";
+import {
+  type LaneMessage,
+  LOOKS_AHEAD_US,
+  OTHERS,
+  type OwnRow,
+  type TeamLane,
+  type TeamSequence,
+} from "./assigns.ts";
 import { valueIn } from "./field-history.ts";
-import { findNextStepUs } from "./next-step.ts";
 import { describeInstant, findKind, findVariant, listPhases, orderKinds } from "./protocol-steps.ts";
 import type { Team } from "./team-past.ts";
 
@@ -119,6 +127,39 @@ export function listFirstKinds(run: Run): readonly string[] {
 const listFirstTexts = (run: Run): readonly string[] => [
   ...new Set(readFirstMessages(run.world.nodes).map(formatterOf(run))),
 ];
+
+const EVENTS_MAX = 30_000;
+
+interface Lookout {
+  readonly copy: World;
+  /** Names the pause between two messages that the copy has looked through. Its work holds for every moment of that pause. */
+  pause: string;
+}
+
+const lookoutOf = memoizeByObject((world: World): Lookout => {
+  const { scenario, seed, parameters, resources, defects } = world;
+  const options = { scenario, seed, parameters, resources, defects, knownActions: world.actions };
+  return { copy: new World({ ...options, isLean: true }), pause: "" };
+});
+
+/**
+ * Finds when a user's agents next send or receive a message, so that "Next message" needs one seek. The platform has hundreds of
+ * events of its own between two such moments. A copy of the world runs ahead, so the run itself is not touched.
+ *
+ * The time of the next message or input, or else a time before which there is none.
+ */
+function findNextStepUs(world: World): number {
+  const lookout = lookoutOf(world);
+  const { copy } = lookout;
+  const [before, untilUs] = [countMessageEvents(world.nodes), world.nowUs + LOOKS_AHEAD_US];
+  const pause = `${before} ${world.applied} ${JSON.stringify(world.inputs)}`;
+  if (lookout.pause !== pause || copy.nowUs < world.nowUs) copy.restore(world.snapshot());
+  lookout.pause = pause;
+  const isQuiet = (): boolean => countMessageEvents(copy.nodes) === before && copy.applied === world.applied;
+  const stepsMax = copy.steps + EVENTS_MAX;
+  while (copy.steps < stepsMax && isQuiet() && copy.nextTimeUs() <= untilUs) copy.step();
+  return isQuiet() ? Math.min(untilUs, copy.nextTimeUs()) : copy.nowUs;
+}
 
 /** The first messages stay the same throughout a run, so each is formatted once. */
 const formatterOf = memoizeByObject(({ world }: Run) =>

@@ -1,25 +1,38 @@
 /** The picture that every run has: its nodes with their processes, the links, and the messages on them. */
-import { type ReactNode, useMemo, useRef } from "react";
+import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { createPortal } from "react-dom";
 import type { StageAssigns, StageNode } from "../../../../host/assigns/views.ts";
+import type { Action } from "../../../../host/protocol.ts";
+import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../../web/page.ts";
 import { actionOf, crossedBy } from "../../../../web/picture/cluster/cuts.ts";
 import { Ring } from "../../../../web/picture/gauges.tsx";
-import type { Point } from "../../../../web/picture/geometry.ts";
+import { type Point, translate } from "../../../../web/picture/geometry.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";
 import type { Segment } from "../../../../web/picture/segments.ts";
-import { Box, Label } from "../../../../web/picture/shapes.tsx";
-import { ActionMenu, useMenu } from "./action-menu.tsx";
-import { nodeOf } from "./actions.ts";
+import { Badge, Box, type Fill, Label } from "../../../../web/picture/shapes.tsx";
+import type { Tone } from "../../../../web/picture/tone.ts";
+import { actionsFor, findProcess, nodeOf } from "./actions.ts";
+import { type EntityState, entityProps } from "./entity.ts";
 import { type Layout, layoutNodes, linkPath, type Size } from "./layout.ts";
 import type { LinkPlace, Neighbourhood } from "./neighbourhood.ts";
 import { Links, MESSAGE_MARKS, Messages, SideGrounds, Tags } from "./network.tsx";
-import { NodeBox } from "./node-box.tsx";
-import { hasRoomForProcesses, layoutProcesses } from "./process-layout.ts";
-import { ProcessShape } from "./processes.tsx";
+import { HEADER_HEIGHT, hasRoomForProcesses, layoutProcesses } from "./process-layout.ts";
+import { Processes, ProcessShape } from "./processes.tsx";
 import { useFocus } from "./use-focus.ts";
 import { useInput } from "./use-input.ts";
-import { CHARACTER_WIDTH, cutWords, describeTopology, nodesOf, sidesOf, tooltipWords } from "./words.ts";
+import {
+  CHARACTER_WIDTH,
+  cutWords,
+  describeTopology,
+  nodesOf,
+  nodeWords,
+  progressWords,
+  roleWord,
+  sidesOf,
+  tooltipWords,
+} from "./words.ts";
 import "./topology.css";
 
 type Props = Pick<PageProps<"stage">, "assigns" | "selection" | "select" | "act" | "playing" | "drawTimeUs">;
@@ -208,4 +221,160 @@ function legendOf(stage: StageAssigns): readonly LegendEntry[] {
       : []),
     ...(order.length > 1 ? [...messages, { text: "cut (drag across links)", mark: cut }] : []),
   ];
+}
+
+// What can be done to an entity, after a right click, a long press or M.
+
+const ContextMenu = lazyComponent(
+  async () => (await import("../../../../web/aria/context-menu.tsx")).ContextMenu,
+  {
+    subject: "The menu",
+    place: "floating",
+    close: ({ onClose }) => onClose(),
+  },
+);
+
+interface MenuPlace {
+  /** Null for the network. */
+  readonly target: string | null;
+  /** In the window's pixels. */
+  readonly at: Point;
+}
+
+interface ActionMenuProps extends MenuPlace {
+  readonly stage: StageAssigns;
+  readonly act: (action: Action) => void;
+  readonly onClose: () => void;
+}
+
+/** When the menu has closed, the focus returns to where it was. */
+function useMenu(): readonly [MenuPlace | null, (place: MenuPlace | null) => void] {
+  const [menu, setMenu] = useState<MenuPlace | null>(null);
+  const opener = useRef<Element | null>(null);
+  // React Aria restores the focus only a frame later, and a key pressed meanwhile would be lost.
+  useEffect(() => {
+    if (menu === null && opener.current instanceof SVGElement) opener.current.focus();
+  }, [menu]);
+  const show = (place: MenuPlace | null): void => {
+    if (place !== null) opener.current = document.activeElement;
+    setMenu(place);
+  };
+  return [menu, show];
+}
+
+function ActionMenu({ target, at, stage, act, onClose }: ActionMenuProps): ReactNode {
+  const label = target === null ? undefined : findProcess(target, stage)?.label;
+  const title = label === undefined ? (target ?? "the network") : `${label} ${target}`;
+  const entries = actionsFor(target, stage).map((entry) => ({ ...entry, run: () => act(entry.action) }));
+  return createPortal(
+    <div className="topology-menu">
+      <ContextMenu {...{ title, entries, at, onClose }} />
+    </div>,
+    document.body,
+  );
+}
+
+// One node of the topology: a box with its name, role and election timer, and its processes inside.
+
+interface NodeBoxProps extends EntityState {
+  readonly node: StageNode;
+  readonly centre: Point;
+  readonly box: Size;
+  readonly hasConsensus: boolean;
+  /** The letter of its side of a partition. */
+  readonly side: string | null;
+}
+
+function lookOf({ status, role }: StageNode): readonly [Tone, Fill] {
+  if (status === "down") return ["bad", "down"];
+  if (status === "paused") return ["warning", "tint"];
+  if (role === "leader") return ["accent", "tint"];
+  return role === "candidate" ? ["vote", "tint"] : ["neutral", "plain"];
+}
+
+/** `selection` and `tabStop` are null unless they are this node or one of its processes. */
+const NodeBox = memo(function NodeBox(props: NodeBoxProps): ReactNode {
+  const { node, centre, box, hasConsensus, side, selection, tabStop } = props;
+  const { id, status, processes, processCount } = node;
+  const [tone, fill] = lookOf(node);
+  const isRoomy = hasRoomForProcesses(box);
+  const sign = status === "down" ? "cross" : "pause";
+  return (
+    <g data-node={id} transform={translate({ x: centre.x - box.width / 2, y: centre.y - box.height / 2 })}>
+      <g {...entityProps(id, nodeWords(node, side, hasConsensus), props)}>
+        <Box at={ORIGIN} {...box} radius={Math.min(10, box.height / 2)} {...{ tone, fill }}>
+          {isRoomy ? <Header {...props} /> : <Name {...props} />}
+          {status === "up" ? null : isRoomy && status === "down" ? (
+            <Badge
+              at={{ x: box.width / 2, y: (box.height + HEADER_HEIGHT) / 2 - 3 }}
+              sign={sign}
+              radius={12}
+            />
+          ) : (
+            <Badge at={{ x: box.width - 2, y: 2 }} sign={sign} radius={Math.min(9, box.height / 3)} />
+          )}
+        </Box>
+      </g>
+      <Processes node={id} {...{ processes, processCount, box, selection, tabStop }} />
+    </g>
+  );
+});
+
+const TIMER_WIDTH = 24;
+
+function Header({ node, box, hasConsensus }: NodeBoxProps): ReactNode {
+  const { id, label = id, electionShare } = node;
+  const [role, progress, y] = [
+    roleWord(node, hasConsensus),
+    progressWords(node, hasConsensus),
+    HEADER_HEIGHT / 2 + 1,
+  ];
+  const right = box.width - 8 - (electionShare === null ? 0 : TIMER_WIDTH);
+  const room = (right - 8) / CHARACTER_WIDTH - label.length - 1;
+  const detail = [progress, progress.split(" · ")[0] ?? ""].find(
+    (text) => role.length + text.length + 2 <= room,
+  );
+  const isProminent = node.status !== "up" || node.role === "leader" || node.role === "candidate";
+  return (
+    <>
+      <Label at={{ x: 8, y }} anchor="start">
+        <tspan fontWeight={700}>{label}</tspan>{" "}
+        <tspan fontWeight={isProminent ? 700 : undefined}>{role.length <= room ? role : ""}</tspan>
+      </Label>{" "}
+      {detail === undefined ? null : (
+        <Label at={{ x: right, y }} anchor="end" size={12}>
+          {detail}
+        </Label>
+      )}
+      {electionShare === null ? null : (
+        <Ring
+          at={{ x: box.width - 16, y }}
+          radius={6}
+          share={1 - electionShare}
+          tone={node.role === "candidate" ? "vote" : "quiet"}
+        />
+      )}
+    </>
+  );
+}
+
+/** In a large cluster a box holds only the name, and at last not even that. */
+function Name({ node, box, hasConsensus }: NodeBoxProps): ReactNode {
+  const { id, label = id } = node;
+  const size = Math.min(13, box.height - 3, (box.width - 4) / (0.62 * label.length));
+  const role = roleWord(node, hasConsensus);
+  const hasRole = role !== "" && box.height >= 32 && 5.6 * role.length <= box.width;
+  const [x, y] = [box.width / 2, box.height / 2];
+  return size < 8 ? null : (
+    <>
+      <Label at={{ x, y: hasRole ? y - 7 : y }} size={size} isBold>
+        {label}
+      </Label>{" "}
+      {hasRole ? (
+        <Label at={{ x, y: y + 7 }} size={10}>
+          {role}
+        </Label>
+      ) : null}
+    </>
+  );
 }

@@ -11,7 +11,7 @@ import { specOfHash } from "../../../../web/state/run-spec.ts";
 import { moveTo, ROUND } from "../../view/challenge/rules.ts";
 import { rivalsOf, scoreOf } from "../../view/challenge/score.ts";
 import { moveSlider, openSpecOf, restartRound } from "./commands.ts";
-import { verdictOf } from "./words.ts";
+import { verdictOf } from "./round-screen.tsx";
 
 const END_US = ROUND.endS * 1e6;
 const challenge = () => runStore.getState().assigns.overview.data.challenge;

@@ -1,8 +1,9 @@
 /** The criteria of one phase. A title unfolds its method, flags, seeded bugs and further figures. */
 import { type ReactNode, useState } from "react";
+import { CRITERION_BUGS } from "../../../../features/roadmap/index.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import type { Cell, CriterionRow, Measurement } from "../../view/assigns.ts";
-import { CriterionBugs } from "./criterion-bugs.tsx";
+import { chooseBug } from "../choices.ts";
 
 interface TableProps {
   readonly label: string;
@@ -117,5 +118,34 @@ function Value({ label, cell, children }: ValueProps): ReactNode {
       )}
       {children}
     </td>
+  );
+}
+
+// The seeded bugs that a criterion must catch. Ticking one measures the criterion again with it.
+
+/** `chosen` follows the user at once, while the row's measurement follows the worker. */
+function CriterionBugs({
+  row,
+  chosen,
+}: {
+  readonly row: CriterionRow;
+  readonly chosen: string | undefined;
+}): ReactNode {
+  return (
+    <fieldset className="roadmap-bugs">
+      <legend>Seeded bugs that it must catch. Tick one to measure “After” with it.</legend>
+      {row.bugs.map((name) => (
+        <label key={name}>
+          <input
+            type="checkbox"
+            checked={name === chosen}
+            onChange={() => chooseBug(row.id, name === chosen ? undefined : name)}
+          />
+          <span>
+            <code>{name}</code> {CRITERION_BUGS[name]}
+          </span>
+        </label>
+      ))}
+    </fieldset>
   );
 }

@@ -5,13 +5,18 @@
  * Keys in the table: arrows, page keys, Home and End move; Enter selects; K kills and P suspends or resumes the
  * process under the keyboard.
  */
-import { type KeyboardEvent, useCallback, useEffect, useRef, useState } from "react";
-import type { ProcessRow } from "../../../../host/assigns/views.ts";
+import { type KeyboardEvent, useCallback, useEffect, useId, useRef, useState } from "react";
+import type { ProcessesAssigns, ProcessRow } from "../../../../host/assigns/views.ts";
 import { useWidth } from "../../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../../web/page.ts";
+import { Button } from "../../../../web/widgets/button.tsx";
 import { DataGrid } from "../../../../web/widgets/data-grid.tsx";
 import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
+import { FilterBox } from "../../../../web/widgets/filter-box.tsx";
+import { formatCount } from "../../../../web/widgets/format.ts";
+import { counted } from "../../../../web/widgets/words.ts";
 import {
+  COLUMN_TITLE,
   isDescendingFirst,
   isProcessColumn,
   NARROW_COLUMNS,
@@ -19,9 +24,6 @@ import {
   WIDE_COLUMNS,
 } from "./process-columns.tsx";
 import { followProcess, type ProcessCursor, rowAt, rowUnder } from "./process-cursor.ts";
-import { nextWindow, windowIn } from "./process-window.ts";
-import { ProcessesFooter } from "./processes-footer.tsx";
-import { ProcessesToolbar } from "./processes-toolbar.tsx";
 import "./processes.css";
 
 const NARROW_PX = 760;
@@ -159,4 +161,164 @@ function useFollowing({ params, setParams }: PageProps<"processes">, pid: string
   useEffect(() => {
     if ((params["follow"] ?? "") !== follow) setParams({ ...params, follow });
   }, [params, setParams, follow]);
+}
+
+interface ProcessesToolbarProps {
+  readonly assigns: ProcessesAssigns;
+  readonly filter: string;
+  readonly narrow: boolean;
+  readonly onFilter: (text: string) => void;
+  readonly onRegistered: (isWanted: boolean) => void;
+  readonly onSort: (column: string, descending: boolean) => void;
+}
+
+/** Above the table: filter, how many processes there are and match, and on a narrow screen the sort order. */
+function ProcessesToolbar({
+  assigns,
+  filter,
+  narrow,
+  onFilter,
+  onRegistered,
+  onSort,
+}: ProcessesToolbarProps) {
+  const { total, matching } = assigns;
+  const count =
+    matching === total
+      ? counted(total, "process", "processes")
+      : `${formatCount(matching)} of ${formatCount(total)} processes match`;
+  return (
+    <header className="control-row card-bar processes-toolbar">
+      <FilterBox
+        label="Filter processes"
+        placeholder="name, pid, node or state"
+        value={filter}
+        result={count}
+        onChange={onFilter}
+      />
+      {assigns.hasRegistry || assigns.registered ? (
+        <Button
+          pressed={assigns.registered === true}
+          hint="Only the services and agents in the process registry"
+          onPress={() => onRegistered(!assigns.registered)}
+        >
+          Registered names
+        </Button>
+      ) : null}
+      {narrow ? <SortMenu assigns={assigns} onSort={onSort} /> : null}
+      <p className="hint processes-count number">{count}</p>
+    </header>
+  );
+}
+
+function SortMenu({ assigns, onSort }: Pick<ProcessesToolbarProps, "assigns" | "onSort">) {
+  const id = useId();
+  return (
+    <span className="processes-sort">
+      <label htmlFor={id}>Sort by</label>
+      <select
+        id={id}
+        value={assigns.sort}
+        onChange={({ currentTarget: { value } }) => {
+          if (isProcessColumn(value)) onSort(value, isDescendingFirst(value));
+        }}
+      >
+        {Object.entries(COLUMN_TITLE).map(([column, title]) => (
+          <option key={column} value={column}>
+            {title.toLowerCase()}
+          </option>
+        ))}
+      </select>
+    </span>
+  );
+}
+
+// The table's footer: the process under the keyboard cursor and its actions, for keyboard and pointer.
+
+interface ProcessesFooterProps {
+  readonly cursor: ProcessCursor | null;
+  readonly row: ProcessRow | undefined;
+  /** The cursor's process is in the table, but not among the loaded rows. */
+  readonly isElsewhere: boolean;
+  readonly matching: number;
+  readonly actions: ProcessActions;
+}
+
+function ProcessesFooter(props: ProcessesFooterProps) {
+  const { cursor, row, isElsewhere, matching, actions } = props;
+  return (
+    <footer className="control-row card-footer">
+      <p className="processes-focus">
+        {cursor === null || row === undefined ? (
+          focusHint(cursor, isElsewhere, matching)
+        ) : (
+          <>
+            <strong>{row.label}</strong> <span className="data">{row.pid}</span>
+            <span className="processes-place">{placeText(cursor, matching)}</span>
+          </>
+        )}
+      </p>
+      {row === undefined ? null : (
+        <>
+          <Button onPress={actions.toggle} shortcut="P">
+            {row.status === "suspended" ? "Resume" : "Suspend"}
+          </Button>
+          <Button variant="danger" onPress={actions.kill} shortcut="K">
+            Kill
+          </Button>
+        </>
+      )}
+    </footer>
+  );
+}
+
+function placeText({ index }: ProcessCursor, matching: number): string {
+  return `row ${formatCount(index + 1)} of ${formatCount(matching)}`;
+}
+
+function focusHint(cursor: ProcessCursor | null, isElsewhere: boolean, matching: number): string {
+  if (cursor?.pid && isElsewhere)
+    return `${cursor.pid} is at ${placeText(cursor, matching)}; the arrow keys continue from there.`;
+  if (cursor?.pid) return `${cursor.pid} is no longer listed: it exited or does not match the filter.`;
+  if (cursor !== null) return `Loading ${placeText(cursor, matching)}…`;
+  return "Click a row, or use the arrow keys, to inspect or act on a process.";
+}
+
+// The window of rows requested from the worker while the table scrolls. It overscans in steps, so most scrolling needs no
+// request.
+//
+// Invariant: the window always covers the visible rows.
+
+export interface RowWindow {
+  readonly from: number;
+  readonly count: number;
+}
+
+/** Rows asked for above and below the rows in view. */
+const AHEAD = 40;
+/** A new window is asked for when fewer than this many rows are left ahead. */
+const LEFT_MIN = 15;
+/** Windows start and end on multiples of this, so that small movements ask for the same window. */
+const STEP = 10;
+/** The worker sends no more rows at once than this. */
+const COUNT_MAX = 200;
+
+/** The window to ask for now; null while the one asked for before still serves. */
+export function nextWindow(visible: RowWindow, asked: RowWindow | null, matching: number): RowWindow | null {
+  const low = Math.max(0, visible.from - LEFT_MIN);
+  const high = Math.min(
+    Math.max(matching, visible.from + visible.count),
+    visible.from + visible.count + LEFT_MIN,
+  );
+  if (asked !== null && asked.from <= low && asked.from + asked.count >= high) return null;
+  const from = Math.max(0, Math.floor((visible.from - AHEAD) / STEP) * STEP);
+  const to = Math.ceil((visible.from + visible.count + AHEAD) / STEP) * STEP;
+  if (to - from <= COUNT_MAX) return { from, count: to - from };
+  const spare = Math.max(0, Math.floor((COUNT_MAX - visible.count) / 2));
+  return { from: Math.max(0, visible.from - spare), count: COUNT_MAX };
+}
+
+/** The window in the parameters of the view, as far as it is one. */
+export function windowIn(params: Readonly<Record<string, unknown>>): RowWindow | null {
+  const { from, count } = params;
+  return typeof from === "number" && typeof count === "number" ? { from, count } : null;
 }

@@ -4,7 +4,7 @@ import type { ProcessRow } from "../../../../host/assigns/views.ts";
 import { moveRow } from "../../../../web/widgets/grid-keys.ts";
 import { ageLevel, isDescendingFirst, mailboxShare } from "./process-columns.tsx";
 import { followProcess, rowUnder } from "./process-cursor.ts";
-import { nextWindow, windowIn } from "./process-window.ts";
+import { nextWindow, windowIn } from "./processes-page.tsx";
 
 function row(pid: string): ProcessRow {
   return {

@@ -7,8 +7,8 @@ import { labelBand, listCells } from "./band-cells.ts";
 import { findPlateaus } from "./conditions.tsx";
 import { layOut } from "./layout.ts";
 import { listStrips } from "./loss-strips.tsx";
-import { labelPath, listObstacles } from "./path-labels.ts";
 import { overlaps, placeLabels } from "./place-labels.ts";
+import { labelPath, listObstacles } from "./tuning-picture.tsx";
 
 const spec = { name: "size", type: "integer", min: 1, max: 32, initial: 2, scale: "log" };
 

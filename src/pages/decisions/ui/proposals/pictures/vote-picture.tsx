@@ -1,20 +1,22 @@
 /** The picture of the proposal in view, by protocol. */
 
 import type { ReactNode } from "react";
+import { verdictLabel } from "../../../../../analysis/tuning/wording.ts";
+import { listed, nodeName } from "../../../../../engine/base/index.ts";
 import type { PageProps } from "../../../../../web/page.ts";
 import { Link } from "../../../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../../web/picture/picture.tsx";
 import { AgentShape, Badge, Box, Label } from "../../../../../web/picture/shapes.tsx";
-import type { CoordinationData, ShownProposal, Voter } from "../../../view/proposals/assigns.ts";
+import type { Activity, CoordinationData, ShownProposal, Voter } from "../../../view/proposals/assigns.ts";
+import { valuesText } from "../activity-text.ts";
 import { type Experiment, experimentOn, experimentOnCoordinator } from "../experiments.ts";
 import { outcomeOf } from "../outcome.ts";
 import { PROTOCOL_TEXT, proposerText } from "../protocol-text.ts";
 import { isRecounted, weightsOf } from "../tally.ts";
-import { fitted, Heading, toneOf } from "./parts.tsx";
+import { fitted, Heading, MARGIN, type SceneProps, toneOf } from "./parts.tsx";
 import { COORDINATOR_CONTROL } from "./safeguards.tsx";
 import { TallyScene } from "./tally-scene.tsx";
 import { TreeScene } from "./tree-scene.tsx";
-import { TrialScene } from "./trial-scene.tsx";
 import { WeightsScene } from "./weights-scene.tsx";
 
 const WIDE = { width: 960, height: 345 };
@@ -177,6 +179,47 @@ function DirectWrite({
       <Label at={{ x: canvas.width / 2, y: y + 22 }} isBold>
         no vote
       </Label>
+    </>
+  );
+}
+
+/** The live trial that comes before a vote: which nodes run which values. */
+function TrialScene({ canvas, data, trials }: SceneProps & Pick<Activity, "trials">): ReactNode {
+  const { verdict = null, changes = [] } = trials[0] ?? {};
+  const rows = [
+    ...trials.map((one) => [
+      `Candidate, on ${listed(one.leased.map(nodeName))}`,
+      valuesText(data, one.changes),
+    ]),
+    ["Compared with", valuesText(data, changes, "baseValue")],
+  ];
+  const [x, width] = [canvas.width / 2, Math.min(560, canvas.width - 2 * MARGIN)];
+  const pitch = Math.min(100, (canvas.height - 70) / rows.length);
+  return (
+    <>
+      <Label at={{ x, y: 14 }} size={canvas.isNarrow ? 15 : 19} isBold>
+        {verdict === null
+          ? "A trial is running"
+          : `Last trial: ${verdictLabel(verdict, "search").toLowerCase()}`}
+      </Label>
+      <Label at={{ x, y: 38 }} tone="neutral">
+        The agents vote once a candidate does better
+      </Label>
+      {rows.map(([where, values = ""], at) => (
+        <Box
+          key={where}
+          at={{ x: x - width / 2, y: 66 + at * pitch }}
+          width={width}
+          height={pitch - 8}
+          tone={at < trials.length ? "accent" : "neutral"}
+          fill="pale"
+        >
+          <Label at={{ x: width / 2, y: pitch / 2 - 15 }}>{where}</Label>
+          <Label at={{ x: width / 2, y: pitch / 2 + 6 }} size={15} isBold>
+            {fitted(values, width, 15)}
+          </Label>
+        </Box>
+      ))}
     </>
   );
 }

@@ -1,7 +1,7 @@
 // The ballots beside the tried values: their count in words, and their room.
 
 import { expect, test } from "vitest";
-import { describeBallots, fitSeats } from "./ballot-panel.tsx";
+import { describeBallots, fitSeats } from "./findings-picture.tsx";
 
 test("a ballot that came after the verdict is not counted, and the text says how many those are", () => {
   const voters = ["counted", "counted", "late"].map((stage, at) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findAxisEndUs, placeIncidentLabels, placeLabels } from "./lane-layout.ts";
+import { findAxisEndUs, placeIncidentLabels, placeLabels } from "./event-lanes.tsx";
 
 test("the axis holds the whole run, and leaves at most a second or a tenth of it empty", () => {
   for (const us of [4_000_001, 14_000_000, 99_500_000, 100_000_001, 3_601_000_000]) {

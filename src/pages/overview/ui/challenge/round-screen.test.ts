@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import type { Score } from "../../view/challenge/score.ts";
-import { scoreCard, verdictOf } from "./words.ts";
+import { scoreCard, verdictOf } from "./round-screen.tsx";
 
 /** Quality has a limit of 90%, which a level below 89% breaks. */
 function score(lost: number, level = 95): Score {

@@ -5,7 +5,7 @@ import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
 import type { RunAssigns, TimelineAssigns } from "../../../../host/assigns/views.ts";
 import type { Action, InputRecord } from "../../../../host/protocol.ts";
 import { createRunStore } from "../../../../web/state/run-store.ts";
-import { createSlowMotion } from "./slow-motion.ts";
+import { createSlowMotion } from "./use-slow-motion.ts";
 
 const CRASH: Action = { kind: "crash_node", target: "n2" };
 const FAULT_US = 1_000_001;

@@ -5,7 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { readStoredHistory } from "../../../platform/cluster/index.ts";
-import { historyOutcome } from "./history-outcome.ts";
+import { historyOutcome } from "./stored-history.tsx";
 
 function open(plan: string) {
   const options = optionsFor("platform", 4, { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 });
