@@ -5,7 +5,7 @@
 // Input: gzipped CSV, 64 integers 0–16 (8×8 grey values, row by row) and the label per line. Without it, the scanned digits
 // of the present file stay. The rows of drawn-digits.mjs follow them.
 // Output: src/platform/mabeam/learning/data/digits.bin, the same bytes for the same input. The format is specified and read by
-// src/platform/mabeam/learning/digits-format.ts and digits-reader.ts: what is expected there must be expected here, number by number.
+// src/platform/mabeam/learning/digits-format.ts and digits-format.ts: what is expected there must be expected here, number by number.
 import { readFileSync, writeFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { decodeDigits } from "../../src/platform/mabeam/learning/index.ts";

@@ -14,6 +14,7 @@ import {
   type Term,
 } from "../../../engine/kernel/index.ts";
 import {
+  cast,
   defineServer,
   type InitResult,
   ignore,
@@ -27,11 +28,14 @@ import { createConfigClient, handleConfigMessage, pushedSettingsIn } from "../..
 import { createEventBuffer, syncEvents } from "../../foundation/event-store/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import {
+  AGENT_DIRECTORY,
   applyVersions,
   askForTurn,
+  castVote,
   endTurn,
   enter,
   joinCluster,
+  judgementOf,
   LEARNER,
   newLearnt,
   optionsOf,
@@ -39,9 +43,17 @@ import {
   stayEnrolled,
 } from "../../mabeam/agents/index.ts";
 import { publicationOf, subscribeTo, takeResult } from "../../mabeam/comms/index.ts";
-import { type AppliedValue, localView, VARIABLES } from "../../mabeam/coordination/index.ts";
-import { isProtocolMessage } from "../../mabeam/protocols/index.ts";
-import { variableOf } from "../../mabeam/variables/index.ts";
+import { type AgentAway, type AppliedValue, localView, VARIABLES } from "../../mabeam/coordination/index.ts";
+import {
+  behaviourOf,
+  DELAY_US,
+  isProtocolMessage,
+  keyOfValues,
+  NEW_PARTICIPANT,
+  onProtocolMessage,
+  valuesOf,
+} from "../../mabeam/protocols/index.ts";
+import { type Proposal, variableOf } from "../../mabeam/variables/index.ts";
 import {
   beginTask,
   hasEventsToStore,
@@ -53,28 +65,29 @@ import {
   withLoaded,
 } from "../calls/agent-calls.ts";
 import { DIRECT_LOAD } from "../calls/data-service.ts";
+import { hotCall } from "../calls/hot-call.ts";
 import { isTraining } from "../features/training-need.ts";
 import { noteAttempt, noteSearching } from "../foundation/search-watch.ts";
 import { noteLearning, noteTaskDue } from "../slo/training.ts";
+import { awaitEvidence } from "../tuning/agent/ballot.ts";
 import { keepLastGood, settleLastGood } from "../tuning/agent/last-good.ts";
 import { handleTuningMessage, tickTuning } from "../tuning/agent/member.ts";
 import { inheritLastGood } from "../tuning/agent/state.ts";
 import { isSearchOn } from "../tuning/search-switch.ts";
 import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
 import { restoredVersions } from "./durable-history.ts";
-import { followRoster, refreshStatus } from "./follow-roster.ts";
 import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
 import { selectModel } from "./model-selection.ts";
 import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "./publish.ts";
 import { isNewer, newestCheckpoint, replicateFinal } from "./replicas.ts";
 import { MAY_START_AGENT, roleOf } from "./role.ts";
-import { desiredStatus, rosterTopic } from "./roster-server.ts";
+import type { Member } from "./roster.ts";
+import { desiredStatus, READ_STATUS, rosterTopic } from "./roster-server.ts";
 import { finishTrial, firstStepOf, retryLater, startTrial } from "./search.ts";
 import { followSettings, onPushedSettings, refreshSettings, scheduleTask } from "./settings.ts";
 import { observeAgentStep } from "./step-record.ts";
 import { finishTask, MODELS, modelsOf, validate } from "./training.ts";
-import { onEvaluate, onSessionMessage } from "./vote-requests.ts";
-import { finishVote } from "./votes.ts";
+import { finishVote, selfOf, submitVote } from "./votes.ts";
 
 function* init(ctx: Context, spec: PlatformAgentSpec): Blocking<InitResult<AgentState>> {
   if (!MAY_START_AGENT.valuesIn(ctx).every((mayStart) => mayStart(ctx, spec))) return ignore();
@@ -269,6 +282,52 @@ function terminate(ctx: Context, reason: Term, state: AgentState): void {
   syncEvents(ctx, stopped.events);
 }
 
+// How a platform agent takes a request for its vote, from the variables server or from a protocol session.
+
+const HELD_BACK = "held_back";
+
+/** Handles the variables server's `[VARIABLES, "evaluate", proposal]`. */
+function onEvaluate(ctx: Context, state: AgentState, message: readonly Term[]): AgentState {
+  const proposal = message[2] as Proposal;
+  const behaviour = behaviourOf(ctx, state.spec.id);
+  const isHeldBack = behaviour === "delayed" && message[3] !== HELD_BACK;
+  if (isHeldBack) ctx.sendAfter(DELAY_US, ctx.self, [...message, HELD_BACK]);
+  if (isHeldBack || behaviour === "silent" || state.isSuspended) return state;
+  if (state.votes.some((vote) => vote.proposal === proposal.id))
+    return castVote(ctx, state, proposal, () => judgementOf("already voted"));
+  return startMeasuring(ctx, state, proposal);
+}
+
+function onSessionMessage(ctx: Context, state: AgentState, message: Term): AgentState {
+  if (state.isSuspended) return state;
+  const { participant, toMeasure } = onProtocolMessage(
+    ctx,
+    selfOf(state),
+    state.participant ?? NEW_PARTICIPANT,
+    message,
+  );
+  return toMeasure.reduce<AgentState>((next, one) => startMeasuring(ctx, next, one), {
+    ...state,
+    participant,
+  });
+}
+
+function startMeasuring(ctx: Context, state: AgentState, proposal: Proposal): AgentState {
+  const isSame = (other: Proposal): boolean =>
+    other.id === proposal.id && keyOfValues(valuesOf(other)) === keyOfValues(valuesOf(proposal));
+  if (state.jobs.some(({ result }) => result.kind === "vote" && isSame(result.proposal))) return state;
+  if (state.deferredVotes?.some((vote) => isSame(vote.proposal))) return state;
+  const declined = roleOf(ctx).declineVote?.(ctx, state, proposal);
+  if (declined !== undefined)
+    return submitVote(
+      ctx,
+      declined.agent,
+      { proposal, comparison: declined.reason },
+      judgementOf(declined.reason),
+    );
+  return awaitEvidence(ctx, state, proposal);
+}
+
 export const agentModule: Module = defineServer<AgentState>(LEARNER, {
   init,
   handleCall: (_ctx: Context, request: Term, _from, state) =>
@@ -279,3 +338,21 @@ export const agentModule: Module = defineServer<AgentState>(LEARNER, {
   },
   terminate,
 });
+
+// Suspension is part of the replicated roster, so it outlasts a restart or a move of the agent.
+
+function* refreshStatus(ctx: Context, state: AgentState): Blocking<AgentState> {
+  const desired = yield* hotCall(ctx, READ_STATUS, state.spec.id);
+  return desired.ok ? followRoster(ctx, state, desired.value) : state;
+}
+
+function followRoster(ctx: Context, state: AgentState, desired: Member["desired"] | undefined): AgentState {
+  if (desired !== (state.isSuspended ? "running" : "suspended")) return state;
+  const { id: agent } = state.spec;
+  const isSuspended = desired === "suspended";
+  const away: AgentAway = { agent, incarnation: state.incarnation, isAway: isSuspended };
+  cast(ctx, VARIABLES, ["away", away]);
+  cast(ctx, AGENT_DIRECTORY, ["move", agent, isSuspended ? "suspend" : "resume"]);
+  const type = isSuspended ? "agent.suspended" : "agent.resumed";
+  return publishAsAgent(ctx, { ...state, isSuspended }, type, {});
+}

@@ -22,9 +22,8 @@ import {
   stopInit,
 } from "../../../engine/otp/index.ts";
 import { advance, compacted, isLeaderNew, TIME_TABLE, welcome } from "./advance.ts";
-import { admitRead, askLeader, sweepReads } from "./ask-leader.ts";
 import type { Order, Proposal } from "./entry.ts";
-import { admit, handOn, proposeNew, sweep } from "./hand-on.ts";
+import { admit, handOn, proposeNew, retryUsOf, sweep } from "./hand-on.ts";
 import type { MembershipChange } from "./membership.ts";
 import type { RaftMessage } from "./message.ts";
 import { completeConfig, RAFT_BUGS, refusalOf } from "./raft-config.ts";
@@ -32,7 +31,7 @@ import { createRaft, leaderOf, nextTickUs } from "./raft-state.ts";
 import type { ReadRequest, ReadyRead } from "./reading.ts";
 import { recover } from "./recovery.ts";
 import { initialReplicated } from "./replicated.ts";
-import type { Client } from "./request.ts";
+import { answer, type Client, REQUESTS_MAX } from "./request.ts";
 import {
   CONSENSUS,
   type ConsensusArgs,
@@ -41,7 +40,7 @@ import {
   machineOf,
 } from "./server-state.ts";
 import type { RaftInput } from "./step.ts";
-import { granted, served, waitingRead } from "./waiting-reads.ts";
+import { granted, readsDueUs, served, type WaitingRead, waitingRead } from "./waiting-reads.ts";
 
 type LeaderOrder = Extract<RaftInput, { kind: "transfer" | "reconfigure" }>;
 
@@ -239,3 +238,47 @@ export const consensusModule: Module = defineServer<ConsensusState>(CONSENSUS, {
   handleCast,
   handleInfo,
 });
+
+// Asks the leader for a read index: how far the log must be applied before pending reads are answered.
+
+/** Takes a new read of a local client. */
+function admitRead(ctx: Context, server: ConsensusState, read: WaitingRead): ConsensusState {
+  if (server.reads.length >= REQUESTS_MAX) {
+    answer(ctx, read.client, ["error", "overloaded"]);
+    return server;
+  }
+  return askLeader(ctx, { ...server, reads: [...server.reads, read] }, (waiting) => waiting === read);
+}
+
+/** Requests a read index for the chosen reads. They wait if no leader is known. */
+function askLeader(
+  ctx: Context,
+  server: ConsensusState,
+  isChosen: (read: WaitingRead) => boolean,
+): ConsensusState {
+  const leader = leaderOf(server.raft);
+  const chosen =
+    leader === null ? [] : server.reads.filter((read) => read.granted === null && isChosen(read));
+  const handedUs = ctx.now();
+  const reads = server.reads.map((read) => (chosen.includes(read) ? { ...read, handedUs } : read));
+  const retryUs = leader === null ? Number.POSITIVE_INFINITY : retryUsOf(server);
+  const marked = { ...server, reads, readsDueUs: readsDueUs(reads, retryUs) };
+  if (chosen.length === 0) return marked;
+  const requests = chosen.map(({ id, isLeased }) => ({ from: ctx.node, id, isLeased }));
+  if (leader === ctx.node) return advance(ctx, marked, { kind: "read", requests });
+  if (leader !== null) cast(ctx, { name: CONSENSUS, node: leader }, ["read", requests]);
+  return marked;
+}
+
+/** Fails the reads that have timed out, and retries those still unanswered. */
+function sweepReads(ctx: Context, server: ConsensusState): ConsensusState {
+  const nowUs = ctx.now();
+  const retryUs = retryUsOf(server);
+  for (const { client, deadlineUs, handedUs } of server.reads) {
+    if (deadlineUs <= nowUs) answer(ctx, client, ["error", handedUs === null ? "no_leader" : "timeout"]);
+  }
+  const reads = server.reads.filter((read) => read.deadlineUs > nowUs);
+  return askLeader(ctx, { ...server, reads }, ({ handedUs }) => {
+    return handedUs === null || handedUs + retryUs <= nowUs;
+  });
+}

@@ -5,8 +5,10 @@
  * ignored, since they would distort the interval estimate.
  */
 
+import { unreachable } from "../../../engine/base/index.ts";
 import type { DetectorPolicy } from "./detector.ts";
-import { type Arrivals, beginArrivals, heard, suspicionLevel } from "./judgement.ts";
+import { FIXED_DETECTOR, type FixedArrivals } from "./fixed-detector.ts";
+import { PHI_DETECTOR, type PhiArrivals } from "./phi-detector.ts";
 
 /** Number of a heartbeat, most significant part first: incarnation of the node, serial of the server, sequence. */
 export type HeartbeatNumber = readonly [incarnation: number, server: number, sequence: number];
@@ -75,4 +77,39 @@ export function peerJudged(peer: Peer, { policy, nowUs, defects }: Judging): Pee
   const level = suspicionLevel(policy, peer.arrivals, nowUs);
   const isStuck = peer.isSuspected && defects.includes("detector_never_trusts_again");
   return { ...peer, judgedUs: nowUs, level, isSuspected: level >= 1 || isStuck };
+}
+
+// Dispatches to a failure detector by policy kind, for the server and its checkers.
+
+/** What is remembered of one peer, tagged with the kind of detector that can read it. */
+export type Arrivals =
+  { readonly kind: "fixed"; readonly of: FixedArrivals } | { readonly kind: "phi"; readonly of: PhiArrivals };
+
+/** Begins to watch a peer as if it had been heard now. */
+export function beginArrivals(policy: DetectorPolicy, nowUs: number): Arrivals {
+  switch (policy.kind) {
+    case "fixed":
+      return { kind: "fixed", of: FIXED_DETECTOR.begin(policy, nowUs) };
+    case "phi":
+      return { kind: "phi", of: PHI_DETECTOR.begin(policy, nowUs) };
+    default:
+      return unreachable(policy);
+  }
+}
+
+/** With one more heartbeat. */
+export function heard(policy: DetectorPolicy, arrivals: Arrivals, nowUs: number): Arrivals {
+  if (policy.kind === "fixed" && arrivals.kind === "fixed")
+    return { kind: "fixed", of: FIXED_DETECTOR.heard(policy, arrivals.of, nowUs) };
+  if (policy.kind === "phi" && arrivals.kind === "phi")
+    return { kind: "phi", of: PHI_DETECTOR.heard(policy, arrivals.of, nowUs) };
+  return beginArrivals(policy, nowUs);
+}
+
+/** How suspicious the silence until `nowUs` is: 1 or more is suspected. */
+export function suspicionLevel(policy: DetectorPolicy, arrivals: Arrivals, nowUs: number): number {
+  if (policy.kind === "fixed" && arrivals.kind === "fixed")
+    return FIXED_DETECTOR.level(policy, arrivals.of, nowUs);
+  if (policy.kind === "phi" && arrivals.kind === "phi") return PHI_DETECTOR.level(policy, arrivals.of, nowUs);
+  return 0;
 }

@@ -34,7 +34,6 @@ import {
 } from "../../../engine/otp/index.ts";
 import { FAILURE_DETECTOR, subscribeSuspicions } from "../detectors/index.ts";
 import { record } from "../telemetry/index.ts";
-import { announce } from "./announce.ts";
 import {
   ELECTION_BUGS,
   ELECTION_DEFAULTS,
@@ -185,4 +184,29 @@ export const electionModule: Module = defineServer<ElectionState>(ELECTION, {
 /** The election server of a node, to be put under its root supervisor; `bully` wants a failure detector before it. */
 export function electionChild(options: ElectionOptions): ChildSpec {
   return namedServer(ELECTION, options);
+}
+
+// Announces a leader change to observers, subscribers and callers waiting for a leader.
+
+/** Announces the step's change of leader or term, if any, and returns the resulting state. */
+function announce(ctx: Context, before: ElectionState, after: ElectionState): ElectionState {
+  const [old, now] = [leadershipOf(before.core), leadershipOf(after.core)];
+  if (old.leader === now.leader && (old.term === now.term || now.leader === null)) return after;
+  recordChange(ctx, before, after);
+  for (const { pid } of after.subscribers) ctx.send(pid, [ELECTION, "leader", now.leader, now.term]);
+  if (now.leader === null) return { ...after, leaderlessUs: ctx.now() };
+  for (const { from } of after.waiting) replyTo(ctx, from, ["ok", now.leader, now.term]);
+  return { ...after, leaderlessUs: null, waiting: [] };
+}
+
+function recordChange(ctx: Context, before: ElectionState, { core }: ElectionState): void {
+  const { protocol } = core;
+  const [old, { leader, term }] = [leadershipOf(before.core), leadershipOf(core)];
+  if (leader === null) {
+    record(ctx, "election.leader_lost", { leader: old.leader ?? ctx.node, term: old.term, protocol });
+    return;
+  }
+  const waitedUs = before.leaderlessUs === null ? 0 : ctx.now() - before.leaderlessUs;
+  const name = leader === ctx.node ? "election.leader_elected" : "election.leader_followed";
+  record(ctx, name, { leader, term, waitedUs, protocol });
 }

@@ -9,8 +9,7 @@ import {
   electionRefusal,
 } from "./election-protocol.ts";
 import { OPEN_FENCE, pass } from "./fence.ts";
-import { isMajority, leaseEndUs, withContact } from "./majority.ts";
-import { TERMS } from "./terms.ts";
+import { isMajority, leaseEndUs, TERMS, withContact } from "./terms.ts";
 
 const CONFIG: ElectionConfig = { node: 1, members: [0, 1, 2, 3, 4], defects: [], ...ELECTION_DEFAULTS };
 const PATIENCE_US = CONFIG.patienceMinUs;

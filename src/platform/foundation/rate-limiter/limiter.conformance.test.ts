@@ -4,7 +4,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Term } from "../../../engine/kernel/index.ts";
 import type { Limit, LimiterPolicy } from "./limiter.ts";
-import { LIMITER_POLICIES } from "./policies.ts";
+import { LIMITER_POLICIES } from "./rate-limiter.ts";
 
 const LIMIT: Limit = { calls: 5, windowUs: 1_000 };
 

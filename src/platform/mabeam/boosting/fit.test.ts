@@ -11,7 +11,7 @@ import {
 } from "../../../dev/testkit/boosting/frames.ts";
 import { createPrng } from "../../../engine/base/index.ts";
 import type { Frame } from "../learning/index.ts";
-import { binEdges } from "./bin-edges.ts";
+import { binEdges } from "./binning.ts";
 import { fitBoosting } from "./fit.ts";
 import { DEFAULT_HYPERPARAMETERS } from "./hyperparameters.ts";
 import { meanLoss } from "./loss.ts";

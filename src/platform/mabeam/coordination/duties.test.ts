@@ -5,7 +5,7 @@ import { type CoordinatorState, SILENCE_TICKS } from "./coordinator-state.ts";
 import { dutiesOf } from "./duties.ts";
 import { newLocalAgent } from "./local-agent.ts";
 import { versionsAfter } from "./tell-agents.ts";
-import { counted } from "./ticks.ts";
+import { counted } from "./variables-server.ts";
 
 const spec = { name: "rate", type: "float", min: 0.001, max: 1, initial: 0.01 } as const;
 const up = (agent: string, node: number, incarnation = 1) =>

@@ -22,21 +22,35 @@ import {
   started,
 } from "../../../engine/otp/index.ts";
 import { userRequestIn } from "../../../engine/world/requests.ts";
-import { CONSENSUS, hold, subscribe } from "../../foundation/consensus/index.ts";
-import { foldNotice, NEVER_EXPIRES, type Notice, type VariablesState } from "../variables/index.ts";
+import { CONSENSUS, hold, release, subscribe } from "../../foundation/consensus/index.ts";
+import { record } from "../../foundation/telemetry/index.ts";
+import {
+  agentsUp,
+  changeOf,
+  findProposal,
+  foldNotice,
+  isTerminal,
+  NEVER_EXPIRES,
+  type Notice,
+  type VariablesCommand,
+  type VariablesState,
+  variableOf,
+  variablesOf,
+} from "../variables/index.ts";
 import { awaitSwitch, holdBack, SWITCH } from "./alignment.ts";
-import { isAtRest } from "./at-rest.ts";
 import { DEADLINE, pastDeadline, withRunners } from "./carriers.ts";
 import {
   type CoordinatorState,
   initialCoordinator,
+  NO_TICKS,
   revised,
+  SILENCE_TICKS,
   STATE_ROW,
   TICK_US,
   VARIABLES_TABLE,
   type VariablesArgs,
 } from "./coordinator-state.ts";
-import { batched, dutiesOf, serverDuties } from "./duties.ts";
+import { batched, dutiesOf, named, serverDuties } from "./duties.ts";
 import {
   type AgentApplied,
   type AgentAway,
@@ -48,13 +62,11 @@ import {
   withLocal,
 } from "./local-agent.ts";
 import { narrate } from "./narrate.ts";
-import { beginRollback, submitRequests } from "./orders.ts";
 import { beginProposal, type ProposeRequest, proposalIn } from "./propose.ts";
 import { beginRead, READ, readAnswered, renewed } from "./reads.ts";
 import { VARIABLES } from "./server-name.ts";
-import { answered, pursue, resubmit } from "./submissions.ts";
+import { answered, begin, ORDER, pursue, resubmit } from "./submissions.ts";
 import { forgetDecided, tellAgents } from "./tell-agents.ts";
-import { counted } from "./ticks.ts";
 
 function init(ctx: Context, args: VariablesArgs): InitResult<CoordinatorState> {
   const state = initialCoordinator(ctx, args);
@@ -231,6 +243,117 @@ function ended(state: CoordinatorState, ref: Term): CoordinatorState {
   return revised(state, { locals });
 }
 
+// Operator commands on a variable: roll back the newest change, block or allow new proposals, and cancel the open one.
+
+type Order = "rollback" | "freeze" | "release" | "cancel";
+
+type Request = readonly [kind: Order | "propose" | "force", variable: string];
+
+const isChange = (kind: Request[0]): kind is "propose" | "force" => kind === "propose" || kind === "force";
+
+/** Rolls back a proposal by its id, for a process that waits for the answer. */
+function beginRollback(
+  ctx: Context,
+  state: CoordinatorState,
+  proposal: string,
+  from: From,
+): CoordinatorState {
+  const [session, sequence, taken] = named(state, null);
+  const command = { kind: "rollback", proposal, reason: "operator", tick: 0 } as const;
+  return begin(ctx, taken, { key: `rollback:${sequence}`, session, sequence, command, from });
+}
+
+/**
+ * Submits the users' requests whose turn it is: proposals, and orders as `[order, variable]`. An order that makes no sense
+ * is refused here, with a reason. Call it when the view is complete, not between an answer and the notices of its entry.
+ */
+function submitRequests(ctx: Context, before: CoordinatorState): CoordinatorState {
+  let state = before;
+  while (state.$order.held.length > 0) {
+    const next = release(ctx, state.$order, ({ message }) => {
+      const [kind, variable] = message as Request;
+      const command = isChange(kind) ? null : commandFor(before, kind, variable);
+      return typeof command === "string" ? { refusal: command } : { command: command as unknown as Term };
+    });
+    if (next === undefined) break;
+    const message = next.request.message as Request;
+    const [order, variable] = message;
+    state = revised(state, { $order: next.queue });
+    if ("refusal" in next) record(ctx, "variables.order_refused", { variable, order, reason: next.refusal });
+    else if (isChange(order))
+      state = beginProposal(ctx, state, { ...proposalIn(message), $order: next.order }, null);
+    else {
+      const [session, sequence, taken] = named(state, null);
+      const key = `${ORDER}${order}:${variable}:${sequence}`;
+      state = begin(ctx, taken, {
+        key,
+        session,
+        sequence,
+        command: next.command,
+        from: null,
+        $order: next.order,
+      });
+    }
+  }
+  return state;
+}
+
+/** The command for the order, or why it is refused. */
+function commandFor({ view }: CoordinatorState, order: Order, name: string): VariablesCommand | string {
+  const variable = variableOf(view, name);
+  if (variable === undefined) return `there is no variable "${name.slice(0, 40)}"`;
+  if (order === "cancel") {
+    const open = view.proposals.find((one) => one.state === "open" && changeOf(one, name) !== undefined);
+    if (open === undefined) return `no proposal on ${name} is being decided`;
+    return { kind: "withdraw", proposal: open.id, session: open.session };
+  }
+  if (order !== "rollback") return { kind: "freeze", variable: name, isFrozen: order === "freeze" };
+  const newest = variable.history.at(-1);
+  if (newest === undefined || newest.proposal === null) return `${name} is as it began: nothing to take back`;
+  if (newest.rollback !== null) {
+    return `version ${newest.version} of ${name} has brought back version ${newest.rollback.to} already`;
+  }
+  if (findProposal(view, newest.proposal) === undefined) {
+    return `the proposal that became version ${newest.version} of ${name} is no longer kept`;
+  }
+  return { kind: "rollback", proposal: newest.proposal, reason: "operator", tick: 0 };
+}
+
+type Locals = readonly LocalAgent[];
+
+interface Answer {
+  readonly locals: Locals;
+  readonly isLeader: boolean;
+  readonly isAtRest: boolean;
+}
+
+/** The newest answer for each view: a node has one view at a time, and its agents seldom change under it. */
+const answers = new WeakMap<VariablesState, Answer>();
+
+/**
+ * A fast check for whether a variables server has any work. It runs five times a second and the answer is nearly always no. Its
+ * inputs are immutable, so the answer is memoized.
+ *
+ * Invariant: when it reports no work, `tellAgents` sends nothing and `dutiesOf` is empty.
+ */
+function isAtRest(state: CoordinatorState, node: number): boolean {
+  const { view, locals, isLeader, outstanding, tick, silentTicks } = state;
+  if (outstanding.length > 0 || tick < SILENCE_TICKS || silentTicks !== NO_TICKS) return false;
+  const known = answers.get(view);
+  if (known?.locals === locals && known.isLeader === isLeader) return known.isAtRest;
+  const isDecided = view.proposals.every((proposal) => isTerminal(proposal.state));
+  const isAtRest = isDecided && isUpToDate(view, locals) && dutiesOf(state, node).length === 0;
+  answers.set(view, { locals, isLeader, isAtRest });
+  return isAtRest;
+}
+
+function isUpToDate(view: VariablesState, locals: Locals): boolean {
+  const variables = variablesOf(view);
+  return locals.every(({ applied }) =>
+    variables.every(({ spec, version }) => (applied[spec.name] ?? 0) >= version),
+  );
+}
+
 /** The module of the variables server; list it in a scenario's code. */
 export const variablesModule: Module = defineServer<CoordinatorState>(VARIABLES, {
   init,
@@ -238,3 +361,27 @@ export const variablesModule: Module = defineServer<CoordinatorState>(VARIABLES,
   handleCast,
   handleInfo,
 });
+
+// Counting time in ticks: how long proposals have been open under this leader, how long nodes have been silent.
+
+/** The state one tick later. */
+export function counted(
+  state: CoordinatorState,
+  self: number,
+  connected: readonly number[],
+): CoordinatorState {
+  const tick = state.tick + 1;
+  if (!state.isLeader) return revised(state, { tick, openTicks: NO_TICKS, silentTicks: NO_TICKS });
+  const { view } = state;
+  const openTicks = view.proposals
+    .filter(({ state: is }) => is === "open")
+    .map(({ id }) => [id, (state.openTicks[id] ?? 0) + 1] as const);
+  const silent = agentsUp(view)
+    .filter(({ node }) => node !== self && !connected.includes(node))
+    .map(({ node }) => [node, (state.silentTicks[node] ?? 0) + 1] as const);
+  return revised(state, { tick, openTicks: ticksOf(openTicks), silentTicks: ticksOf(silent) });
+}
+
+function ticksOf(counted: readonly (readonly [subject: string | number, ticks: number])[]): typeof NO_TICKS {
+  return counted.length === 0 ? NO_TICKS : Object.fromEntries(counted);
+}

@@ -4,7 +4,7 @@ import { sum } from "../../../engine/numeric/index.ts";
 import { rangeOf, valuesAt } from "./amendment.ts";
 import { clarkeTaxes } from "./auction.ts";
 import { agentsIn, clustersOf, verdictIn } from "./clusters.ts";
-import { capWeights, entropyBitsOf, giniOf, weightOf } from "./weights.ts";
+import { capWeights, entropyBitsOf, giniOf, weightOf } from "./weighted.ts";
 
 test("the weight grows with expertise, from 0.1 to 2", () => {
   expect([0, 0.3, 0.5, 0.7, 0.9, 1].map(weightOf)).toEqual([100, 300, 600, 1_050, 1_858, 2_000]);

@@ -5,9 +5,9 @@ import { nextOpenUnit } from "../../../engine/numeric/index.ts";
 import { climb, type Slope } from "./climb.ts";
 import { lnExpectedImprovement } from "./expected-improvement.ts";
 import { expectAt, processOf } from "./gaussian-process.ts";
+import { tamed } from "./gp.ts";
 import { squaresBetween } from "./matern.ts";
 import { likeliestSettings, likelihoodAt } from "./process-settings.ts";
-import { tamed } from "./warp.ts";
 
 const AXES = [false, false, true];
 const COUNT = 12;

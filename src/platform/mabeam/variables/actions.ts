@@ -4,7 +4,7 @@
  * They go to the process registered as "variables" on the first running node that has one.
  */
 
-import { sendFromOutside, type Term } from "../../../engine/kernel/index.ts";
+import { type Node, sendFromOutside, type Term } from "../../../engine/kernel/index.ts";
 import type { Action, ActionOf, ProposalValue } from "../../../engine/world/faults/action.ts";
 import {
   type ActionSpec,
@@ -18,7 +18,6 @@ import { requestsTo } from "../../../engine/world/faults/request-action.ts";
 import { readSetting } from "../../../engine/world/faults/settings.ts";
 import { unknownName } from "../../../engine/world/faults/unknown-name.ts";
 import type { Scenario, VariableAction } from "../../../engine/world/scenario.ts";
-import { TAKER, takesProposals } from "./taker.ts";
 
 declare module "../../../engine/world/faults/action.ts" {
   interface ActionsByKind {
@@ -34,6 +33,13 @@ declare module "../../../engine/world/faults/action.ts" {
 }
 
 type ChangeAction = ActionOf<"propose"> | ActionOf<"force">;
+
+const TAKER = "variables";
+
+/** The process that takes a user's proposals. Apart from the actions, because the narration in the first load asks for it. */
+function takesProposals(node: Node): boolean {
+  return node.up && !node.paused && node.names.has(TAKER);
+}
 
 export const variablesService = requestsTo({ server: TAKER }, "a variables server");
 

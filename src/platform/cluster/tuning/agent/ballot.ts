@@ -8,7 +8,8 @@ import type { Context } from "../../../../engine/kernel/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { SCORE_MAX } from "../../../mabeam/learning/index.ts";
 import { keyOfValues, stateOf, valuesOf } from "../../../mabeam/protocols/index.ts";
-import { findProposal, type Proposal } from "../../../mabeam/variables/index.ts";
+import { findProposal, type Proposal, stanceOf } from "../../../mabeam/variables/index.ts";
+import { findInterest, stanceText } from "../../../tuning/interests/index.ts";
 import { ownEstimate } from "../../../tuning/judge/index.ts";
 import { changesOf, isVoid } from "../../../tuning/log/index.ts";
 import { isSignificant, reversed, Z_95 } from "../../../tuning/measure/index.ts";
@@ -16,6 +17,7 @@ import {
   definitionOf,
   isProbation,
   isSameChange,
+  type Loop,
   type LoopView,
   loopOf,
   sourceOfAll,
@@ -28,7 +30,6 @@ import { queueJob } from "../../model/jobs.ts";
 import { finishVote } from "../../model/votes.ts";
 import { measureChanges } from "../compare.ts";
 import { loopView, tellCoordinator } from "../node/view.ts";
-import { ballotByInterest } from "./interest-ballot.ts";
 import { memberOf, withMember } from "./state.ts";
 
 const MILLIONTHS = 1_000_000;
@@ -132,4 +133,31 @@ function comparisonOf(trial: Trial, agent: string): MeasuredComparison | string 
     ...(shown && { baseLoss: Math.round(unit), measured: { ...shown, ...(!isInNats && { metric }) } }),
     ...(reason && { reason }),
   };
+}
+
+// An agent's vote for its own interest, on the change that the trial has measured in that interest's metric.
+
+/** The log takes no longer reason. */
+const REASON_MAX = 200;
+
+/** A text is the reason for an abstention. Undefined if the trial has no stakes. */
+function ballotByInterest(loop: Loop, trial: Trial, agent: string): MeasuredComparison | string | undefined {
+  const stance = trial.stakes && stanceOf(trial.stakes, agent);
+  const interest = findInterest(loop, stance?.interest);
+  if (stance === undefined || interest === undefined) return undefined;
+  const reason = stanceText(interest, stance).slice(0, REASON_MAX);
+  if (stance.decision === "abstain") return reason;
+  const effect = trial.effects?.[interest.id];
+  const { key: name, isMaximized } = interest.goal;
+  const sign = isMaximized ? -1 : 1;
+  const shown = effect && {
+    baseLoss: MILLIONTHS,
+    measured: {
+      currentLoss: sign * effect.current,
+      proposedLoss: sign * effect.candidate,
+      margin: Z_95 * (effect.error ?? 0) * Math.abs(effect.candidate),
+      metric: { name, isMaximized },
+    },
+  };
+  return { kind: "scored", score: stance.score, margin: 0, flops: 0, reason, ...shown };
 }

@@ -3,7 +3,15 @@
 import { nodeName } from "../../../../engine/base/index.ts";
 import type { Context } from "../../../../engine/kernel/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
-import { effectText, findInterest } from "../../../tuning/interests/index.ts";
+import { isVeto, servesLimit } from "../../../mabeam/variables/index.ts";
+import {
+  effectText,
+  findInterest,
+  interestStateOf,
+  levelText,
+  limitOf,
+  stanceText,
+} from "../../../tuning/interests/index.ts";
 import { levelOf, samplesBySide } from "../../../tuning/measure/index.ts";
 import {
   decisiveGoal,
@@ -16,9 +24,9 @@ import {
   studyOf,
   type Trial,
   TUNING,
+  type Tuning,
   type Verdict,
 } from "../../../tuning/model/index.ts";
-import { narrateLimits, narrateOverruling } from "./narrate-interests.ts";
 
 export function changeText({ changes }: Pick<Trial, "changes">): string {
   return changes.map(({ variable, value }) => `${variable} = ${String(value).slice(0, 60)}`).join(" with ");
@@ -161,4 +169,32 @@ export function narrate(ctx: Context, before: LoopView, after: LoopView): void {
     if (verdict !== null && (known?.verdict ?? null) === null)
       record(ctx, "tuning.trial_ended", { ...what, verdict, result: resultText(loopOf(ctx), trial) });
   }
+}
+
+// The domain events of interests: a limit that is crossed, and one that decides a vote.
+
+function narrateLimits(ctx: Context, before: Tuning, after: Tuning): void {
+  const [was, is] = [interestStateOf(before).pastLimit, interestStateOf(after).pastLimit];
+  for (const interest of was === is ? [] : loopOf(ctx).interests) {
+    const { id } = interest;
+    if (was.includes(id) === is.includes(id)) continue;
+    const limit = levelText(interest, limitOf(after, interest) ?? 0);
+    record(ctx, "tuning.limit_crossed", { interest: id, side: is.includes(id) ? "past" : "within", limit });
+  }
+}
+
+/** Emits an event if a veto or a restored limit decided the vote that has just ended. */
+function narrateOverruling(ctx: Context, { number, stakes, vote }: Trial, change: string): void {
+  const { priority, stances = [] } = stakes ?? {};
+  const isOpposed = stances.some(({ decision }) => decision === "reject");
+  const stance =
+    priority === "veto" && vote === "rejected"
+      ? stances.find(isVeto)
+      : stances.find(
+          ({ cause }) => servesLimit(cause) && priority === "limit" && vote === "accepted" && isOpposed,
+        );
+  const interest = findInterest(loopOf(ctx), stance?.interest);
+  if (stance === undefined || interest === undefined) return;
+  const reason = stanceText(interest, stance);
+  record(ctx, "tuning.vote_overruled", { trial: number, change, priority, interest: interest.id, reason });
 }

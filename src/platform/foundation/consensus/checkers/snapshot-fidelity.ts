@@ -5,6 +5,7 @@
 
 import { createMarkSet } from "../../../../engine/base/index.ts";
 import type { Node, Term } from "../../../../engine/kernel/index.ts";
+import { sameTerm } from "../../../../engine/otp/index.ts";
 import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
 import type { Snapshot } from "../entry.ts";
 import { entryAt } from "../log.ts";
@@ -14,7 +15,6 @@ import { type ConsensusState, machineOf } from "../server-state.ts";
 import { CHANGE } from "./change-bits.ts";
 import { hasSameDigest } from "./equal-entry.ts";
 import { raftChecker } from "./raft-checker.ts";
-import { isUnchanged } from "./unchanged.ts";
 
 /** Snapshots that were verified when taken, or that a server started with. They may be installed at any later time, in any branch. */
 const taken = createMarkSet<Snapshot>();
@@ -64,4 +64,29 @@ function replay(node: Node, { machine }: ConsensusState, before: RaftState, { in
     replicated = applyEntry(code, replicated, entry, (name) => node.defects.has(name)).replicated;
   }
   return replicated;
+}
+
+// Incremental equality of two large terms: parts that neither has replaced since the last comparison are skipped.
+
+type Parts = { readonly [key: string]: Term };
+
+/** `sameTerm(a, b)`, given that `wasA` equals `wasB`; undefined stands for "not known" there. */
+export function isUnchanged(a: Term, b: Term, wasA: Term, wasB: Term): boolean {
+  if (a === b) return true;
+  if (!wasA || !wasB) return sameTerm(a, b);
+  if (a === wasA && b === wasB) return true;
+  if (Array.isArray(a) && Array.isArray(b) && Array.isArray(wasA) && Array.isArray(wasB)) {
+    for (let i = 0; i < a.length; i++)
+      if ((a[i] !== wasA[i] || b[i] !== wasB[i]) && !isUnchanged(a[i], b[i], wasA[i], wasB[i])) return false;
+    return a.length === b.length;
+  }
+  if (!isRecord(a) || !isRecord(b)) return sameTerm(a, b);
+  const keys = Object.keys(a);
+  const isSameAt = (key: string) =>
+    Object.hasOwn(b, key) && isUnchanged(a[key], b[key], (wasA as Parts)[key], (wasB as Parts)[key]);
+  return keys.length === Object.keys(b).length && keys.every(isSameAt);
+}
+
+function isRecord(term: Term): term is Parts {
+  return term?.constructor === Object;
 }

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { type Context, createCode, Node, receive, receiveWithin } from "../../../../engine/kernel/index.ts";
-import { nextHealth } from "./health-check.ts";
+import { nextHealth } from "./commands.ts";
 import { observerOf } from "./observer.ts";
 import { CACHE_TTL_US, optimisedBackend } from "./optimised-backend.ts";
 import { partitionedBackend } from "./partitioned-backend.ts";

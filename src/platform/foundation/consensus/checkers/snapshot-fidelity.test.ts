@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Term } from "../../../../engine/kernel/index.ts";
 import { sameTerm } from "../../../../engine/otp/index.ts";
-import { isUnchanged } from "./unchanged.ts";
+import { isUnchanged } from "./snapshot-fidelity.ts";
 
 /** Few values, so that two changes are often the same one. */
 const part = fc.oneof(fc.constant(undefined), fc.nat(1), fc.array(fc.nat(1), { maxLength: 1 }));

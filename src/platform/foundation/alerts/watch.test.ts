@@ -4,7 +4,7 @@ import { histogramOf } from "../../../dev/testkit/histogram-of.ts";
 import { SECOND_US } from "../../../engine/base/index.ts";
 import { meanOfHistogram, quantileOfHistogram } from "../../../engine/numeric/index.ts";
 import type { AlertRule, Measure } from "./rule.ts";
-import { nothingBy, readWindow, type Total, together, withinWindow } from "./window.ts";
+import { nothingBy, readWindow, type Total, together, withinWindow } from "./watch.ts";
 
 const ruleOf = (measure: Measure): AlertRule => ({
   id: "r",

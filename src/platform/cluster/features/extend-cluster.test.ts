@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { roleState } from "../model/role.ts";
-import { chainRoles } from "./chain-roles.ts";
+import { chainRoles } from "./extend-cluster.ts";
 
 const ctx = {};
 const AGENT = { seen: [], learnt: {} };
