@@ -3,7 +3,7 @@ import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
 import { createView, loadView, loadViewExtensions } from "../../../../host/views/index.ts";
 import { clusterAction } from "./cluster-action.ts";
-import { clusterOutcome } from "./cluster-outcome.ts";
+import { clusterOutcome } from "./cluster-page.tsx";
 
 const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 

@@ -22,15 +22,16 @@ import {
   type Fault,
   type Input,
   type Message,
+  type Outgoing,
   type Replica,
   type Step,
+  slotAt,
   stepWithFault,
   type Timer,
 } from "../../../../platform/mabeam/pbft/index.ts";
 import { REPLICA, type ReplicaBehaviour, SET_BEHAVIOUR, TRAINER } from "./names.ts";
 import { CLIENT_LANE, laneOf, type Receipt, recordsReceipts, withReceipt } from "./receipts.ts";
 import { describeOperation, MODEL_REGISTRY } from "./registry.ts";
-import { contentOf, type SentCounts, withSent } from "./replica-records.ts";
 import { groupOf, initialBehaviours, type Setup, trainerNode } from "./setup.ts";
 
 /** Tag of `[ENVELOPE, lane, sentUs, content]`. Lane and time are for the chart; the protocol trusts only tags. */
@@ -50,6 +51,82 @@ export type ReplicaServer = {
   readonly sent: SentCounts;
   readonly receipts: readonly Receipt[];
 };
+
+// What a replica's server measures beside the protocol: the messages that it has sent and received.
+
+/** Pre-prepare, prepare and commit messages sent for the newest sequence numbers. */
+export type SentCounts = readonly (readonly [sequence: number, messages: number])[];
+
+const SEQUENCES_KEPT = 24;
+
+function withSent(counts: SentCounts, messages: readonly Outgoing[]): SentCounts {
+  let next = counts;
+  for (const { to, message } of messages) {
+    if (message.kind !== "pre-prepare" && message.kind !== "prepare" && message.kind !== "commit") continue;
+    const before = next.find(([sequence]) => sequence === message.sequence);
+    const others = next.filter((one) => one !== before).slice(1 - SEQUENCES_KEPT);
+    next = [...others, [message.sequence, (before?.[1] ?? 0) + to.length]];
+  }
+  return next;
+}
+
+type Content = Pick<Receipt, "view" | "sequence" | "subject" | "votes">;
+
+/** Undefined for the kinds that are not drawn. `replica` has handled the message. */
+function contentOf(replica: Replica, message: Message): Content | undefined {
+  switch (message.kind) {
+    case "pre-prepare": {
+      const { view, sequence, request } = message;
+      return { view, sequence, subject: describeOperation(request?.operation), votes: 0 };
+    }
+    case "prepare":
+    case "commit": {
+      const { kind, view, sequence, digest } = message;
+      return {
+        view,
+        sequence,
+        subject: `digest ${digest.slice(0, 6)}`,
+        votes: matchingVotes(replica, kind, sequence, view),
+      };
+    }
+    case "view-change": {
+      const votes = replica.viewChanges.filter(({ view }) => view === message.view).length;
+      return {
+        view: message.view,
+        sequence: 0,
+        subject: `${message.prepared.length} prepared certificates`,
+        votes,
+      };
+    }
+    case "new-view":
+      return {
+        view: message.view,
+        sequence: 0,
+        subject: `${message.proposals.length} proposals`,
+        votes: message.viewChanges.length,
+      };
+    case "state-transfer":
+      return {
+        view: 0,
+        sequence: message.decided[0]?.sequence ?? 0,
+        subject: `${message.decided.length} commit certificates`,
+        votes: 0,
+      };
+    default:
+      return undefined;
+  }
+}
+
+/** The pre-prepare counts as the primary's prepare. */
+function matchingVotes(replica: Replica, kind: "prepare" | "commit", sequence: number, view: number): number {
+  const slot = slotAt(replica, sequence);
+  if (slot?.proposal?.view !== view) return 0;
+  const { digest } = slot.proposal;
+  const votes = kind === "prepare" ? slot.prepares : slot.commits;
+  return (
+    votes.filter((vote) => vote.view === view && vote.digest === digest).length + (kind === "prepare" ? 1 : 0)
+  );
+}
 
 export const replicaModule = defineServer<ReplicaServer>(REPLICA, {
   init(ctx, setup: Setup) {

@@ -4,7 +4,7 @@
 import { expect, test } from "vitest";
 import { openFigure } from "../../../../dev/testkit/figure-run.ts";
 import { textsOf } from "../../../../dev/testkit/picture-texts.tsx";
-import { storyOf } from "./raft-story.ts";
+import { storyOf } from "./raft-page.tsx";
 
 const startUs = 1_000_000;
 const serversOf = ({ assigns }) => Object.fromEntries(assigns.data.servers.map((one) => [one.name, one]));

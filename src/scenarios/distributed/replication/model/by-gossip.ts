@@ -3,10 +3,9 @@
  * Further losses depend on the merge function.
  */
 
-import { nodeName } from "../../../../engine/base/index.ts";
+import { err, nodeName, ok } from "../../../../engine/base/index.ts";
 import type { Term } from "../../../../engine/kernel/index.ts";
 import { GROWING_COUNTER, type Mergeable } from "../../../../platform/foundation/shared-data/index.ts";
-import { LAST_WRITE } from "./last-write.ts";
 import type { Book } from "./ledger.ts";
 import type { AgreementConfig, AgreementInput, AgreementProtocol } from "./protocol.ts";
 import type { ProtocolName } from "./protocol-names.ts";
@@ -54,6 +53,25 @@ function byGossip<D extends Term>(name: ProtocolName, kind: Mergeable<D>): Agree
     dueUs: ({ dueUs }) => dueUs,
   };
 }
+
+type Written = { readonly value: number; readonly atUs: number; readonly by: string };
+
+/**
+ * A last-writer-wins number: merging discards the older version. Timestamps decide, and names break ties.
+ *
+ * Operation: `["add", n, clockUs]`.
+ */
+const LAST_WRITE: Mergeable<Written> = {
+  initial: { value: 0, atUs: 0, by: "" },
+  apply({ value, atUs }, by, [verb, n, clockUs]) {
+    if (verb !== "add" || typeof n !== "number" || typeof clockUs !== "number")
+      return err("add, a number, and the time by the clock on the wall");
+    // A clock that is behind must not make this write lose to the one that it follows.
+    return ok({ value: value + n, atUs: Math.max(clockUs, atUs + 1), by });
+  },
+  merge: (a, b) => (b.atUs > a.atUs || (b.atUs === a.atUs && b.by > a.by) ? b : a),
+  valueOf: ({ value }) => value,
+};
 
 /** All replicas increment one shared number; of two concurrent updates, one is lost. */
 export const LAST_WRITE_WINS = byGossip("last_write_wins", LAST_WRITE);

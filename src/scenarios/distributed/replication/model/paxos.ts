@@ -9,7 +9,6 @@
 
 import { type Draft, unreachable } from "../../../../engine/base/index.ts";
 import type { Term } from "../../../../engine/kernel/index.ts";
-import { type Acceptor, accept, type Ballot, FRESH_ACCEPTOR, promise } from "./acceptor.ts";
 import { type Book, entered, settled } from "./ledger.ts";
 import type { AgreementConfig, AgreementInput, AgreementProtocol } from "./protocol.ts";
 import { anyOther, backOffUs, isMajority, type Turn, takeTurn, tellOthers } from "./turn.ts";
@@ -206,4 +205,29 @@ function learn({ next, moment }: PaxosTurn, from: number, chosen: readonly Book[
   next.attempt = null;
   next.met = 0;
   next.tryUs = moment.nowUs;
+}
+
+// A Paxos acceptor for one decision: its promise and its last accepted value.
+//
+// Invariant: it accepts nothing in a ballot below its promise, which is what prevents two values from being chosen.
+
+/** Greater ballots are newer; each belongs to one replica. 0: none. */
+export type Ballot = number;
+
+type Acceptor = {
+  readonly promised: Ballot;
+  readonly accepted: Ballot;
+  readonly value: Book;
+};
+
+const FRESH_ACCEPTOR: Acceptor = { promised: 0, accepted: 0, value: [] };
+
+/** Returns undefined unless the ballot is higher than the one already promised. */
+function promise(acceptor: Acceptor, ballot: Ballot): Acceptor | undefined {
+  return ballot > acceptor.promised ? { ...acceptor, promised: ballot } : undefined;
+}
+
+/** Returns undefined if a higher ballot has been promised. */
+function accept(acceptor: Acceptor, ballot: Ballot, value: Book): Acceptor | undefined {
+  return ballot >= acceptor.promised ? { promised: ballot, accepted: ballot, value } : undefined;
 }

@@ -13,10 +13,12 @@ import { ensure } from "../../../../engine/base/index.ts";
 import {
   type Context,
   emit,
+  getDoubleWritten,
   isTagged,
   type Module,
   type Pid,
   type Process,
+  putDoubleWritten,
   type Ref,
 } from "../../../../engine/kernel/index.ts";
 import {
@@ -35,7 +37,7 @@ import {
   type Space,
   type TrialState,
 } from "../../../../platform/mabeam/samplers/index.ts";
-import { COUNTS_LATE_REPORTS, PROPOSES_NEWEST } from "./bugs.ts";
+import { COUNTS_LATE_REPORTS, FORGETS_RESULTS, PROPOSES_NEWEST } from "./bugs.ts";
 import { spaceOf } from "./digits-space.ts";
 import { STUDY } from "./names.ts";
 import { type PrunerName, shouldPrune } from "./pruners.ts";
@@ -49,7 +51,6 @@ import {
   type TrialLog,
   withTrial,
 } from "./trial-log.ts";
-import { recallTrials, saveTrial } from "./trial-records.ts";
 
 export type StudyPlan = {
   /** Id of a sampler. */
@@ -105,6 +106,25 @@ export function subjectModule(subject: Subject): Module {
 
 function subjectOf(ctx: Context): Subject {
   return (ctx.code.get(SUBJECT)?.callbacks as Subject | undefined) ?? DIGITS;
+}
+
+// The trials on disk, a record each: written when one begins and when it ends, so that a study which crashes knows them all.
+
+const recordOf = (trial: number): string => `${STUDY}/${trial}`;
+
+function saveTrial(ctx: Context, trial: StudyTrial): void {
+  putDoubleWritten(ctx, recordOf(trial.number), trial);
+}
+
+/** Loads all trials from disk. Their numbers have no gaps. */
+function recallTrials(ctx: Context): TrialLog {
+  const trials: StudyTrial[] = [];
+  for (;;) {
+    const record = getDoubleWritten(ctx, recordOf(trials.length)) as StudyTrial | undefined;
+    if (record === undefined) return trials;
+    const isForgotten = ctx.hasDefect(FORGETS_RESULTS) && record.state !== "running";
+    trials.push(isForgotten ? reported(record, [], "fail", record.endedUs ?? 0) : record);
+  }
 }
 
 export const studyModule = defineServer<StudyState>(STUDY, {

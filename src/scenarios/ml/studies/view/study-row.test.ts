@@ -5,8 +5,7 @@ import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
 import { readVariables } from "../../../../platform/mabeam/variables/index.ts";
 import { readStudy } from "../readings/study.ts";
-import { createStudyExtension } from "./study-extension.ts";
-import { createStudyRow } from "./study-row.ts";
+import { createStudyExtension, createStudyRow } from "./study-extension.ts";
 
 test("every trial with its settings and its agent; what has ended is told once", () => {
   const run = openRun("tune-digits", 1);

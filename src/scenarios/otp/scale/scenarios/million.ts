@@ -4,11 +4,11 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
+import type { Invite } from "../../../../analysis/run/invitations.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { nobodyLost } from "../model/million-checker.ts";
 import { planOf, townModules } from "../model/million-town.ts";
-import { inviteToKillDistrict } from "./invitation.ts";
 
 const PARAMETERS = [
   { name: "processes", title: "Processes", initial: 1_000_000, min: 1_000, max: 1_000_000, isWhole: true },
@@ -23,6 +23,24 @@ const PARAMETERS = [
 ] as const satisfies readonly ParameterSpec[];
 
 export type MillionParameters = ParametersOf<typeof PARAMETERS>;
+
+const TOWN_BUILT_US = 5_200_000;
+
+/** Suggests killing the district in the middle, once all of them have started. */
+const inviteToKillDistrict: Invite = ({ nodes, nowUs }) => {
+  const names = nodes[0]?.names;
+  if (names === undefined || nowUs < TOWN_BUILT_US) return undefined;
+  let count = 0;
+  while (names.has(`district ${count + 1}`)) count++;
+  const name = `district ${Math.ceil(count / 2)}`;
+  const target = names.get(name)?.toString();
+  if (target === undefined) return undefined;
+  return {
+    target,
+    label: `Kill ${name}`,
+    action: { kind: "kill_process", target, reason: "kill" },
+  };
+};
 
 export const million: Scenario<MillionParameters> = {
   ...summaryIn(manifest, "million"),

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
-import { incidentOf } from "./incident-rows.ts";
+import { incidentOf } from "./incident-extension.ts";
 
 const SEED = 7;
 const CALLED_US = 38_000_000;

@@ -3,8 +3,7 @@
  * whether truthful bidding is best.
  */
 
-import { type Mechanism, worthOf } from "../mechanism.ts";
-import { rank } from "./ranking.ts";
+import { type Mechanism, type Sale, worthOf } from "../mechanism.ts";
 
 /** Each winner pays its bid: the multi-unit first-price auction. A bidder that bids its true value gains nothing. */
 export const payAsBid: Mechanism = (sale) => {
@@ -43,3 +42,30 @@ export const vcg: Mechanism = (sale) => {
   });
   return { awards, price: null };
 };
+
+type UnitBid = { readonly bidder: number; readonly value: number };
+
+type Ranking = {
+  /** Highest first. */
+  readonly won: readonly UnitBid[];
+  readonly lost: readonly UnitBid[];
+  /** Units won, by bidder. */
+  readonly units: readonly number[];
+};
+
+/**
+ * The allocation that all priced mechanisms share: each unit demanded is a separate bid, and the highest bids win.
+ *
+ * A bidder's values never increase, so its better units always rank before its worse ones. This greedy allocation therefore
+ * maximises welfare.
+ */
+function rank({ supply, reserve, demands }: Sale): Ranking {
+  const bids = demands.flatMap((demand, bidder) =>
+    demand.filter((value) => value >= reserve).map((value): UnitBid => ({ bidder, value })),
+  );
+  bids.sort((a, b) => b.value - a.value || a.bidder - b.bidder);
+  const units = new Array<number>(demands.length).fill(0);
+  const won = bids.slice(0, supply);
+  for (const { bidder } of won) units[bidder] = (units[bidder] ?? 0) + 1;
+  return { won, lost: bids.slice(supply), units };
+}

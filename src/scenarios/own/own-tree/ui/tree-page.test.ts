@@ -5,7 +5,7 @@ import { Run } from "../../../../analysis/run/run.ts";
 import { giveInput } from "../../../../engine/world/give-input.ts";
 import { ownTree } from "../scenarios/index.ts";
 import { createTreeView } from "../view/tree-view.ts";
-import { preselected, shownRestart, treeLanes, treeOutcome } from "./tree-outcome.ts";
+import { preselected, shownRestart, treeLanes, treeOutcome } from "./tree-page.tsx";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { objectiveCode } from "./space-code.ts";
+import { objectiveCode } from "./space-form.tsx";
 
 test("the form writes a space, or names what is wrong", () => {
   const row = {
