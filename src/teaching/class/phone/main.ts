@@ -2,11 +2,10 @@
 
 import { keepFocus } from "../model/keep-focus.ts";
 import { newPhone, type SavedPhone } from "../model/phone.ts";
-import { readCode } from "../model/protocol.ts";
+import { CLASS_LIMITS, CODE_LENGTH, readCode } from "../model/protocol.ts";
 import { fetchRelay } from "../model/site.ts";
 import { type Exit, showClass } from "./class-screen.ts";
 import { element } from "./element.ts";
-import { joinForm } from "./join-form.ts";
 import { isUnreadable, readSaved } from "./storage.ts";
 import "./join.css";
 
@@ -66,3 +65,42 @@ keepFocus(main, "section[tabindex]:not([hidden])");
 addEventListener("hashchange", openAddress);
 setTimeout(() => navigator.serviceWorker?.register("../sw.js").catch(() => undefined), OFFLINE_AFTER_MS);
 openAddress();
+
+interface Initial {
+  readonly code: string;
+  readonly nickname: string;
+  readonly problem: string;
+}
+
+/** The form that asks for the class code and a nickname. */
+function joinForm(initial: Initial, onJoin: (code: string, nickname: string) => void): HTMLFormElement {
+  const code = element("input", {
+    className: "code",
+    value: initial.code,
+    autocapitalize: "characters",
+    autocomplete: "off",
+    spellcheck: false,
+  });
+  const nickname = element("input", {
+    value: initial.nickname,
+    maxLength: CLASS_LIMITS.nicknameLength,
+    autocomplete: "off",
+  });
+  const problem = element("p", { className: "problem", role: "alert" }, initial.problem);
+  const onsubmit = (event: Event): void => {
+    event.preventDefault();
+    const read = readCode(code.value);
+    if (read !== undefined) onJoin(read, nickname.value);
+    else problem.textContent = `Enter the ${CODE_LENGTH} letters and digits on the presenter’s screen.`;
+  };
+  return element(
+    "form",
+    { onsubmit },
+    element("h1", {}, "Join a class"),
+    element("label", {}, "Class code", code),
+    problem,
+    element("label", {}, "Nickname (optional)", nickname),
+    element("p", { className: "hint" }, "It appears only on the presenter’s screen."),
+    element("button", { className: "primary" }, "Join"),
+  );
+}

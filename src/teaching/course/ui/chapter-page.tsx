@@ -1,25 +1,30 @@
 /** One chapter: its sections, and the way to the chapters before and after it. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { useStore } from "zustand";
 import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { pluralize } from "../../../engine/base/index.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";
 import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
+import type { LessonLink } from "../../../web/state/lesson-link.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
 import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { Button } from "../../../web/widgets/button.tsx";
+import { readGuess } from "../../questions/model/guess.ts";
+import { describeAnswer } from "../../questions/model/question.ts";
 import type { Chapter, Section } from "../model/chapter.ts";
 import { readChapterView, writeSlideSection } from "../model/chapter-views.ts";
+import { FORMER_LESSONS, type FormerLesson } from "../model/former-lessons.ts";
 import { directionOf } from "../model/prose.ts";
 import { readChapter } from "../model/read-chapter.ts";
 import { Blocks } from "./block-view.tsx";
-import { ChapterContext, type OpenChapter } from "./chapter-context.ts";
+import { ChapterContext, type OpenChapter, useChapter } from "./chapter-context.ts";
 import { AddedNote, downloadChapter, Warnings } from "./chapter-files.tsx";
 import { mark } from "./chapter-progress.ts";
 import { type CourseChapter, useChapters } from "./course-chapters.ts";
-import { LessonWork } from "./lesson-work.tsx";
+import { lessonStore } from "./lesson-record.ts";
 import { withMaths } from "./maths-view.tsx";
 import { Footnotes, Listing, Words } from "./prose-view.tsx";
 import { useTeachOnFigure } from "./teach-figure.ts";
@@ -215,5 +220,74 @@ function Neighbours({ entry }: Pick<ChapterPageProps, "entry">): ReactNode {
         {" →"}
       </a>
     </nav>
+  );
+}
+
+// What a reader did in the lessons of earlier releases, shown in the section that took each lesson's place.
+
+interface LessonWorkProps {
+  readonly section: string;
+  /** The link that has led here, whose guesses may be another person's. */
+  readonly link: LessonLink | undefined;
+}
+
+function LessonWork({ section, link }: LessonWorkProps): ReactNode {
+  const { chapter, isPrinting } = useChapter();
+  const { taken, guesses } = useStore(lessonStore);
+  const lesson = FORMER_LESSONS.find(
+    (one) => one.chapter === chapter.id && (chapter.moved.get(one.section) ?? one.section) === section,
+  );
+  if (lesson === undefined || isPrinting) return null;
+  const score = taken[lesson.id];
+  const { guesses: given = {}, run } = link?.id === lesson.id ? link : {};
+  const own = listGuesses(lesson, guesses[lesson.id] ?? {});
+  const linked = listGuesses(lesson, given);
+  if (!(score || run || own.length || linked.length)) return null;
+  const title = `From the lesson “${lesson.title}”`;
+  return (
+    <section className="card chapter-card" aria-label={title}>
+      <p className="chapter-card-kind">
+        {title}
+        {score && (
+          <span className="course-done">{`${score.right} of ${pluralize(score.of, "prediction")} right`}</span>
+        )}
+      </p>
+      <Guesses title="Your predictions" guesses={own} />
+      <Guesses title="The predictions in this link" guesses={linked} />
+      {run && <a href={run}>Open the run of this link</a>}
+    </section>
+  );
+}
+
+type Guess = readonly [question: string, answer: string];
+
+/** A guess outside its question's scale is shown as it was typed. */
+function listGuesses({ questions }: FormerLesson, guesses: LessonLink["guesses"]): readonly Guess[] {
+  return questions.flatMap((question): readonly Guess[] => {
+    const guess = guesses[question.id];
+    const answer = describeAnswer(question, readGuess(question, guess)) ?? guess;
+    return answer ? [[question.text, answer]] : [];
+  });
+}
+
+function Guesses({
+  title,
+  guesses,
+}: {
+  readonly title: string;
+  readonly guesses: readonly Guess[];
+}): ReactNode {
+  if (guesses.length === 0) return null;
+  return (
+    <>
+      <h3>{title}</h3>
+      <ul aria-label={title}>
+        {guesses.map(([question, answer]) => (
+          <li key={question}>
+            {question} <b>{answer}</b>
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }

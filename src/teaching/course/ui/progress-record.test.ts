@@ -5,7 +5,7 @@ import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { createElement } from "react";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { uiStore } from "../../../web/state/hooks.ts";
-import { SpareDrafts } from "../../labs/ui/spare-drafts.tsx";
+import { SpareDrafts } from "../../labs/ui/solution-editor.tsx";
 import { keep, keepResult, keptStore, namesOf, readStorage, recordOf } from "../../labs/ui/storage.ts";
 import { NOT_BEGUN, standingIn } from "../model/progress.ts";
 import { changeChapter, courseStore, keepChapters, mark } from "./chapter-progress.ts";

@@ -1,17 +1,21 @@
 /** The prose of a chapter or a notebook. Outside formulas, its text only ever becomes text nodes. */
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
-import { type ReactNode, use } from "react";
+import { type ReactNode, use, useState } from "react";
 import { publishedVersion } from "../../../host/published.ts";
 import { Presses } from "../../../web/figures/clicker.ts";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";
+import { writeCoursePlace } from "../../../web/state/course-place.ts";
+import { openCourse } from "../../../web/state/open-course.ts";
 import type { Block, Inline, Prose } from "../model/chapter.ts";
 import { figureNumber, passagesOf } from "../model/contents.ts";
+import { hostedPath, isRelative } from "../model/hosted-files.ts";
 import { directionOf, wordsOf } from "../model/prose.ts";
+import { sectionAt } from "../model/section-ids.ts";
 import { ChapterContext, useChapter } from "./chapter-context.ts";
 import { findChapter, useChapters } from "./course-chapters.ts";
 import { Maths } from "./maths-view.tsx";
-import { AnchorLink, FileLink, FootnoteButton, FootnoteMark, HostedImage } from "./prose-links.tsx";
+import { addressInCourse } from "./published-course.ts";
 import "./prose.css";
 
 export function directionIn(block: Block): "rtl" | undefined {
@@ -181,4 +185,83 @@ export function ProseView({ block }: { readonly block: Prose }): ReactNode {
 /** A mistake that shows only when the chapter is opened, such as the name of a lab that does not exist. */
 export function MistakeNote({ line, cause }: { readonly line: number; readonly cause: string }): ReactNode {
   return <p className="chapter-mistake" role="alert">{`${useChapter().chapter.file}:${line}: ${cause}`}</p>;
+}
+
+// The parts of a chapter's prose that point elsewhere: images, files, headings and footnotes.
+
+interface LinkProps {
+  readonly href: string;
+  readonly children: ReactNode;
+}
+
+/** The files of a built-in chapter lie beside the page. */
+function useHostedPath(href: string): string | undefined {
+  const { chapter, ownText } = useChapter();
+  return hostedPath(ownText === undefined ? "" : chapter.file, href);
+}
+
+function HostedImage({ href, text }: { readonly href: string; readonly text: string }): ReactNode {
+  const path = useHostedPath(href);
+  const [hasFailed, setHasFailed] = useState(false);
+  const source = isRelative(href) ? path && addressInCourse(path) : href;
+  if (source && !hasFailed)
+    // biome-ignore lint/a11y/noNoninteractiveElementInteractions: a failed load is no interaction
+    return <img className="prose-image" src={source} alt={text} onError={() => setHasFailed(true)} />;
+  const name = isRelative(href) ? ` ${path ?? href}` : "";
+  return <span className="prose-missing">{`The image${name} could not be loaded. ${text}`}</span>;
+}
+
+/** A link to the file of another chapter opens that chapter. */
+function FileLink({ href, children }: LinkProps): ReactNode {
+  const path = useHostedPath(href);
+  const chapter = useChapters().find(({ source }) => source && hostedPath("", source.file) === path);
+  if (path === undefined) return children;
+  if (chapter !== undefined) return <a href={writeCoursePlace({ chapter: chapter.id })}>{children}</a>;
+  return (
+    <a href={addressInCourse(path) + (/[?#].*/.exec(href)?.[0] ?? "")} target="_blank" rel="noreferrer">
+      {children}
+    </a>
+  );
+}
+
+function AnchorLink({ href, children }: LinkProps): ReactNode {
+  const { chapter } = useChapter();
+  const place = { chapter: chapter.id, section: sectionAt(chapter, href) };
+  if (place.section === undefined) return children;
+  const address = writeCoursePlace(place);
+  // The browser reports no navigation to the address that it shows.
+  return (
+    <a href={address} onClick={() => location.hash === address && openCourse(place)}>
+      {children}
+    </a>
+  );
+}
+
+/** It moves the focus between a footnote and its mark. A link cannot, because the address's fragment is the page's route. */
+function FootnoteButton({
+  number,
+  isMark,
+}: {
+  readonly number: number;
+  readonly isMark: boolean;
+}): ReactNode {
+  const other = `[data-footnote="${number}"][data-mark="${!isMark}"]`;
+  return (
+    <button
+      type="button"
+      className="link-button"
+      data-footnote={number}
+      data-mark={isMark}
+      aria-label={isMark ? `Footnote ${number}` : `Back from footnote ${number}`}
+      onClick={() => document.querySelector<HTMLElement>(other)?.focus()}
+    >
+      {/* A bare number after a formula would read as an exponent. */}
+      {`[${number}]`}
+    </button>
+  );
+}
+
+function FootnoteMark({ label }: { readonly label: string }): ReactNode {
+  const index = use(ChapterContext)?.chapter.footnotes.findIndex((note) => note.label === label) ?? -1;
+  return index < 0 ? `[^${label}]` : <FootnoteButton number={index + 1} isMark />;
 }

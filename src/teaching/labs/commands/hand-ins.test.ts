@@ -9,9 +9,9 @@ import { canMakeSymlinks } from "../../../dev/testkit/symlinks.ts";
 import { journalOfFailure } from "../host/lab-files.ts";
 import type { LabFailure, LabInfo } from "../model/results.ts";
 import { entryAt } from "./entry.ts";
+import { fileStems, resultsFolder } from "./grade.ts";
 import { findHandIns, RECORD_FILE } from "./hand-ins.ts";
 import { reportOfProblem } from "./report.ts";
-import { fileStems, resultsFolder } from "./results-folder.ts";
 
 const solution = (comment: string, id = "echo") =>
   `// ${comment}\nexport default defineSolution("${id}", {});\n`;

@@ -7,7 +7,7 @@ import { describe, expect, it } from "vitest";
 import { labIdIn } from "../host/lab-files.ts";
 import { runSeed } from "../model/check.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
-import { failedCheck } from "./testkit/check-solution.ts";
+import { failedCheck } from "./testkit/small-lab.ts";
 import { labFileOf, mistakesOf, referencesOf, startersOf, TESTED_LABS } from "./testkit/solutions.ts";
 
 describe.each(TESTED_LABS)("$id", (entry) => {

@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import type { UserCode } from "../../../host/user-code.ts";
-import { checkSteps, runSeed } from "../model/check.ts";
-import { runDrawn } from "../model/run-stage.ts";
+import { checkSteps, runDrawn, runSeed } from "../model/check.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { openFailure, replayOf } from "./testkit/replay.ts";
 import { check, echoLab, edited, elixirEcho, typescriptEcho, verdictOf } from "./testkit/small-lab.ts";

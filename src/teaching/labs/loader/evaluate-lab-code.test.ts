@@ -6,7 +6,7 @@ import { transform } from "sucrase";
 import { describe, expect, it } from "vitest";
 import { Pid } from "../../../engine/kernel/index.ts";
 import { joinSourceFiles } from "../../../user-code/source-files.ts";
-import { evaluateLabCode } from "./evaluate-lab-code.ts";
+import { evaluateLabCode } from "./load-lab.ts";
 
 const evaluated = (text: string): unknown => evaluateLabCode({ fileName: "a.ts", text: `\n${text}` });
 

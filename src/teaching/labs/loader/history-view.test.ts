@@ -8,8 +8,8 @@ import { createLabView } from "../host/lab-view.ts";
 import { serviceTagsOf } from "../ui/history/entries.ts";
 import { isIn, labelsOf, rangeOf, scaleOf } from "../ui/history/layout.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
-import { checkSolution } from "./testkit/check-solution.ts";
 import { openFailure } from "./testkit/replay.ts";
+import { checkSolution } from "./testkit/small-lab.ts";
 import { labFileOf, mistakesOf, startersOf } from "./testkit/solutions.ts";
 
 const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
-import { checkSolution, failedCheck } from "./testkit/check-solution.ts";
+import { checkSolution, failedCheck } from "./testkit/small-lab.ts";
 import { labFileOf, mistakesOf, referencesOf, TESTED_LABS } from "./testkit/solutions.ts";
 
 const [FIRST] = testSeeds([1000]);

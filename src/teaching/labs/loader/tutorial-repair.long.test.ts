@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { LABS } from "../../../catalog/labs.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
-import { failedCheck } from "./testkit/check-solution.ts";
+import { failedCheck } from "./testkit/small-lab.ts";
 import { labFileOf } from "./testkit/solutions.ts";
 
 const lab = loadLab(labFileOf(LABS.find(({ id }) => id === "traders")));

@@ -4,22 +4,37 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { pluralize, type Result } from "../../../engine/base/index.ts";
 import { isLoadFailure } from "../../../host/load-code.ts";
+import type { UserCode } from "../../../host/user-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
+import { useSession } from "../../../web/shell/session-context.tsx";
+import { uiStore } from "../../../web/state/hooks.ts";
 import { openCourse } from "../../../web/state/open-course.ts";
+import type { Session } from "../../../web/state/session.ts";
+import { defaultAddress } from "../../../web/state/session-address.ts";
 import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { useChapterOfLab } from "../../course/ui/stored-course.ts";
-import type { LabInfo, LabLanguage, LabResult, StageResult } from "../model/results.ts";
-import { FailureCard } from "./failure-card.tsx";
-import { hashOf } from "./known-labs.ts";
+import { approvedParameters, checkInSandbox, type LabFiles } from "../host/lab-client.ts";
+import { LAB_PARAMETER } from "../host/lab-files.ts";
+import type {
+  LabFailure,
+  LabInfo,
+  LabLanguage,
+  LabProgress,
+  LabResult,
+  StageInfo,
+  StageResult,
+} from "../model/results.ts";
+import { closeLabs } from "./close-labs.ts";
+import { mergeLinkFaults } from "./fault-lines.ts";
+import { hashOf, labIdOf } from "./known-labs.ts";
 import { type OpenLab, openLab, solutionName } from "./lab-library.ts";
 import { languagesOf, SolutionEditor } from "./solution-editor.tsx";
 import { StageTable } from "./stage-table.tsx";
-import { changeProgress, keptStore, progressOf, recordOf } from "./storage.ts";
+import { changeProgress, keepResult, keptStore, noteOwnSolution, progressOf, recordOf } from "./storage.ts";
 import { TaskText } from "./task-text.tsx";
-import { type CheckState, useCheck } from "./use-check.ts";
 
 const HINTS_ID = "lab-hints";
 
@@ -225,5 +240,147 @@ function Hints(props: {
         </Button>
       )}
     </>
+  );
+}
+
+/** Leaves room for the seeds that follow the first. */
+const FIRST_SEED_MAX = 1_000_000_000;
+
+type CheckState =
+  | { readonly kind: "idle" | "cancelled" }
+  | { readonly kind: "running"; readonly progress?: LabProgress }
+  /** The solution did not compile or did not return. */
+  | { readonly kind: "stopped"; readonly error: string; readonly code: string; readonly hasRun: boolean };
+
+/** A Check of one solution on fresh seeds. It is cancelled when its lab or language is left. */
+function useCheck(lab: OpenLab, language: LabLanguage) {
+  const [state, setState] = useState<CheckState>({ kind: "idle" });
+  const running = useRef<AbortController>(undefined);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a Check belongs to one language
+  useEffect(() => {
+    setState({ kind: "idle" });
+    return () => running.current?.abort();
+  }, [language]);
+  const check = async (solution: UserCode): Promise<void> => {
+    noteDeliberateSave();
+    running.current?.abort();
+    running.current = new AbortController();
+    const { signal } = running.current;
+    setState({ kind: "running" });
+    const seed = Math.floor(Math.random() * FIRST_SEED_MAX);
+    let hasRun = false;
+    const onProgress = (progress: LabProgress): void => {
+      hasRun = true;
+      setState({ kind: "running", progress });
+    };
+    const reply = await checkInSandbox({ lab: lab.file, solution }, seed, { signal, onProgress });
+    if (signal.aborted) return;
+    if (!reply.ok) return setState({ kind: "stopped", error: reply.error, code: solution.text, hasRun });
+    keepResult(lab.info.id, language, {
+      code: solution.text,
+      lab: hashOf(lab.file.text),
+      result: reply.value,
+    });
+    setState({ kind: "idle" });
+  };
+  const cancel = (): void => {
+    running.current?.abort();
+    setState({ kind: "cancelled" });
+  };
+  return { state, check, cancel };
+}
+
+// Why a stage failed, and the way into its shrunk run.
+
+async function openFailure(
+  session: Session,
+  { run, kind }: LabFailure,
+  files: LabFiles,
+  { stage, hasAgent }: { readonly stage: string; readonly hasAgent: boolean },
+): Promise<void> {
+  const { scenario, seed, inputs, untilUs: atUs } = run;
+  const approved = approvedParameters(files);
+  const parameters = { ...run.parameters, stage, ...approved };
+  noteOwnSolution(labIdOf(String(approved[LAB_PARAMETER])), files.solution.text);
+  const address = {
+    ...defaultAddress([scenario]),
+    seed,
+    inputs,
+    parameters,
+    atUs,
+    // A budget also counts the signals of links and monitors, which the history leaves out.
+    lens: hasAgent ? "team" : kind === "budget" ? "sequence" : "lab",
+  } as const;
+  if (!(await session.openLink(address, false))) return;
+  uiStore.setState({ editorOpen: false, teachOpen: false, breakOpen: false });
+  closeLabs();
+}
+
+function faultsOf({ episodes, episodesBeforeShrinking: before, seed }: LabFailure): string {
+  if (episodes === 0) return `Seed ${seed} fails without any fault.`;
+  const faults = pluralize(episodes, "fault");
+  return `Seed ${seed} fails with ${faults}${before > episodes ? `, shrunk from ${before}` : ""}:`;
+}
+
+/** The same stage in a changed lab. If it is gone, the last stage stands in, which is usually the hardest. */
+export function stageToday(checked: StageInfo, stages: readonly StageInfo[]): StageInfo {
+  const same =
+    stages.find(({ id }) => id === checked.id) ?? stages.find(({ title }) => title === checked.title);
+  return same ?? stages.at(-1) ?? checked;
+}
+
+function changeNote(checked: StageInfo, today: StageInfo): string {
+  const isGone = today.id !== checked.id && today.title !== checked.title;
+  const where = isGone ? ` This stage is gone, so the run uses “${today.title}”.` : "";
+  return `The lab has changed since this Check, so the same code, seed and faults may fail differently or pass.${where}`;
+}
+
+interface FailureProps {
+  /** The stage as it was checked. */
+  readonly stage: StageInfo;
+  readonly failure: LabFailure;
+  /** Today's lab, and the solution as it was checked. */
+  readonly files: LabFiles;
+  /** Today's stages, if the lab has changed since the Check. */
+  readonly changedStages: readonly StageInfo[] | undefined;
+  /** Whether the solution is an agent. Its run then opens on the team's picture. */
+  readonly hasAgent: boolean;
+  /** Undefined if the lab has no hints. */
+  readonly onHints: (() => void) | undefined;
+}
+
+function FailureCard({ stage, failure, files, changedStages, hasAgent, onHints }: FailureProps): ReactNode {
+  const session = useSession();
+  const [isOpening, setIsOpening] = useState(false);
+  const card = useRef<HTMLElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a long table of stages would hide each new cause
+  useEffect(() => void card.current?.scrollIntoView({ block: "nearest" }), [failure.cause]);
+  const today = changedStages && stageToday(stage, changedStages);
+  const label = today === undefined ? "Open the failing run" : "Repeat this run on the current lab";
+  const faults = mergeLinkFaults(failure.faults.map((text) => ({ text }))).map(({ text }) => text);
+  const open = (): void => {
+    if (isOpening) return;
+    setIsOpening(true);
+    void openFailure(session, failure, files, { stage: (today ?? stage).id, hasAgent }).finally(() =>
+      setIsOpening(false),
+    );
+  };
+  return (
+    <section
+      className="callout callout-danger lab-failure"
+      ref={card}
+      aria-label={`Failure in ${stage.title}`}
+    >
+      <p className="hint">Stage “{stage.title}” failed.</p>
+      <p className="lab-cause">{failure.cause}</p>
+      <p className="hint">Required: {failure.title}</p>
+      <div className="control-row">
+        <Button onPress={open}>{isOpening ? "Opening…" : label}</Button>
+        {onHints && <Button onPress={onHints}>Go to the hints</Button>}
+      </div>
+      {today && <p className="hint">{changeNote(stage, today)}</p>}
+      <p className="hint">{faultsOf(failure)}</p>
+      {faults.length > 0 && <p className="lab-faults data">{faults.join("\n")}</p>}
+    </section>
   );
 }

@@ -1,16 +1,19 @@
 /** The student's code, with the language choice, Reset and Open. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { useStore } from "zustand";
+import { pluralize } from "../../../engine/base/index.ts";
 import { CodeView, type Place } from "../../../web/editor/code-view.tsx";
 import { errorLinesOf } from "../../../web/editor/error-places.ts";
 import { ErrorText } from "../../../web/editor/error-text.tsx";
 import { useLanguage } from "../../../web/editor/use-language.ts";
+import { uiStore } from "../../../web/state/hooks.ts";
+import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { LabInfo, LabLanguage } from "../model/results.ts";
 import { LANGUAGES, solutionName } from "./lab-library.ts";
 import { OpenFileButton, replaceDraft } from "./open-file.tsx";
-import { SpareDrafts } from "./spare-drafts.tsx";
-import { changeProgress, keepDraft } from "./storage.ts";
+import { changeProgress, forget, keep, keepDraft, keptStore, namesOf, recordOf } from "./storage.ts";
 
 interface SolutionProps {
   readonly info: LabInfo;
@@ -100,4 +103,43 @@ function Draft({ info, language, text, error, cause, onCheck }: SolutionProps): 
       </p>
     </>
   );
+}
+
+interface SpareDraftsProps {
+  readonly id: string;
+  readonly language: LabLanguage;
+  readonly text: string;
+}
+
+/** Other code for this lab from a progress file or another tab. Switching exchanges the two drafts, each with its last Check. */
+export function SpareDrafts({ id, language, text }: SpareDraftsProps): ReactNode {
+  const kept = useStore(keptStore);
+  return namesOf(kept, "spare").map((name) => {
+    const spare = recordOf(kept, "spare", name);
+    if (spare === undefined || !name.startsWith(`${id}.${language}.`)) return null;
+    const checked = recordOf(kept, "checked", `${id}.${language}`);
+    const ofSpare = checked?.code === spare.text ? checked : spare.checked;
+    const lines = pluralize(spare.text.trimEnd().split("\n").length, "line");
+    const score = ofSpare?.code === spare.text ? ` That draft scored ${ofSpare.result.score} of 100.` : "";
+    const swap = (): void => {
+      keep("spare", name, { text, checked: checked === ofSpare ? undefined : checked });
+      keepDraft(id, language, spare.text);
+      if (ofSpare === undefined) forget("checked", `${id}.${language}`);
+      else keep("checked", `${id}.${language}`, ofSpare);
+    };
+    const discard = (): void => {
+      forget("spare", name);
+      addNotice(uiStore, "info", `The other draft ${name} was discarded.`, {
+        label: "Undo",
+        press: () => keep("spare", name, spare),
+      });
+    };
+    return (
+      <p key={name} className="callout callout-warning control-row labs-warning">
+        <span>{`A progress file or a second tab left you with another draft, of ${lines}.${score}`}</span>
+        <Button onPress={swap}>Switch drafts</Button>
+        <Button onPress={discard}>Discard the other</Button>
+      </p>
+    );
+  });
 }

@@ -1,13 +1,22 @@
 /** The reader's answer beside the right one, with the error in the question's unit. */
 
 import type { ReactNode } from "react";
+import type { XyAxis, XySeries } from "../../../web/charts/chart-types.ts";
+import { XyChart } from "../../../web/charts/xy-chart.tsx";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import { formatNumber, unbroken } from "../../../web/widgets/format.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { gradeAnswer } from "../model/grade.ts";
-import { type Answer, type ChoiceQuestion, isChoice, listOptions, type Question } from "../model/question.ts";
-import { CurveVerdict } from "./curve-verdict.tsx";
-import { NumberVerdict } from "./number-verdict.tsx";
+import {
+  type Answer,
+  type ChoiceQuestion,
+  type CurveQuestion,
+  isChoice,
+  listOptions,
+  type NumberQuestion,
+  type Question,
+} from "../model/question.ts";
+import { CURVE } from "./curve-frame.tsx";
 import "./question.css";
 
 interface VerdictProps<Kind extends Question = Question> {
@@ -76,5 +85,114 @@ function OptionsVerdict({
       rowId={({ index }) => String(index)}
       rowData={({ isGuessed, isRight }) => ({ "data-right": isRight, "data-wrong": isGuessed && !isRight })}
     />
+  );
+}
+
+// One scale with the right number, and a mark at the reader's.
+
+const WIDTH = 360;
+const PAD = 10;
+const LINE_Y = 34;
+
+interface NumberVerdictProps {
+  readonly question: NumberQuestion;
+  readonly rightLabel: string;
+  readonly guess: number | null;
+}
+
+function NumberVerdict({ question, rightLabel, guess }: NumberVerdictProps): ReactNode {
+  const { min, max, unit, right } = question;
+  if (right === null) return null;
+  const [low, high] = [Math.min(min, right.value), Math.max(max, right.value)];
+  const x = (value: number): number => PAD + ((value - low) / (high - low)) * (WIDTH - 2 * PAD);
+  return (
+    <>
+      <svg className="question-scale" viewBox={`0 0 ${WIDTH} 58`} aria-hidden="true">
+        <line className="question-scale-axis" x1={PAD} x2={WIDTH - PAD} y1={LINE_Y} y2={LINE_Y} />
+        <text x={PAD} y="54">
+          {formatNumber(low)}
+        </text>
+        <text x={WIDTH - PAD} y="54" textAnchor="end">
+          {formatNumber(high, unit)}
+        </text>
+        <line className="question-scale-measured" x1={x(right.value)} x2={x(right.value)} y1="10" y2="40" />
+        {guess !== null && <path className="question-scale-you" d={`M${x(guess)} 32l-7 -13h14z`} />}
+      </svg>
+      <dl className="question-verdict-values">
+        {guess !== null && (
+          <div>
+            <dt data-mark="you">You</dt>
+            <dd>{formatNumber(guess, unit)}</dd>
+          </div>
+        )}
+        <div>
+          <dt data-mark="measured">{rightLabel}</dt>
+          <dd>{formatNumber(right.value, unit)}</dd>
+        </div>
+      </dl>
+    </>
+  );
+}
+
+// The drawn curve against the measured one, and both as a table.
+
+interface CurveVerdictProps {
+  readonly question: CurveQuestion;
+  readonly rightLabel: string;
+  readonly guess: readonly number[] | null;
+}
+
+const STYLES = {
+  measured: { colour: "var(--text)" },
+  you: { colour: "var(--accent)" },
+} as const;
+
+function CurveVerdict({ question, rightLabel, guess }: CurveVerdictProps) {
+  const { unit } = question;
+  const curves = (
+    [
+      ["measured", rightLabel, question.right.heights],
+      ["you", "You", guess],
+    ] as const
+  ).flatMap(([mark, name, heights]) => (heights === null ? [] : [{ mark, name, heights }]));
+  // The points are evenly spaced whatever their x values, as in the field where the guess was drawn.
+  const ticks = question.x.values.map((_, i) => i);
+  const xAxis: XyAxis = {
+    domain: [0, ticks.length - 1],
+    title: question.x.title,
+    ticks,
+    format: (i) => String(question.x.values[i] ?? ""),
+  };
+  const yAxis: XyAxis = {
+    domain: [question.min, question.max],
+    title: unit,
+    ticks: [question.min, (question.min + question.max) / 2, question.max],
+    format: (value) => formatNumber(value),
+  };
+  const series = curves.map(({ mark, name, heights }): XySeries => {
+    return {
+      id: mark,
+      label: name,
+      kind: "line",
+      points: heights.map((y, x) => ({ x, y })),
+      ...STYLES[mark],
+    };
+  });
+  return (
+    <>
+      <XyChart data={{ x: xAxis, y: yAxis, series }} height={CURVE.height} />
+      <PlainTable
+        className="ruled question-verdict-options"
+        columns={[
+          { title: question.x.title, cell: String },
+          ...curves.map(({ name, heights }) => ({
+            title: name,
+            cell: (_x: unknown, i: number) => formatNumber(heights[i] ?? null, unit),
+          })),
+        ]}
+        rows={question.x.values}
+        rowId={String}
+      />
+    </>
   );
 }

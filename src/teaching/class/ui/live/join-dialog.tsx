@@ -1,11 +1,11 @@
 /** The class code and its QR code, as large as the window allows. */
 import { useEffect, useRef, useState } from "react";
+import { isLoopback } from "../../../../web/state/loopback.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { useCloseOnBack } from "../../../../web/widgets/use-close-on-back.ts";
 import { spacedCode } from "../../model/protocol.ts";
 import type { SiteRelay } from "../../model/site.ts";
 import { QrCode } from "../teach/qr-code.tsx";
-import { joinAddresses } from "./join-address.ts";
 
 interface Props {
   readonly relay: SiteRelay;
@@ -64,4 +64,11 @@ export function JoinDialog({ relay, code, online, onClose }: Props) {
       </div>
     </dialog>
   );
+}
+
+// Chooses the address that the QR code gives to phones.
+
+/** The likeliest first; none if only this machine can reach the page. The presenter's own address is known to work. */
+export function joinAddresses(pageUrl: string, offered: readonly string[]): readonly string[] {
+  return [...new Set([new URL("join/", pageUrl).href, ...offered])].filter((url) => !isLoopback(url));
 }

@@ -2,10 +2,12 @@
 import { useMemo } from "react";
 import { useStore } from "zustand";
 import { pluralize } from "../../../../engine/base/index.ts";
-import { type ClassList, readClass } from "../../../../web/state/teach/class-list.ts";
+import { PlainTable } from "../../../../web/parts/plain-table.tsx";
+import { type ClassList, readClass, type Student } from "../../../../web/state/teach/class-list.ts";
 import { readSheet, type Sheet, wholeSheet } from "../../../../web/state/teach/sheet.ts";
+import { describeAnswer } from "../../../questions/model/question.ts";
 import { type Bench, benchStore } from "./bench-store.ts";
-import { ClassTable } from "./class-table.tsx";
+import { CopyRows } from "./copy-rows.tsx";
 import { sheetOf } from "./draft.ts";
 import { Histogram } from "./histogram.tsx";
 
@@ -93,5 +95,43 @@ function Results({ sheet, list, isEmpty }: Found & { readonly isEmpty: boolean }
         </>
       )}
     </>
+  );
+}
+
+interface Props {
+  readonly sheet: Sheet;
+  readonly students: readonly Student[];
+}
+
+/** Who answered what, one student to a row; can be copied into a spreadsheet. */
+function ClassTable({ sheet, students }: Props) {
+  const rows = students.map(({ line, name, answers }) => ({
+    line,
+    cells: [
+      name,
+      ...sheet.questions.map((question, i) => describeAnswer(question, answers[i] ?? null) ?? ""),
+    ],
+  }));
+  const head = ["Name", ...sheet.questions.map(({ text }) => text)];
+  return (
+    <details className="teach-part">
+      <summary>Answers by student</summary>
+      <div className="bench-scroll">
+        <PlainTable
+          className="ruled bench-table"
+          rows={rows}
+          rowId={(_row, index) => index}
+          columns={[
+            { title: "Name", cell: ({ line, cells }) => cells[0] || `line ${line}` },
+            ...sheet.questions.map(({ text }, i) => ({
+              title: `Question ${i + 1}`,
+              hint: text,
+              cell: ({ cells }: (typeof rows)[number]) => cells[i + 1] || "–",
+            })),
+          ]}
+        />
+      </div>
+      <CopyRows rows={[head, ...rows.map(({ cells }) => cells)]} />
+    </details>
   );
 }

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { readCode, writeCode } from "../../../../web/state/teach/result-code.ts";
 import { readSheet, writeSheet } from "../../../../web/state/teach/sheet.ts";
-import { nextStep } from "./class-steps.ts";
+import { nextStep } from "./class-panel.tsx";
 import { draftOf, NEW_QUESTION, sheetOf } from "./draft.ts";
 
 const asked = (atUs, more = {}) => ({ ...NEW_QUESTION, atUs, text: "Who?", options: "* n1\nn2", ...more });

@@ -1,8 +1,9 @@
 /** Questions on moments of the run that is open: written here, or taken over from a chapter. */
 
-import { useRef, useState } from "react";
+import { useId, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
+import { pluralize } from "../../../../engine/base/index.ts";
 import { withCode } from "../../../../web/loading/retry.ts";
 import { CommandSelect } from "../../../../web/parts/command-select.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";
@@ -14,13 +15,21 @@ import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";
 import { QUESTIONS_MAX, readSheet, wholeSheet } from "../../../../web/state/teach/sheet.ts";
 import { addNotice } from "../../../../web/state/ui-store.ts";
 import { noteDeliberateSave } from "../../../../web/storage/persistence.ts";
-import { Button } from "../../../../web/widgets/button.tsx";
+import { Button, IconButton } from "../../../../web/widgets/button.tsx";
 import { formatTime } from "../../../../web/widgets/format.ts";
+import { Icon } from "../../../../web/widgets/icon.tsx";
 import { useStoredChapters } from "../../../course/ui/stored-course.ts";
-import { benchStore, type Draft, remember, replaceDraft } from "./bench-store.ts";
-import { draftOf, newQuestion } from "./draft.ts";
-import { EarlierDrafts } from "./earlier-drafts.tsx";
-import { QuestionForm } from "./question-form.tsx";
+import {
+  benchStore,
+  changeQuestion,
+  type Draft,
+  type DraftQuestion,
+  type EarlierDraft,
+  forgetDraft,
+  remember,
+  replaceDraft,
+} from "./bench-store.ts";
+import { draftOf, explainAtUsOf, newQuestion, questionOf } from "./draft.ts";
 import { adoptOpenRun, OtherRunNote, otherQuizRun } from "./quiz-run.tsx";
 
 export function QuestionsTab() {
@@ -177,5 +186,180 @@ function FromLink() {
         Import
       </Button>
     </div>
+  );
+}
+
+// One question being written: when it is asked, what, and what can be answered.
+
+interface Props {
+  readonly place: number;
+  readonly draft: DraftQuestion;
+  readonly nowUs: number;
+}
+
+const KINDS = { one: "Single choice", some: "Multiple choice", number: "Number" } as const;
+
+function QuestionForm({ place, draft, nowUs }: Props) {
+  const { atUs, kind, text, options } = draft;
+  const question = questionOf(draft);
+  const id = useId();
+  const form = useRef<HTMLLIElement>(null);
+  const change = (part: Partial<DraftQuestion>): void => changeQuestion(place, part);
+  // The buttons that set a time are disabled once it is set. A text field would open a phone's keyboard.
+  const setTime = (part: Partial<DraftQuestion>): void => {
+    form.current?.focus({ preventScroll: true });
+    change(part);
+  };
+  const remove = (): void =>
+    benchStore.setState(({ questions }) => ({ questions: questions.filter((_, i) => i !== place) }));
+  return (
+    <li className="slab bench-question" ref={form} tabIndex={-1}>
+      <div className="bench-row">
+        <span className="bench-place">{`${place + 1} · ${formatTime(atUs)}`}</span>
+        <Button
+          disabled={atUs === nowUs}
+          hint={`Move this question to ${formatTime(nowUs)}`}
+          onPress={() => setTime({ atUs: nowUs })}
+        >
+          Move here
+        </Button>
+        <IconButton label={`Remove question ${place + 1}`} icon={<Icon name="close" />} onPress={remove} />
+      </div>
+      <select
+        aria-label={`Type of question ${place + 1}`}
+        value={kind}
+        onChange={(event) => change({ kind: event.currentTarget.value as DraftQuestion["kind"] })}
+      >
+        {Object.entries(KINDS).map(([value, title]) => (
+          <option key={value} value={value}>
+            {title}
+          </option>
+        ))}
+      </select>
+      <label className="bench-field">
+        {`Question ${place + 1}`}
+        <textarea
+          rows={2}
+          maxLength={400}
+          value={text}
+          aria-describedby={question.ok ? undefined : id}
+          onChange={(event) => change({ text: event.currentTarget.value })}
+        />
+      </label>
+      {kind === "number" ? (
+        <NumberFields draft={draft} change={change} />
+      ) : (
+        <label className="bench-field">
+          {`Answers, one per line; mark correct ones with *${kind === "some" ? ", or add “* none of them”" : ""}`}
+          <textarea
+            rows={4}
+            value={options}
+            placeholder={"n1\n* n2\nnobody"}
+            onChange={(event) => change({ options: event.currentTarget.value })}
+          />
+        </label>
+      )}
+      <ExplanationFields
+        place={place}
+        draft={draft}
+        nowUs={nowUs}
+        onHere={() => setTime({ explainAtUs: nowUs })}
+      />
+      {question.ok ? null : <p className="hint" id={id}>{`Incomplete: ${question.error}`}</p>}
+    </li>
+  );
+}
+
+function ExplanationFields({ place, draft, nowUs, onHere }: Props & { readonly onHere: () => void }) {
+  const { atUs, explanation = "" } = draft;
+  const explainAtUs = explainAtUsOf(draft);
+  return (
+    <>
+      <label className="bench-field">
+        Explanation (optional)
+        <textarea
+          rows={explanation === "" ? 1 : 4}
+          maxLength={2_000}
+          value={explanation}
+          onChange={(event) => changeQuestion(place, { explanation: event.currentTarget.value })}
+        />
+      </label>
+      {explanation === "" ? null : (
+        <div className="bench-row">
+          <span className="bench-place">{`Shown at ${formatTime(explainAtUs)}`}</span>
+          <Button
+            disabled={nowUs < atUs || nowUs === explainAtUs}
+            hint="Go to where the run shows the answer, and press this"
+            onPress={onHere}
+          >
+            Explain here
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}
+
+const FIELDS = [
+  ["min", "From"],
+  ["max", "To"],
+  ["step", "Step"],
+  ["unit", "Unit"],
+  ["right", "Correct answer"],
+  ["tolerance", "Tolerance"],
+] as const;
+
+function NumberFields({
+  draft,
+  change,
+}: {
+  readonly draft: DraftQuestion;
+  readonly change: (part: Partial<DraftQuestion>) => void;
+}) {
+  return (
+    <div className="bench-numbers">
+      {FIELDS.map(([name, title]) => (
+        <label key={name} className="bench-field">
+          {title}
+          <input
+            type="text"
+            inputMode={name === "unit" ? "text" : "decimal"}
+            value={draft[name]}
+            onChange={(event) => change({ [name]: event.currentTarget.value })}
+          />
+        </label>
+      ))}
+    </div>
+  );
+}
+
+// Drafts that a chapter's question or a quiz link has replaced. They stay, with their runs, until the teacher deletes them.
+
+function EarlierDrafts() {
+  const session = useSession();
+  const drafts = useStore(benchStore, (state) => state.earlier);
+  if (drafts.length === 0) return null;
+  const restore = async (earlier: EarlierDraft): Promise<void> => {
+    const address = addressOfHash(earlier.hash, runStore);
+    replaceDraft(earlier.draft, otherQuizRun(session) ?? session.linkHash(), earlier.hash);
+    forgetDraft(earlier);
+    if (address !== null) await session.openLink(address, false);
+  };
+  return (
+    <section className="bench-earlier teach-part" aria-label="Earlier drafts">
+      <h3>Earlier drafts</h3>
+      {drafts.map((earlier) => {
+        const { title, questions } = earlier.draft;
+        const name = `${title || "Untitled"} (${pluralize(questions.length, "question")})`;
+        return (
+          // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be a flex row with its legend.
+          <div key={JSON.stringify(earlier)} className="bench-row" role="group" aria-label={name}>
+            <span>{name}</span>
+            <Button onPress={() => void restore(earlier)}>Restore</Button>
+            <Button onPress={() => forgetDraft(earlier)}>Delete</Button>
+          </div>
+        );
+      })}
+    </section>
   );
 }

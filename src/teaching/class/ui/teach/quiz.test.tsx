@@ -18,7 +18,7 @@ import { deleteTallies, historyStore, keepTallies } from "../live/class-history.
 import { rowsOfTallies, tallyOf } from "../live/tally.ts";
 import { benchStore, EMPTY_BENCH } from "./bench-store.ts";
 import { classHash } from "./class-link.ts";
-import { ClassQuestions } from "./class-questions.tsx";
+import { ClassQuestions } from "./class-panel.tsx";
 import { explainAtUsOf, NEW_QUESTION, newQuestion, sheetOf } from "./draft.ts";
 import { GivenAnswer } from "./given-answer.tsx";
 import { LinkTab } from "./link-tab.tsx";

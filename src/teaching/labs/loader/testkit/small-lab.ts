@@ -1,8 +1,10 @@
 /** A small lab and its solutions as text, with parts that a test replaces. */
 
 import type { UserCode } from "../../../../host/user-code.ts";
+import { type CheckOptions, checkSteps, runSeed } from "../../model/check.ts";
+import { type LabSession, stageOf } from "../../model/lab.ts";
+import type { LabResult } from "../../model/results.ts";
 import { loadLab, loadSolution } from "../load-lab.ts";
-import { checkSolution } from "./check-solution.ts";
 
 /** Its client sends 1, 2 and 3 to `echo` on n1. `more` overrides options. */
 export const echoLab = (more = ""): UserCode => ({
@@ -69,4 +71,23 @@ export async function check(lab: UserCode, solution: UserCode, seed = 1) {
 export async function verdictOf(lab: UserCode, solution: UserCode): Promise<string> {
   const failure = (await check(lab, solution)).stages[0]?.failure;
   return failure ? `${failure.check}: ${failure.cause}` : "passed";
+}
+
+// Checks a solution at once, without reporting progress.
+
+export function checkSolution(session: LabSession, options: CheckOptions): LabResult {
+  const steps = checkSteps(session, options);
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}
+
+/** The check that fails first in a stage. It runs a check's seeds, but shrinks nothing. */
+export function failedCheck(session: LabSession, stage: string, firstSeed = 1): string | undefined {
+  for (let seed = firstSeed; seed < firstSeed + stageOf(session.lab, stage).seeds; seed++) {
+    const { violation } = runSeed(session, stage, seed);
+    if (violation !== undefined) return violation.check;
+  }
+  return undefined;
 }

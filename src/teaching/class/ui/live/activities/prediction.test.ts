@@ -3,7 +3,7 @@ import { packInputs, unpackInputs } from "../../../../../web/state/packed-inputs
 import type { SheetQuestion } from "../../../../../web/state/teach/sheet.ts";
 import { describeAnswer } from "../../../../questions/model/question.ts";
 import { guessText } from "../../../model/activities/prediction.ts";
-import { joinAddresses } from "../join-address.ts";
+import { joinAddresses } from "../join-dialog.tsx";
 import { barsOfTally, type Tally } from "../tally.ts";
 import { asked, PREDICTION_RULES, type PredictionState, revealed } from "./prediction-rules.ts";
 

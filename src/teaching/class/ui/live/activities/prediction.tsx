@@ -1,5 +1,6 @@
 /** Predictions: the presenter asks, the run pauses, the tally grows, and after the reveal the run goes on. */
 
+import { isSameAction } from "../../../../../engine/world/faults/action.ts";
 import { runStore, uiStore } from "../../../../../web/state/hooks.ts";
 import type { SheetQuestion } from "../../../../../web/state/teach/sheet.ts";
 import { Button } from "../../../../../web/widgets/button.tsx";
@@ -10,11 +11,39 @@ import { RecordedTallies } from "../recorded-tallies.tsx";
 import { labelledBars } from "../tally.ts";
 import { AskForm, playOn } from "./ask-form.tsx";
 import { PREDICTION_RULES, type PredictionState, revealed, rightAnswerText } from "./prediction-rules.ts";
-import { keepRecording, recordTallies } from "./record-tallies.ts";
 
 interface Props {
   readonly state: PredictionState;
   readonly context: ActivityContext<PredictionState>;
+}
+
+// Moves revealed tallies into the journal, each exactly once, whatever a reload or a seek interrupts.
+
+type Context = ActivityContext<PredictionState>;
+
+const RETRY_MS = 500;
+
+let recording: Promise<void> = Promise.resolve();
+
+function recordTallies(context: Context): Promise<void> {
+  recording = recording.then(() => recordEach(context));
+  return recording;
+}
+
+/** Retries what the run could not take, for as long as the class lasts. Returns how to stop. */
+function keepRecording(context: Context): () => void {
+  const timer = setInterval(() => void recordTallies(context), RETRY_MS);
+  return () => clearInterval(timer);
+}
+
+async function recordEach({ session: { client }, state, update }: Context): Promise<void> {
+  for (const tally of state().unrecorded) {
+    // Until a reloaded run is open, its inputs are not known.
+    if (runStore.getState().assigns.run?.seekPercent !== null) return;
+    const isRecorded = client.inputs().some(({ action }) => isSameAction(tally, action));
+    if (!isRecorded && !(await client.act(tally)).ok) return;
+    update((now) => ({ ...now, unrecorded: now.unrecorded.filter((other) => other !== tally) }));
+  }
 }
 
 export const prediction = defineActivity({

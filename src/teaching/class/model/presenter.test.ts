@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { cleanNickname } from "./nickname.ts";
+import { cleanNickname } from "./presenter.ts";
 import { readCode } from "./protocol.ts";
 
 it.each([

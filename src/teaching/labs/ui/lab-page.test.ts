@@ -1,6 +1,6 @@
 // The stage on which a stored Check's seed and faults run after the lab has changed.
 import { expect, test } from "vitest";
-import { stageToday } from "./failure-card.tsx";
+import { stageToday } from "./lab-page.tsx";
 
 const stage = (id: string, title: string) => ({ id, title, points: 10, seeds: 1 });
 const TODAY = [stage("calm", "No faults"), stage("crash", "A crash"), stage("all", "Everything")];
