@@ -1,4 +1,4 @@
-/** Finds blocking calls that lack their `yield*`, and so never happen. `call-sites.ts` says which calls are watched. */
+/** Finds blocking calls that lack their `yield*`, and so never happen. `instrument.ts` says which calls are watched. */
 
 import { type Blocking, isBlocking } from "../engine/kernel/index.ts";
 

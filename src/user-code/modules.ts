@@ -5,17 +5,17 @@ import { defineFeature } from "../api/define-feature.ts";
 import { address, defineLab, defineSolution } from "../api/define-lab.ts";
 import { defineObjective } from "../api/define-objective.ts";
 import { defineScenario } from "../api/define-scenario.ts";
+import { checkSize } from "../api/features/agent-callback.ts";
 import * as otp from "../api/otp.ts";
 import * as platform from "../api/platform.ts";
 import * as processes from "../api/processes.ts";
 import * as servers from "../api/servers.ts";
 import { defineSupervisor, serverChild, supervisorChild } from "../api/supervisors.ts";
 import { nearestName } from "../engine/base/index.ts";
-import type { Module } from "../engine/kernel/index.ts";
+import type { Module, Term } from "../engine/kernel/index.ts";
 import { guardLab } from "../teaching/labs/loader/guard-lab.ts";
 import { inspectResults } from "../teaching/labs/loader/guard-solution.ts";
 import type { Guard } from "./guard.ts";
-import { guardProcesses } from "./guard-feature.ts";
 import { guardVariable } from "./guard-variable.ts";
 
 /**
@@ -144,5 +144,46 @@ function checkedForPurity<A, R>(guard: Guard, name: string, pure: (argument: A) 
     const result = pure(argument);
     if (calls++ >= REPEATED_CALLS || JSON.stringify(pure(argument)) === JSON.stringify(result)) return result;
     throw guard.impure(`${name} gave two results for the same input. It must not keep state between calls`);
+  };
+}
+
+// Puts the callbacks of a user's services and agent behaviour behind the guard.
+
+interface Processes {
+  readonly agent?: unknown;
+  readonly agents?: unknown;
+  readonly results?: unknown;
+  readonly services?: unknown;
+  readonly modules?: unknown;
+}
+
+/** Reports a state that is too large at the line of the agent's callback that returned it. */
+function checkingSize(guard: Guard, callback: unknown): unknown {
+  if (typeof callback !== "function") return callback;
+  return function (this: unknown, ...args: unknown[]) {
+    const result: Term = callback.apply(this, args);
+    const problem = checkSize("state", result);
+    if (problem === undefined) return result;
+    throw guard.errorAt(guard.lines.ofValue(callback), problem);
+  };
+}
+
+/** The options that were given, with the same shape. What is malformed stays so, for `defineFeature` to report. */
+function guardProcesses(
+  guard: Guard,
+  options: Processes | undefined,
+  guardModule: (module: Module) => Module,
+): object {
+  const wrapAll = (value: unknown): unknown =>
+    typeof value === "object" && value !== null && Object.getPrototypeOf(value) === Object.prototype
+      ? Object.fromEntries(Object.entries(value).map(([name, part]) => [name, wrapAll(part)]))
+      : guard.wrap(checkingSize(guard, value));
+  const { agent, agents, results, services, modules } = options ?? {};
+  return {
+    ...(agent !== undefined && { agent: wrapAll(agent) }),
+    ...(agents !== undefined && { agents: wrapAll(agents) }),
+    ...(results !== undefined && { results: wrapAll(results) }),
+    ...(Array.isArray(services) && { services: services.map(wrapAll) }),
+    ...(Array.isArray(modules) && { modules: modules.map(guardModule) }),
   };
 }

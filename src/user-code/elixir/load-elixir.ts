@@ -1,41 +1,76 @@
 /** Loads a user's Elixir file or project bundle as a scenario. What it contains decides which kind. */
 
+/**
+ * An Elixir file is a voting policy if one of its modules has a public `vote/2`, and none has anything to start.
+ *
+ * `vote/2` gets the same input as [in Python](docs/reference/api.md#python), as a map with atoms for keys, names and
+ * decisions. It returns `{vote, state}`. A vote is `:accept`, `:reject` or `:abstain`, alone or as `{decision,
+ * "reason"}` or `%{decision: …, reason: "…"}`. The state is `nil` after a start or restart, and may print as at most
+ * 100,000 characters.
+ *
+ * Each call runs on an empty node of its own, at the run's virtual time and with a seed from the run, so only the
+ * state outlives it. The file's top-level expressions are not run. An exception, a wrong result, an endless loop or a
+ * wait of 60 virtual seconds makes the agent exit. More than five failures in a row on a node break the invariant
+ * `elixir_calls_succeed`.
+ *
+ * @reference api Voting policy in Elixir
+ */
+
 import {
+  type Ballot,
+  type Call,
+  ELIXIR,
+  type Outcome,
+  policyScenario,
+} from "../../catalog/builders/user-function.ts";
+import {
+  applicationOf,
   type CompiledProject,
   CompileError,
+  compileSession,
+  declaredApplication,
   type Elixir,
   featureOptionsOf,
   loadElixir,
+  type Policy,
   policyOf,
   refuseUnsupported,
+  sessionStart,
   solutionOf,
 } from "../../elixir/index.ts";
 import { compileForPlatform, teamCode, teamOf } from "../../elixir/platform/index.ts";
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
 import {
   definesAgents,
+  isElixirFile,
   isSource,
   isTestBundle,
   runsOnPlatform,
+  TESTS_MARK,
   whyTooMuch,
 } from "../../elixir/project/files.ts";
 import type { Scenario } from "../../engine/world/scenario.ts";
 import { describeLeftOutFiles } from "../../host/attachments/left-out-files.ts";
 import { loadConsole } from "../../host/load-console.ts";
-import { isSessionFile, sourceFileName } from "../../host/session-file.ts";
+import {
+  isSessionFile,
+  NOTEBOOK_HEADING,
+  notebookFileName,
+  sessionFileName,
+  sourceFileName,
+} from "../../host/session-file.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { adaptScenario, MAX_LEARNING_RATE } from "../../platform/cluster/index.ts";
 import { TRAINING_VARIABLES } from "../../platform/tuning/model/index.ts";
 import type { AgentSolver } from "../../teaching/labs/loader/agent-session.ts";
 import type { Solver } from "../../teaching/labs/model/lab.ts";
 import { CodeError, needsItsLab } from "../code-error.ts";
+import { reportingFailures } from "../report-failures.ts";
 import { applicationIn, applicationScenario } from "./application-scenario.ts";
 import { messagesOf } from "./application-views.ts";
 import { codeReadOf } from "./code-read.ts";
 import { besideElixir, platformScenario } from "./platform-scenario.ts";
-import { elixirPolicyScenario } from "./policy-scenario.ts";
 import { processNamesOf } from "./process-names.ts";
-import { sessionScenario } from "./session-scenario.ts";
 import { behaviourOf, teamBesideApplication, teamScenario } from "./team-scenario.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 
@@ -181,4 +216,77 @@ export function solutionOfElixir(
     };
     return { lab: solution.lab, solver: { ...solution, scenario } };
   });
+}
+
+/** The same limits as for Python. */
+const LINE_LENGTH_MAX = 300;
+const OUTPUT_LENGTH_MAX = 4_000;
+
+function elixirPolicyScenario(policy: Policy, fileName: string): Scenario {
+  const call = ({ input, state, seed, timeUs }: Call): Outcome => {
+    const term = typeof state === "string" ? null : state.term;
+    const voted = policy.vote({ ballot: input as Ballot, state: term, seed, timeUs });
+    // Standard output belongs to the command's own report.
+    if (voted.output !== "") console.warn(voted.output.slice(0, OUTPUT_LENGTH_MAX).replace(/\n$/, ""));
+    const common = { steps: 0, inputText: voted.ballotText };
+    if (!voted.ok) {
+      const error = voted.error
+        .replace(/^\*\* /, "")
+        .replace(/\s+/g, " ")
+        .slice(0, LINE_LENGTH_MAX);
+      return {
+        ...common,
+        ok: false,
+        error,
+        line: voted.line,
+        traceback: voted.report.slice(0, OUTPUT_LENGTH_MAX).trimEnd(),
+      };
+    }
+    const result = { decision: voted.decision, reason: voted.reason.slice(0, LINE_LENGTH_MAX) };
+    return { ...common, ok: true, result, state: { term: voted.state, text: voted.stateText } };
+  };
+  return policyScenario({
+    name: "vote",
+    language: ELIXIR,
+    stepBudget: null,
+    call: reportingFailures(ELIXIR, fileName, call),
+  });
+}
+
+// The scenario that does what `iex -S mix` does. It starts only what the source declares, and guesses nothing.
+
+/** A folder without a mix.exs may still keep its tests apart, and iex would not load them. */
+function withoutTests(files: readonly ProjectFile[]): readonly ProjectFile[] {
+  const others = files.filter(({ file }) => !/(^|\/)test\/.*\.exs$|(_test|test_helper)\.exs$/.test(file));
+  const isLoose = !files.some(({ file }) => file.endsWith("mix.exs") || file === TESTS_MARK.file);
+  return isLoose && others.some(({ file }) => isElixirFile(file)) ? others : files;
+}
+
+/** Undefined for tests and for a feature of the platform, which have scenarios of their own. Throws a `CompileError`. */
+function sessionScenario(
+  { parse }: Elixir,
+  bundle: readonly ProjectFile[],
+  fileName: string,
+): Scenario | undefined {
+  const files = withoutTests(bundle);
+  if (isTestBundle(files)) return undefined;
+  const project = compileSession(files, parse);
+  const simulation = [...project.program.modules.values()].find(({ functions }) =>
+    functions.has("__simulation__/0"),
+  );
+  if (simulation !== undefined && featureOptionsOf(project, simulation.name, files) !== undefined)
+    return undefined;
+  const application = (simulation && applicationOf(project, fileName)) ?? declaredApplication(project);
+  const scenario = applicationScenario(project, application, fileName);
+  const { module, boot } = sessionStart(project, application);
+  return {
+    ...scenario,
+    ...codeReadOf(project, sessionFileName(fileName)),
+    ...(files[0]?.text.startsWith(NOTEBOOK_HEADING) && { title: notebookFileName(fileName) }),
+    summary: "Your Elixir code, with a console on each node.",
+    code: (parameters, resources) => [...scenario.code(parameters, resources), module],
+    boot,
+    // The console shows them.
+    loadNotes: [],
+  };
 }
