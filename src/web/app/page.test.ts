@@ -6,9 +6,9 @@ import { fakeStorage } from "../../dev/testkit/local-storage.ts";
 import { createRunStore } from "../state/run-store.ts";
 import { createUiStore, INITIAL_UI } from "../state/ui-store.ts";
 import { unreadableStore } from "../storage/stored-record.ts";
-import { FIRST_LIVE_EVENT, markFirstLiveEvent } from "./first-live-event.ts";
 import { removePlaceholderWhenLive } from "./placeholder.ts";
 import { followPreferences } from "./preferences.ts";
+import { FIRST_LIVE_EVENT, markFirstLiveEvent } from "./start.tsx";
 
 afterEach(() => {
   vi.unstubAllGlobals();

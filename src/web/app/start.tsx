@@ -4,7 +4,7 @@
  * Invariant: this is the only module that knows all layers of the web app. Nothing imports it.
  */
 
-import { startTransition } from "react";
+import { Component, type ReactNode, startTransition } from "react";
 import { createRoot } from "react-dom/client";
 import { ensure } from "../../engine/base/index.ts";
 import { type Client, createClient } from "../../host/client.ts";
@@ -27,13 +27,10 @@ import { afterScrub } from "../state/scrubbing.ts";
 import { createSession, type Session } from "../state/session.ts";
 import type { UiStore } from "../state/ui-store.ts";
 import { type AddressBar, createAddressBar } from "./address-bar.ts";
-import { afterPaintAndPause } from "./after-paint.ts";
-import { findFonts } from "./find-fonts.ts";
-import { markFirstLiveEvent } from "./first-live-event.ts";
+import { afterPaint, afterPaintAndPause } from "./after-paint.ts";
 import { nextTask } from "./next-task.ts";
 import { keepOffline } from "./offline.ts";
-import { PageBoundary } from "./page-boundary.tsx";
-import { removePlaceholderWhenLive } from "./placeholder.ts";
+import { removePlaceholder, removePlaceholderWhenLive } from "./placeholder.ts";
 import { followPreferences } from "./preferences.ts";
 import { keepRuns, restoreAfterReload, saveOnLeaving, withRunIds } from "./reload.ts";
 import { holdLink, isHoldingLink, recoverFromLoadFailures, update, updateForLink } from "./update.ts";
@@ -150,4 +147,78 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
     fetchActions: async () => (await loadCode(() => import("./experiments.ts"))).startExperiments(client),
   });
   return { client, session };
+}
+
+export const FIRST_LIVE_EVENT = "first-live-event";
+
+/** The user-timing mark "first-live-event": the first painted frame in which the simulation has executed events. */
+export function markFirstLiveEvent(runStore: RunStore, onLive: () => void): void {
+  const stop = runStore.subscribe(({ assigns }) => {
+    if (assigns.run === undefined || assigns.run.events === 0) return;
+    stop();
+    afterPaint(() => {
+      performance.mark(FIRST_LIVE_EVENT);
+      onLive();
+    });
+  });
+}
+
+// Makes the browser resolve the page's fonts one at a time. Otherwise it would look up every system font family at once,
+// during the first layout.
+
+const FONTS = [
+  ["--font-data", 400],
+  ["--font-data", 600],
+  ["--font-ui", 600],
+] as const;
+
+async function findFonts(): Promise<void> {
+  const digit = document.createElement("span");
+  digit.textContent = "0";
+  digit.style.cssText = "position: absolute; visibility: hidden";
+  document.body.append(digit);
+  for (const [token, weight] of FONTS) {
+    await nextTask();
+    digit.style.font = `${weight} 12px var(${token})`;
+    digit.getBoundingClientRect();
+  }
+  digit.remove();
+}
+
+// The top-level error boundary. If the shell itself fails to render, it shows the error and a way to recover.
+
+interface PageBoundaryState {
+  readonly error: Error | null;
+}
+
+// A class because React offers error boundaries in no other form.
+class PageBoundary extends Component<{ readonly children: ReactNode }, PageBoundaryState> {
+  override state: PageBoundaryState = { error: null };
+
+  static getDerivedStateFromError(error: unknown): PageBoundaryState {
+    return { error: error instanceof Error ? error : new Error(String(error)) };
+  }
+
+  override componentDidCatch(): void {
+    removePlaceholder();
+  }
+
+  override render(): ReactNode {
+    const { error } = this.state;
+    if (error === null) return this.props.children;
+    const report = `${error.stack ?? error.message}\n${location.href}\n${navigator.userAgent}`;
+    return (
+      <main role="alert" className="page-trouble">
+        <h1>This page failed to render</h1>
+        <p>{error.message}</p>
+        <p>The URL contains the whole run, so reloading restores it.</p>
+        <button type="button" className="button" onClick={() => location.reload()}>
+          Reload
+        </button>{" "}
+        <button type="button" className="button" onClick={() => void navigator.clipboard.writeText(report)}>
+          Copy report
+        </button>
+      </main>
+    );
+  }
 }

@@ -3,7 +3,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fitAxis, labelTick, placeOnAxis } from "./fit-axis.ts";
-import { labelledMarks } from "./plots/time-layout.ts";
+import { labelledMarks } from "./plots/time-plot.tsx";
 import { decadeTicks, roundTicks, tickText, timeTicks } from "./ticks.ts";
 
 test("time ticks are round and inside the span", () => {

@@ -9,10 +9,16 @@
 import { useEffect, useMemo } from "react";
 import { formatCount, formatSeconds } from "../../analysis/figures/numbers.ts";
 import { SECOND_US } from "../../engine/base/index.ts";
-import type { CompareFacts, DivergenceFacts } from "../../host/compare-protocol.ts";
+import type { EventRow, MetricSeries } from "../../host/assigns/views.ts";
+import type { CompareFacts, DifferenceRow, DivergenceFacts } from "../../host/compare-protocol.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import { Chart } from "../charts/chart.tsx";
+import { ChartGroup } from "../charts/chart-group.tsx";
+import type { Ghost } from "../charts/chart-types.ts";
+import { seriesData } from "../charts/series-chart.tsx";
+import { PlainTable } from "../parts/plain-table.tsx";
 import { useSession } from "../shell/session-context.tsx";
-import { inputTitle, specDifferences } from "../state/compare-messages.ts";
+import { inputTitle, type SpecDifference, specDifferences } from "../state/compare-messages.ts";
 import {
   type CompareStage,
   compareStore,
@@ -23,13 +29,11 @@ import {
 import { uiStore, useRun } from "../state/hooks.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { EmptyState } from "../widgets/empty-state.tsx";
-import { formatTime } from "../widgets/format.ts";
+import { formatNumber, formatTime } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { usePanelFocus } from "../widgets/panel-focus.ts";
-import { CompareCharts } from "./compare-charts.tsx";
+import { counted } from "../widgets/words.ts";
 import { CompareForm } from "./compare-form.tsx";
-import { DifferenceTable, SpecTable } from "./difference-table.tsx";
-import { DivergenceNote } from "./divergence-note.tsx";
 import { SideBySide } from "./side-by-side.tsx";
 import { type ComparisonActions, useComparison } from "./use-comparison.ts";
 import "./compare.css";
@@ -189,5 +193,198 @@ function useCloseWithPage(): void {
         if (state.lens !== before.lens && !compareStore.getState().isSideBySide) close();
       }),
     [],
+  );
+}
+
+// The metrics of runs A and B at the compared time, and their difference.
+
+const COUNT_MAX = 10_000_000;
+
+export function DifferenceTable({
+  rows,
+  atUs,
+}: {
+  readonly rows: readonly DifferenceRow[];
+  readonly atUs: number;
+}) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable with the keyboard.
+    <section className="card compare-table" aria-label="Difference table" tabIndex={0}>
+      <PlainTable
+        caption={`Metrics of both runs at ${formatTime(atUs)}`}
+        rows={rows}
+        rowId={({ id }) => id}
+        rowData={({ absolute }) => ({ "data-same": absolute === 0 })}
+        columns={[
+          { title: "metric", cell: ({ title }) => title },
+          { title: "A", cell: ({ a, unit }) => figureText(a, unit) },
+          { title: "B", cell: ({ b, unit }) => figureText(b, unit) },
+          { title: "B − A", cell: (row) => changeText(row) },
+          { title: "relative", cell: (row) => relativeText(row) },
+        ]}
+      />
+    </section>
+  );
+}
+
+/** What was changed, one line each. */
+function SpecTable({ differences }: { readonly differences: readonly SpecDifference[] }) {
+  return (
+    <PlainTable
+      className="card compare-spec"
+      caption="Setting"
+      rows={differences}
+      rowId={({ title }) => title}
+      columns={[
+        { title: "in the runs", cell: ({ title }) => title },
+        { title: "A", cell: ({ a }) => a },
+        { title: "B", cell: ({ b }) => b },
+      ]}
+    />
+  );
+}
+
+function figureText(value: number | null, unit: string): string {
+  if (value !== null && Number.isInteger(value) && Math.abs(value) < COUNT_MAX && unit === "")
+    return formatCount(value);
+  return formatNumber(value, unit);
+}
+
+/** Formats a difference. Percentages differ by percentage points, not per cent. */
+export function changeText({ absolute, unit }: DifferenceRow): string {
+  if (absolute === null) return formatNumber(null);
+  if (absolute === 0) return "same";
+  const sign = absolute > 0 ? "+" : "";
+  return sign + figureText(absolute, unit === "%" ? "points" : unit);
+}
+
+export function relativeText({ absolute, relative }: DifferenceRow): string {
+  if (absolute === 0) return "";
+  if (relative === null) return formatNumber(null);
+  return (relative > 0 ? "+" : "") + formatNumber(relative * 100, "%");
+}
+
+// Describes the first divergence of two runs: its time, each run's event, and the number of identical events before it.
+
+export interface DivergenceNoteProps {
+  /** First event that differs in anything. */
+  readonly content: DivergenceFacts | null;
+  /** First event that differs in more than its payload. */
+  readonly course: DivergenceFacts | null;
+  readonly atUs: number;
+  readonly onJump: (divergence: DivergenceFacts) => void;
+}
+
+export function DivergenceNote({ content, course, atUs, onJump }: DivergenceNoteProps) {
+  if (content === null)
+    return (
+      <p className="hint">{`No event differs up to ${formatTime(atUs)}: so far both runs are the same.`}</p>
+    );
+  const isSilent = course === null || course.atUs > content.atUs;
+  return (
+    <>
+      <Moment
+        title={isSilent ? "First payload difference" : "First divergence"}
+        text={isSilent ? "The same event occurs in both runs, with a different payload." : ""}
+        divergence={content}
+        onJump={onJump}
+        jump={isSilent ? "Jump to the first payload difference" : "Jump to the first divergence"}
+      />
+      {isSilent && course === null ? (
+        <p className="hint">{`Up to ${formatTime(atUs)} the same events occur at the same times.`}</p>
+      ) : null}
+      {isSilent && course !== null ? (
+        <Moment
+          title="First diverging event"
+          text="From here on, the events or their timing differ."
+          divergence={course}
+          onJump={onJump}
+          jump="Jump to the first divergence"
+        />
+      ) : null}
+    </>
+  );
+}
+
+interface MomentProps {
+  readonly title: string;
+  readonly text: string;
+  readonly divergence: DivergenceFacts;
+  readonly jump: string;
+  readonly onJump: (divergence: DivergenceFacts) => void;
+}
+
+function Moment({ title, text, divergence, jump, onJump }: MomentProps) {
+  const { atUs, node, a, b, field, common } = divergence;
+  return (
+    <section className="card compare-moment" aria-label={title}>
+      <h3>
+        {title}{" "}
+        <span className="number">{`${formatTime(atUs)} ${node === "clients" ? "at the" : "on"} ${node}`}</span>
+      </h3>
+      <p className="hint compare-hint">
+        {`${text} The ${counted(common, "earlier event is", "earlier events are")} identical.`.trim()}
+      </p>
+      {field === undefined ? null : (
+        <p className="compare-field">
+          <code>{field.path}</code> is <code>{field.a}</code> in A and <code>{field.b}</code> in B.
+        </p>
+      )}
+      <dl>
+        <dt>A</dt>
+        <dd>{eventText(a)}</dd>
+        <dt>B</dt>
+        <dd>{eventText(b)}</dd>
+      </dl>
+      <Button onPress={() => onJump(divergence)}>{jump}</Button>
+    </section>
+  );
+}
+
+function eventText(event: EventRow | null): string {
+  if (event === null) return "no event at this time";
+  return `${event.id} ${event.actor ?? event.node}: ${event.text}`;
+}
+
+// The curves of both runs on one time axis: A solid, B as a ghost line, and a mark where they diverge.
+
+const EMPTY = {
+  title: "No sample yet",
+  reason: "Metrics are sampled once per virtual second.",
+};
+
+function CompareCharts({ facts }: { readonly facts: CompareFacts }) {
+  return (
+    <ChartGroup>
+      <div className="compare-charts">
+        {Object.values(facts.a.telemetry.series).map((series) => (
+          <CompareChart key={series.id} series={series} facts={facts} />
+        ))}
+      </div>
+    </ChartGroup>
+  );
+}
+
+function CompareChart({ series, facts }: { readonly series: MetricSeries; readonly facts: CompareFacts }) {
+  const { a, b, course, content } = facts;
+  const data = useMemo(() => seriesData(series, a.telemetry.timeS), [series, a]);
+  const divergedUs = (course ?? content)?.atUs ?? null;
+  const other = b.telemetry.series[series.id];
+  const ghost = useMemo((): Ghost | null => {
+    if (other === undefined) return null;
+    const { timeS } = b.telemetry;
+    const divergedS = divergedUs === null ? null : divergedUs / SECOND_US;
+    return { timeS, lines: seriesData(other, timeS).lines, divergedS };
+  }, [other, b, divergedUs]);
+  return (
+    <Chart
+      title={series.title}
+      unit={series.unit}
+      data={data}
+      ghost={ghost}
+      height={150}
+      empty={EMPTY}
+      isOfOpenRun={false}
+    />
   );
 }

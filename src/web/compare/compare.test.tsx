@@ -13,11 +13,9 @@ import { SessionProvider } from "../shell/session-context.tsx";
 import { compareStore, NO_COMPARISON } from "../state/compare-store.ts";
 import { runStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
-import { ComparePanel } from "./compare-panel.tsx";
-import { changeText, DifferenceTable, relativeText } from "./difference-table.tsx";
-import { DivergenceNote } from "./divergence-note.tsx";
-import { migrateVariation } from "./saved-comparison.ts";
-import { choiceGroups, otherBranches, suggestedValue, variationOf, wordsFor } from "./variation-choice.ts";
+import { choiceGroups, otherBranches, suggestedValue, variationOf, wordsFor } from "./compare-form.tsx";
+import { ComparePanel, changeText, DifferenceTable, DivergenceNote, relativeText } from "./compare-panel.tsx";
+import { migrateVariation } from "./use-comparison.ts";
 
 afterEach(() => {
   cleanup();

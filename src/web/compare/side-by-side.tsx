@@ -5,19 +5,21 @@
  * Invariant: B is read-only. To act on it, the user opens it as the main run.
  */
 import { useCallback, useEffect, useState } from "react";
+import type { AssignsByView } from "../../host/assigns/views.ts";
 import type { Action } from "../../host/protocol.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
-import type { PageId } from "../navigation/index.ts";
-import { PAGE_ENTRIES } from "../navigation/index.ts";
+import { LoadFailure } from "../loading/load-failure.tsx";
+import { PAGE_ENTRIES, type PageId } from "../navigation/index.ts";
+import { usePage } from "../navigation/use-page.tsx";
 import { ReadOnlyRun } from "../picture/page-topic.tsx";
+import { RunPace } from "../shell/run-pace.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { compareStore, useCompare } from "../state/compare-store.ts";
 import { followViewport } from "../state/compare-viewport.ts";
 import { runStore, uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
-import { addNotice } from "../state/ui-store.ts";
+import { addNotice, type Params, select, setParams, themeOf } from "../state/ui-store.ts";
 import { formatTime } from "../widgets/format.ts";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
-import { PagePane } from "./page-pane.tsx";
 import type { ComparisonActions } from "./use-comparison.ts";
 import "./side-by-side.css";
 
@@ -105,5 +107,47 @@ function SideTitle({ side, page, atUs }: SideTitleProps) {
       <span data-side={side}>{side.toUpperCase()}</span> {PAGE_ENTRIES[page].title}{" "}
       <span className="number">{atUs === null ? "" : formatTime(atUs)}</span>
     </h3>
+  );
+}
+
+const NO_PARAMS: Params = {};
+
+interface PagePaneProps {
+  readonly page: PageId;
+  readonly assigns: AssignsByView[PageId] | null;
+  readonly act: (action: Action) => void;
+}
+
+/**
+ * One half of a side-by-side comparison: renders any page from the given assigns.
+ *
+ * Invariant: both halves share the selection and the page's parameters, so that they always show the same part.
+ */
+function PagePane({ page, assigns, act }: PagePaneProps) {
+  const session = useSession();
+  const selection = useUi((state) => state.selection);
+  const params = useUi((state) => state.params[page]) ?? NO_PARAMS;
+  const theme = useUi(themeOf);
+  const playing = useRun((run) => run.playing) ?? false;
+  const { code: PageComponent, failure } = usePage(page);
+  const onSelect = useCallback((target: string | null) => select(uiStore, target), []);
+  const onParams = useCallback((next: Params) => setParams(uiStore, page, next), [page]);
+  if (failure !== undefined) return <LoadFailure subject="This page" failure={failure} />;
+  if (assigns === null) return <p className="hint compare-hint">Run B is catching up.</p>;
+  if (PageComponent === undefined) return null;
+  return (
+    <RunPace>
+      <PageComponent
+        assigns={assigns}
+        selection={selection}
+        select={onSelect}
+        act={act}
+        params={params}
+        setParams={onParams}
+        drawTimeUs={session.drawTimeUs}
+        playing={playing}
+        theme={theme}
+      />
+    </RunPace>
   );
 }

@@ -3,17 +3,26 @@
  *
  * Invariant: a second Tab in a row always leaves the field, and so does one with nothing to complete.
  */
-import { type KeyboardEvent, type ReactNode, type RefObject, useId, useRef, useState } from "react";
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  type RefObject,
+  useCallback,
+  useEffect,
+  useId,
+  useRef,
+  useState,
+} from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { isIncomplete } from "../../analysis/console/incomplete.ts";
 import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
 import type { Completions } from "../../engine/world/console.ts";
+import { useSession } from "../shell/session-context.tsx";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";
 import { consoleStore } from "./console-store.ts";
 import { readHistory } from "./history.ts";
-import { commonRest, useCompletion } from "./use-completion.ts";
 
 const CHOICES_SHOWN_MAX = 200;
 /** So few always fit without scrolling. */
@@ -175,4 +184,46 @@ function Choices({ completions: { prefix, choices }, onChoose }: ChoicesProps): 
       ) : null}
     </section>
   );
+}
+
+// The names that can end the text before the caret. They are asked for as the user types, because a phone has no Tab key.
+
+const NONE: Completions = { prefix: "", choices: [] };
+const TYPING_PAUSE_MS = 120;
+
+const endsInName = (text: string): boolean => /[\w.?!]$|(?<![\w"]):$/.test(text);
+
+/** What all choices have in common beyond the prefix. */
+function commonRest({ prefix, choices }: Completions): string {
+  const [first = "", last = ""] = [choices[0], choices.at(-1)];
+  let length = prefix.length;
+  while (length < first.length && first[length] === last[length]) length++;
+  return first.slice(prefix.length, length);
+}
+
+interface Completion {
+  /** Undefined until the worker has answered for this very text. */
+  readonly known: Completions | undefined;
+  /** The latest answer, which is drawn meanwhile so that the list does not flicker. */
+  readonly shown: Completions;
+  readonly ask: () => Promise<Completions>;
+}
+
+function useCompletion(node: string, before: string): Completion {
+  const session = useSession();
+  const [answer, setAnswer] = useState({ before: "", completions: NONE });
+  const ask = useCallback(async () => {
+    const reply = await session.console.completeEntry(node, before);
+    const completions = reply.ok ? reply.value : NONE;
+    setAnswer({ before, completions });
+    return completions;
+  }, [session, node, before]);
+  const isWanted = endsInName(before);
+  useEffect(() => {
+    if (!isWanted) return setAnswer({ before: "", completions: NONE });
+    const timer = setTimeout(ask, TYPING_PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [ask, isWanted]);
+  if (!isWanted) return { known: NONE, shown: NONE, ask };
+  return { known: answer.before === before ? answer.completions : undefined, shown: answer.completions, ask };
 }

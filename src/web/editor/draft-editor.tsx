@@ -1,6 +1,6 @@
 /** The open draft: a toolbar, the code, and the result of the type check and of the last run. */
 
-import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { contentHashOf, fileNameOf } from "../../engine/world/attachments.ts";
@@ -8,7 +8,8 @@ import { attachmentOf } from "../../host/attachments/reference.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { MenuButton } from "../aria/menu-button.tsx";
 import { useSession } from "../shell/session-context.tsx";
-import { uiStore, useRunState } from "../state/hooks.ts";
+import { runStore, uiStore, useRunState } from "../state/hooks.ts";
+import { dropView } from "../state/run-store.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";
 import { CodeView, type Place } from "./code-view.tsx";
@@ -22,7 +23,6 @@ import { EXTENSIONS, type Language, languageOf, otherLanguageOf } from "./langua
 import { Remedy, useLack } from "./remedy.tsx";
 import { diagnoseDraft, type RunResult, runDraft } from "./run-draft.ts";
 import { runElixir } from "./run-elixir.ts";
-import { RunOutput } from "./run-output.tsx";
 import { useLanguage } from "./use-language.ts";
 
 interface DraftProps extends UserCode {
@@ -245,4 +245,41 @@ function useRunRequest(fileName: string | undefined, run: () => Promise<void>): 
     draftStore.setState({ isRunRequested: false });
     void run();
   });
+}
+
+/** Closer than this to the end, the pane follows new lines. */
+const NEAR_END_PX = 24;
+
+/** Below the code of the open run: what it has printed. */
+function RunOutput({ isOpen }: { readonly isOpen: boolean }): ReactNode {
+  const { console: worker } = useSession();
+  const text = useRunState((state) => state.assigns.output?.text ?? "");
+  const pane = useRef<HTMLPreElement>(null);
+  const isAtEnd = useRef(true);
+  useEffect(() => {
+    void worker.mount({ view: "output", params: {} });
+    return () => {
+      void worker.unmount("output");
+      dropView(runStore, "output");
+    };
+  }, [worker]);
+  useLayoutEffect(() => {
+    if (text !== "" && isAtEnd.current) pane.current?.scrollTo(0, pane.current.scrollHeight);
+  }, [text]);
+  return text === "" ? null : (
+    <details className="editor-output" open={isOpen}>
+      <summary>Output</summary>
+      <pre
+        ref={pane}
+        className="data"
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it
+        tabIndex={0}
+        onScroll={({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) => {
+          isAtEnd.current = scrollHeight - scrollTop - clientHeight < NEAR_END_PX;
+        }}
+      >
+        {text}
+      </pre>
+    </details>
+  );
 }

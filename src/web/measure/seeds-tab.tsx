@@ -2,7 +2,11 @@
 
 import { type FormEvent, useId, useState } from "react";
 import { useStore } from "zustand";
+import { summarise } from "../../analysis/experiments/summary.ts";
+import { marksOf, markText } from "../../analysis/experiments/sweep-runs.ts";
+import { resultText } from "../../analysis/experiments/sweep-text.ts";
 import { pluralize } from "../../engine/base/index.ts";
+import { PlainTable } from "../parts/plain-table.tsx";
 import { experimentStore, type MeasureRun } from "../state/experiment-store.ts";
 import { runStore, useRun, useRunState } from "../state/hooks.ts";
 import { exactNowUs } from "../state/scrubbing.ts";
@@ -11,9 +15,8 @@ import { writeSeconds } from "../state/virtual-time.ts";
 import { Button } from "../widgets/button.tsx";
 import { formatCount, formatNumber } from "../widgets/format.ts";
 import { closeOnPhone, writeInputs } from "./messages.ts";
-import { MetricsTable } from "./metrics-table.tsx";
+import { MetricsTable, type RunsProps } from "./metrics-table.tsx";
 import { ProgressRow } from "./progress-row.tsx";
-import { RunsTable } from "./runs-table.tsx";
 
 const COUNTS = [10, 30, 100] as const;
 /** The shortest default horizon: by then agents have reported their first accuracy. */
@@ -127,5 +130,46 @@ function MeasureResult({ run }: { readonly run: MeasureRun }) {
         <Button onPress={() => experimentStore.setState({ measure: null })}>Clear</Button>
       ) : null}
     </>
+  );
+}
+
+/** Every single run of a measurement, each with the button that opens it: the keyboard's way to the dots. */
+function RunsTable({ runs, onOpen }: RunsProps) {
+  const [first] = summarise(runs);
+  const textAt = (seed: number): string =>
+    first ? resultText(first.spec, first.values.find((one) => one.seed === seed)?.value ?? null) : "–";
+  return (
+    <details className="measure-runs">
+      <summary>All runs ({runs.length})</summary>
+      <PlainTable
+        className="ruled measure-table"
+        caption="All runs of this experiment"
+        hidesCaption
+        rows={runs}
+        rowId={({ seed }) => seed}
+        columns={[
+          {
+            title: "Run",
+            cell: ({ seed, outcome }) => (
+              <button
+                type="button"
+                className="button"
+                disabled={outcome === null}
+                onClick={() => onOpen(seed)}
+              >
+                Open seed {seed}
+              </button>
+            ),
+          },
+          {
+            title: first?.spec.title ?? "Result",
+            className: "measure-number",
+            cellClassName: "number",
+            cell: ({ seed }) => textAt(seed),
+          },
+          { title: "Problems", cell: (run) => marksOf(run).map(markText).join("; ") || "none" },
+        ]}
+      />
+    </details>
   );
 }

@@ -1,22 +1,34 @@
 /** The features, the parameters and the seed of the open scenario as a form. Applying them restarts the run and puts them into the link. */
 
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useId, useState } from "react";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { defaultsOf, overridesIn } from "../../engine/world/parameter-defaults.ts";
-import type { ParameterSpec, Parameters, ParameterValue } from "../../engine/world/scenario.ts";
-import { belongsToFile, problemWith } from "../../engine/world/scenario.ts";
+import {
+  belongsToFile,
+  type ParameterSpec,
+  type Parameters,
+  type ParameterValue,
+  problemWith,
+} from "../../engine/world/scenario.ts";
+import type { ActiveFeature } from "../../host/assigns/views.ts";
 import { codeIn } from "../../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { Form } from "../parts/form.tsx";
 import type { Field } from "../parts/form-fields.ts";
 import { useSession } from "../shell/session-context.tsx";
-import { addedFeatures, listOptionalFeatures } from "../state/feature-choices.ts";
+import {
+  addedFeatures,
+  type FeatureChoice,
+  featureChoices,
+  listOptionalFeatures,
+  toggled,
+} from "../state/feature-choices.ts";
 import { useRun } from "../state/hooks.ts";
 import { SEED_MAX } from "../state/url-state.ts";
 import { Button } from "../widgets/button.tsx";
-import { FeatureSwitches } from "./feature-switches.tsx";
 import { useIsSeedHidden } from "./seed-field.tsx";
+import "./features.css";
 import "./panels.css";
 
 /** Its name has a space, so that it cannot be that of a parameter. */
@@ -173,4 +185,61 @@ function fieldOf(spec: ParameterSpec, initial: ParameterValue): Field {
   if (typeof initial === "number")
     return { ...base, type: isWhole === true ? "integer" : "number", min, max };
   return { ...base, type: typeof initial === "boolean" ? "boolean" : "text" };
+}
+
+interface FeatureSwitchesProps {
+  readonly active: readonly ActiveFeature[];
+  /** The ids of those that are switched on besides the scenario's own. */
+  readonly added: readonly string[];
+  readonly onChange: (added: readonly string[]) => void;
+  readonly isOpen: boolean;
+}
+
+/** The section of Parameters with one switch for each platform feature. */
+function FeatureSwitches({ active, added, onChange, isOpen }: FeatureSwitchesProps): ReactNode {
+  const choices = featureChoices(active, added);
+  const titles = choices.filter(({ isOn }) => isOn).map(({ title }) => title);
+  return (
+    <details className="slab features" open={isOpen}>
+      <summary>
+        <b>Features</b> {titles.join(", ") || "Add serving, security, Kubernetes and more"}
+      </summary>
+      {choices.map((choice) => (
+        <FeatureSwitch key={choice.id} choice={choice} onToggle={() => onChange(toggled(added, choice.id))} />
+      ))}
+      <p className="hint">
+        Your data and the parameters that you set stay. A feature may change other defaults.
+      </p>
+    </details>
+  );
+}
+
+interface FeatureSwitchProps {
+  readonly choice: FeatureChoice;
+  readonly onToggle: () => void;
+}
+
+function FeatureSwitch({ choice, onToggle }: FeatureSwitchProps): ReactNode {
+  const { title, summary, isOn, isFixed, conflict } = choice;
+  const id = useId();
+  const whyLocked = isFixed ? "Part of this scenario" : conflict;
+  // Unlike `disabled`, `aria-disabled` keeps the switch focusable, so a screen reader reaches the reason.
+  return (
+    <label className="feature-switch">
+      <input
+        type="checkbox"
+        role="switch"
+        checked={isOn}
+        aria-checked={isOn}
+        aria-disabled={whyLocked !== undefined}
+        aria-labelledby={`${id}-title`}
+        aria-describedby={`${id}-note`}
+        onChange={() => whyLocked === undefined && onToggle()}
+      />
+      <b id={`${id}-title`}>{title}</b>
+      <span id={`${id}-note`}>
+        {summary} {whyLocked === undefined ? null : <em>{whyLocked}.</em>}
+      </span>
+    </label>
+  );
 }

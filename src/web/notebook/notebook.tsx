@@ -1,8 +1,12 @@
 /** A Livebook notebook: its text, and its cells, whose edits go into the draft. */
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the blocks of one text have no other identity
+import { type Token, walkTokens } from "marked";
 import { memo, type ReactNode, useMemo, useRef } from "react";
 import { useStore } from "zustand";
+import type { Inline, Prose } from "../../teaching/course/model/chapter.ts";
+import { blockTokensOf } from "../../teaching/course/model/markdown.ts";
+import { proseOf } from "../../teaching/course/model/prose.ts";
 import { ElixirCode } from "../../teaching/course/ui/elixir-code.tsx";
 import { ProseView, Words } from "../../teaching/course/ui/prose-view.tsx";
 import { evaluateAtEnd } from "../console/give-input.ts";
@@ -19,8 +23,6 @@ import { isEarlierEntry } from "./cell-entries.ts";
 import { type CellState, entriesThrough, statesOf } from "./cell-states.ts";
 import { CellView } from "./cell-view.tsx";
 import { withCellCode } from "./edit-cell.ts";
-import { FailedCells } from "./failed-cells.tsx";
-import { notebookProse, notebookTitle } from "./notebook-prose.ts";
 import { type Cell, type NotebookBlock, readNotebook } from "./read-notebook.ts";
 import "./notebook.css";
 
@@ -160,4 +162,92 @@ function Listing({ language, code }: { readonly language: string; readonly code:
       {listing}
     </>
   );
+}
+
+interface FailedCellsProps {
+  readonly cells: readonly Cell[];
+  readonly states: readonly CellState[];
+  readonly showError: (cell: Cell) => void;
+}
+
+/** Lists the cells that failed below the notebook, because the later cells go on and push their errors out of view. */
+function FailedCells({ cells, states, showError }: FailedCellsProps): ReactNode {
+  const rows = cells.flatMap((cell) => {
+    const evaluation = states[cell.number - 1]?.evaluation;
+    const error = evaluation?.lines.find(({ kind }) => kind === "error");
+    if (error === undefined || evaluation?.isLater) return [];
+    return (
+      <button key={cell.number} type="button" className="link-button" onClick={() => showError(cell)}>
+        Cell {cell.number} failed: <span translate="no">{error.text.trim().split("\n")[0]}</span>
+      </button>
+    );
+  });
+  if (rows.length === 0) return null;
+  return (
+    <section className="notebook-failures" aria-label="Failed cells">
+      {rows}
+    </section>
+  );
+}
+
+// Reads a notebook's Markdown with the course's reader.
+//
+// Invariant: nothing in the result is markup or loads a file. An image becomes a link, and a link leads only to the web.
+
+const WEB_ADDRESS = /^https?:\/\//;
+const BLOCK_TAGS =
+  "div|p|br|hr|h[1-6]|ul|ol|li|table|thead|tbody|tr|center|details|summary|figure|figcaption";
+const INLINE_TAGS = "a|b|i|u|em|strong|span|code|kbd|small|td|th|img";
+/** Code, which is kept, or a comment, a link or a tag that only formats. Other text in angle brackets may be a pid. */
+const HTML = new RegExp(
+  [
+    "(?<code>```[^]*?```|`[^`]*`)",
+    "<!--[^<>]*-->",
+    String.raw`<a\s[^<>]*?href="(?<href>[^"\s<>]*)"[^<>]*>(?<words>[^<>]*)</a>`,
+    String.raw`<img\s[^<>]*?src="(?<src>[^"\s<>]*)"[^<>]*>`,
+    String.raw`(?:^ +)?(?<!<)</?(?:(?<block>${BLOCK_TAGS})|${INLINE_TAGS})(?:\s[^<>]*|/)?>`,
+  ].join("|"),
+  "gim",
+);
+
+function withoutHtml(markdown: string): string {
+  return markdown.replace(HTML, (...match: unknown[]) => {
+    const { code, href, words, src, block } = match.at(-1) as Partial<Record<string, string>>;
+    if (href !== undefined) return `[${words?.trim()}](<${href}>)`;
+    if (src !== undefined) return `![](<${src}>)`;
+    return code ?? (block === undefined ? "" : " ");
+  });
+}
+
+function restrictLink(token: Token): void {
+  if (token.type === "image") {
+    const text = token.text === "" ? "Image" : `Image: ${token.text}`;
+    Object.assign(token, { type: "link", tokens: [{ type: "text", raw: text, text }] });
+  }
+  if (token.type === "link" && !WEB_ADDRESS.test(token.href)) Object.assign(token, { type: "em" });
+}
+
+/** The parser's time grows with the square of a paragraph's marks and of a word's length, and its stack with the nesting. */
+const MARKS = /\*+|_+|`+|[[<]/g;
+const STEPS_PER_CHARACTER_MAX = 30;
+const TOO_DEEP_OR_LONG = /^(?:[ \t]*(?:>|[-+*] |\d+[.)] )){20}|^[ \t]{100}|(?<!\S)\S{2000}|(?<!\s)\s{500}/m;
+
+function isTooCostly(paragraph: string): boolean {
+  const marks = paragraph.match(MARKS)?.length ?? 0;
+  return marks * marks > STEPS_PER_CHARACTER_MAX * paragraph.length || TOO_DEEP_OR_LONG.test(paragraph);
+}
+
+export function notebookProse(markdown: string): readonly Prose[] {
+  const text = markdown.replace(/\bdata:image\/[^\s)"]*/g, "");
+  if (text.split("\n\n").some(isTooCostly)) return [{ kind: "listing", text }];
+  return blockTokensOf(withoutHtml(text), 1).flatMap((located) => {
+    void walkTokens([located.token], restrictLink);
+    return proseOf(located, () => undefined) ?? [];
+  });
+}
+
+/** The words of a heading or a summary. */
+function notebookTitle(markdown: string): readonly Inline[] {
+  const [first] = notebookProse(`# ${markdown.replaceAll("\n", " ")}`);
+  return first?.kind === "heading" ? first.parts : [{ kind: "text", text: markdown, line: 1 }];
 }

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { entriesOfNotebook, entryOf, withEditsOf } from "./cell-entries.ts";
 import { entriesThrough, statesOf } from "./cell-states.ts";
 import { withCellCode } from "./edit-cell.ts";
+import { notebookProse } from "./notebook.tsx";
 import { whyNotebookTooLarge } from "./notebook-file.ts";
-import { notebookProse } from "./notebook-prose.ts";
 import { readNotebook } from "./read-notebook.ts";
 
 const fenced = (code: string, language = "elixir"): string => `\`\`\`${language}\n${code}\n\`\`\``;

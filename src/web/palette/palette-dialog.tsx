@@ -8,15 +8,35 @@
  */
 
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
+import { matching, wordsOf } from "../../analysis/search/match.ts";
+import type { ChapterEntry } from "../../catalog/chapter-entry.ts";
+import { useStoredChapters } from "../../catalog/course/search.ts";
+import { LABS } from "../../catalog/labs.ts";
+import type { FaultFacade } from "../../host/fault-facade.ts";
+import { loadFaults } from "../../host/load-faults.ts";
+import type { Action } from "../../host/protocol.ts";
+import { useGlossary } from "../glossary/use-glossary.ts";
+import { pagesOf } from "../navigation/index.ts";
+import { loadIndex } from "../search/load-index.ts";
+import { type Hit, search, type TextIndex } from "../search/text-index.ts";
 import { useSession } from "../shell/session-context.tsx";
-import { runStore, uiStore } from "../state/hooks.ts";
+import { runStore, uiStore, useRun, useRunState } from "../state/hooks.ts";
+import { openCourse } from "../state/open-course.ts";
+import { openLabs } from "../state/open-labs.ts";
+import { playIfPaused } from "../state/play-if-paused.ts";
+import { dropView, type RunState } from "../state/run-store.ts";
 import { counted } from "../widgets/words.ts";
-import { useButtonCommands } from "./button-commands.ts";
-import { type Command, commandsOf, listPlacesFirst, needsDashboard, typedCommands } from "./command.ts";
-import { useFetchedCommands } from "./fetched-commands.ts";
-import { closePalette, firstText } from "./open-palette.ts";
+import {
+  type Command,
+  commandsOf,
+  listAboutRun,
+  listPlacesFirst,
+  needsDashboard,
+  typedCommands,
+  wordCommands,
+} from "./command.ts";
+import { ABOUT_THIS_RUN, closePalette, firstText } from "./open-palette.ts";
 import { usePaletteFrame } from "./palette-frame.ts";
-import { useResults } from "./text-results.ts";
 import "./palette.css";
 
 export function PaletteDialog() {
@@ -146,4 +166,226 @@ function stepped(key: string, chosen: number, count: number): number | undefined
     default:
       return undefined;
   }
+}
+
+// Commands that load when the palette first opens: faults, chapters and their sections, labs and glossary terms.
+
+const LAB_COMMANDS: readonly Command[] = LABS.map(({ id, title, summary }) => ({
+  id: `lab ${id}`,
+  group: "Lab",
+  text: title,
+  description: summary,
+  bias: -8,
+  run: () => openLabs({ id }),
+}));
+
+const chapterCommand = ({ id, title, summary }: ChapterEntry): Command => ({
+  id: `chapter ${id}`,
+  group: "Chapter",
+  text: title,
+  description: summary,
+  bias: -3,
+  run: () => location.assign(`#/course/${id}`),
+});
+
+export function useFetchedCommands(): readonly Command[] {
+  const faults = useFetched(loadFaults);
+  const scenario = useRun((run) => run.scenario) ?? "";
+  const chapters = useStoredChapters();
+  const glossary = useGlossary();
+  const kinds = useRun((run) => run.actionKinds);
+  return useMemo(
+    () => [
+      ...(faults?.faults ?? []).map((fault) => faultCommand(fault, kinds?.includes(fault.id) ?? true)),
+      ...chapters.map(chapterCommand),
+      ...sectionCommands(chapters, scenario),
+      ...LAB_COMMANDS,
+      ...wordCommands(glossary?.terms ?? []),
+    ],
+    [faults, kinds, chapters, scenario, glossary],
+  );
+}
+
+/** Opens the fault panel at this fault, where its target is chosen. Those that the open run supports rank first. */
+function faultCommand(
+  { id, title, what, keywords }: FaultFacade["faults"][number],
+  isSupported: boolean,
+): Command {
+  return {
+    id: `fault ${id}`,
+    group: "Fault",
+    text: title,
+    description: what,
+    ...(keywords && { keywords, bias: isSupported ? 6 : 0 }),
+    run: ({ uiStore }) => uiStore.setState({ breakOpen: true, teachOpen: false, wantedFault: id }),
+  };
+}
+
+/** The sections that show this scenario. Their ids are those of the full-text index, so that none is listed twice. */
+function sectionCommands(chapters: readonly ChapterEntry[], scenario: string): readonly Command[] {
+  return chapters.flatMap((chapter) =>
+    chapter.sections
+      .filter(({ scenarios }) => scenarios?.includes(scenario))
+      .map(({ id, title }) => ({
+        id: `chapter ${chapter.id} ${id}`,
+        group: ABOUT_THIS_RUN,
+        text: `${chapter.title} › ${title}`,
+        bias: -5,
+        run: () => openCourse({ chapter: chapter.id, section: id }),
+      })),
+  );
+}
+
+/** Returns null until loaded, and stays null if loading fails. `load` must be a stable reference. */
+function useFetched<T>(load: () => Promise<T>): T | null {
+  const [fetched, setFetched] = useState<T | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    load().then(
+      (value) => {
+        if (isWanted) setFetched(value);
+      },
+      () => undefined,
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [load]);
+  return fetched;
+}
+
+// The fault buttons of the platform's pages as commands, under the names that the buttons have now.
+
+interface ButtonOffer {
+  readonly title: string;
+  readonly description: string;
+  readonly action: Action | null;
+}
+
+function listOffers({ assigns: { overview } }: RunState): readonly (ButtonOffer | null)[] {
+  const offers = overview?.data?.offers;
+  return offers
+    ? [
+        offers.own ?? null,
+        offers.traffic,
+        offers.handwriting,
+        offers.kill,
+        offers.crash,
+        ...offers.cures,
+        ...offers.faults,
+      ]
+    : [];
+}
+
+function useButtonCommands(): readonly Command[] {
+  useOverview();
+  // As text, so that a frame which changes no offer does not repeat the search.
+  const offers = useRunState((state) => JSON.stringify(listOffers(state)));
+  return useMemo(() => (JSON.parse(offers) as readonly (ButtonOffer | null)[]).flatMap(toCommand), [offers]);
+}
+
+function toCommand(offer: ButtonOffer | null): Command | [] {
+  if (!offer?.action) return [];
+  const { title, description, action } = offer;
+  return {
+    id: `button ${title}`,
+    group: "Action",
+    text: title,
+    description,
+    bias: 7,
+    async run({ session }) {
+      if (await session.act(action)) playIfPaused(session);
+    },
+  };
+}
+
+/** The Overview's view has the offers, so it is mounted while the palette is open over another page. */
+function useOverview(): void {
+  const { client } = useSession();
+  const isOffered = useRun((run) => pagesOf(run).includes("overview"));
+  useEffect(() => {
+    const isMounted = (): boolean => uiStore.getState().lens === "overview" || uiStore.getState().demoOpen;
+    if (!isOffered || isMounted()) return;
+    void client.mount({ view: "overview", params: {} });
+    return () => {
+      if (isMounted()) return;
+      dropView(runStore, "overview");
+      void client.unmount("overview");
+    };
+  }, [client, isOffered]);
+}
+
+// Adds what the full-text index finds to the commands that match by name. The index is fetched at the first typed word.
+
+/** So many commands stand before the passages, and the others after them. */
+const COMMANDS_FIRST = 6;
+/** The best section of the course explains the term, so it stands after only so many. */
+const COMMANDS_BEFORE_CHAPTER = 1;
+const QUERY_LENGTH_MIN = 2;
+
+let loading: Promise<TextIndex> | undefined;
+
+interface Results {
+  readonly found: readonly Command[];
+  /** Of the index. Without it, only names are searched. */
+  readonly state: "ready" | "loading" | "failed";
+}
+
+function useResults(commands: readonly Command[], text: string): Results {
+  const [index, setIndex] = useState<TextIndex | "loading" | "failed">("loading");
+  const isWanted = text.trim().length >= QUERY_LENGTH_MIN && text !== ABOUT_THIS_RUN;
+  useEffect(() => {
+    if (!isWanted) return;
+    loading ??= loadIndex(location.href);
+    loading.then(setIndex, () => {
+      loading = undefined;
+      setIndex("failed");
+    });
+  }, [isWanted]);
+  const found = useMemo(
+    () => resultsFor(text, commands, isWanted && typeof index !== "string" ? index : undefined),
+    [text, commands, isWanted, index],
+  );
+  return { found, state: isWanted && typeof index === "string" ? index : "ready" };
+}
+
+const isChapter = ({ group }: Command): boolean => group === "Chapter";
+
+/** Whether the command has the words outside its description. Only the last may be unfinished. */
+function isNamedBy({ group, text, keywords = [] }: Command, query: string): boolean {
+  const own = wordsOf([group, text, ...keywords].join(" "));
+  return wordsOf(query).every((word, index, { length }) =>
+    own.some((part) => (index === length - 1 ? part.startsWith(word) : part === word)),
+  );
+}
+
+export function resultsFor(
+  text: string,
+  commands: readonly Command[],
+  index?: TextIndex,
+): readonly Command[] {
+  if (text === ABOUT_THIS_RUN) return listAboutRun(commands);
+  const named = matching(commands, text);
+  const passages = index === undefined ? [] : search(index, text);
+  const hits = passages.map((hit) => commandOf(hit, commands));
+  // A passage with the very phrase is a better answer than a command with parts of its words here and there.
+  const leading = passages[0]?.hasPhrase ? named.filter((command) => isNamedBy(command, text)) : named;
+  const all = [
+    ...leading.slice(0, COMMANDS_BEFORE_CHAPTER),
+    ...hits.slice(0, COMMANDS_FIRST).filter(isChapter).slice(0, 1),
+    ...leading.slice(0, COMMANDS_FIRST),
+    ...hits,
+    ...named,
+  ];
+  const seen = new Set<string>();
+  return all.filter(({ id }) => !seen.has(id) && seen.add(id));
+}
+
+function commandOf({ id, kind, title, excerpt, address }: Hit, commands: readonly Command[]): Command {
+  const term = commands.find(({ group, text }) => group === "Glossary" && title === `${group} › ${text}`);
+  if (term !== undefined) return term;
+  const follow = (): unknown =>
+    address.startsWith("#") ? location.assign(address) : window.open(address, "_blank", "noopener");
+  const run = commands.find((command) => command.id === id)?.run ?? follow;
+  return { id, group: kind, text: title, excerpt, run };
 }

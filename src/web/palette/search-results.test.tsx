@@ -9,8 +9,7 @@ import { readIndex, writeIndex } from "../search/text-index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { commandsOf } from "./command.ts";
-import { useFetchedCommands } from "./fetched-commands.ts";
-import { resultsFor } from "./text-results.ts";
+import { resultsFor, useFetchedCommands } from "./palette-dialog.tsx";
 
 const { subject: session, calls } = recordingSession();
 const context = { session, runStore, uiStore };

@@ -2,12 +2,13 @@
 
 import { cloneElement, isValidElement, type ReactNode, useState } from "react";
 import { ChartFigure } from "../charts/chart-figure.tsx";
+import type { BarDatum } from "../charts/chart-types.ts";
+import { LazyPlot } from "../charts/lazy-plot.tsx";
 import { ValueTable } from "../charts/value-table.tsx";
 import { XyChart } from "../charts/xy-chart.tsx";
 import { Details } from "../picture/topic.tsx";
 import { ScoreSeries } from "../report/score-series.tsx";
 import { formatNumber } from "../widgets/format.ts";
-import { BarChart } from "./bar-chart.tsx";
 import { Form } from "./form.tsx";
 import { Card, Grid } from "./page.tsx";
 import { PanelControls } from "./panel-control.tsx";
@@ -168,4 +169,29 @@ function PlotTable({ title, plot: { x, y, series } }: PlotPanel): ReactNode {
     .map((at) => [String(at), ...values.map((byX) => format(byX.get(at)))]);
   const columns = [x.title ?? "x", ...series.map(({ label = "" }) => label)];
   return <ValueTable {...{ title, columns, rows }} height={PLOT_HEIGHT_PX} />;
+}
+
+interface BarChartProps {
+  readonly title: string;
+  readonly hint?: string;
+  /** What a bar stands for: "agent". */
+  readonly category: string;
+  readonly unit: string;
+  readonly bars: readonly BarDatum[];
+  readonly height?: number;
+}
+
+/** One value per category as bars, with a table of the same values one button away. */
+export function BarChart({ title, hint, category, unit, height = 168, bars }: BarChartProps): ReactNode {
+  const rows = bars.map(({ label, value }) => [label, formatNumber(value, unit)]);
+  return (
+    <ChartFigure
+      {...{ title, hint }}
+      table={<ValueTable {...{ title, height, rows }} columns={[category, "value"]} />}
+    >
+      <LazyPlot height={height}>
+        {({ BarPlot }, width) => <BarPlot {...{ bars, unit, width, height }} />}
+      </LazyPlot>
+    </ChartFigure>
+  );
 }

@@ -2,11 +2,11 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { BarChart } from "./bar-chart.tsx";
 import { CommandSelect } from "./command-select.tsx";
 import { Form } from "./form.tsx";
 import { type Field, parseField } from "./form-fields.ts";
-import { sparklinePath } from "./sparkline.tsx";
+import { BarChart } from "./panels.tsx";
+import { sparklinePath } from "./stat-cards.tsx";
 import { type Column, Table } from "./table.tsx";
 import { TimeSeries } from "./time-series.tsx";
 

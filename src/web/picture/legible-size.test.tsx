@@ -2,8 +2,7 @@
 // @vitest-environment happy-dom
 import { cleanup, render } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { SMALL_SCREEN } from "./legible-size.ts";
-import { Picture } from "./picture.tsx";
+import { Picture, SMALL_SCREEN } from "./picture.tsx";
 
 afterEach(() => {
   cleanup();

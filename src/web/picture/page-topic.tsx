@@ -1,17 +1,19 @@
 /** A page's topic on the dashboard's run. */
 import { createContext, type MouseEvent, type ReactNode, use, useRef } from "react";
+import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import type { RunAssigns, ViewName } from "../../host/assigns/views.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import { commandsOnDashboard, momentOfDashboard } from "../figures/dashboard-run.ts";
 import type { FigureSource } from "../figures/handle.ts";
 import { UseFigureButton } from "../figures/use-figure-button.tsx";
+import { firstPageOf } from "../navigation/index.ts";
 import type { PageProps } from "../page.ts";
 import { useSession } from "../shell/session-context.tsx";
-import { useRun } from "../state/hooks.ts";
+import { uiStore, useRun, useUi } from "../state/hooks.ts";
+import type { Session } from "../state/session.ts";
 import { EmptyState } from "../widgets/empty-state.tsx";
 import type { TopicAction, TopicOf } from "./contract.ts";
 import { Topic } from "./topic.tsx";
-import { endQuestion, useQuestion } from "./use-question.ts";
 
 interface PageTopicProps<V extends ViewName> {
   readonly of: TopicOf<V>;
@@ -113,4 +115,30 @@ export function showDetails({ currentTarget }: MouseEvent): void {
   if (first.tabIndex < 0) first.tabIndex = -1;
   first.focus();
   first.scrollIntoView();
+}
+
+// Decides when a scenario's page shows its opening question in place of the sentence with the outcome.
+
+/**
+ * Returns the scenario's question while the run is as the gallery opened it: on its first page (`lens` is the open page), with its
+ * preset parameters, and without a seeded bug or an action. Otherwise it returns undefined.
+ */
+export function useQuestion(session: Session, run: RunAssigns): string | undefined {
+  const isAsked = useUi(({ isFresh, lens }) => isFresh && lens === firstPageOf(run.scenario));
+  if (!isAsked || run.defects.length > 0 || session.client.inputs().length > 0) return undefined;
+  return hasPreset(run, session.client.settings().parameters ?? {}) ? run.question : undefined;
+}
+
+export function endQuestion(): void {
+  uiStore.setState({ isFresh: false });
+}
+
+/** Whether the run differs in nothing from its preset. `given` are the parameters in its link; `parameters` include the defaults. */
+function hasPreset({ scenario, parameters }: RunAssigns, given: Parameters): boolean {
+  const outline = SCENARIO_OUTLINES.find(({ id }) => id === scenario);
+  if (outline === undefined) return false;
+  const { preset = {} } = outline;
+  return Object.keys({ ...preset, ...given }).every(
+    (name) => name in preset && preset[name] === (given[name] ?? parameters[name]),
+  );
 }

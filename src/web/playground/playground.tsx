@@ -1,26 +1,33 @@
 /** The Playground: the editor and the console, beside the open page of their run. */
 
 import { type ComponentType, createContext, type ReactNode, use, useEffect, useMemo, useState } from "react";
+import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import type { ConsoleAssigns } from "../../host/assigns/console.ts";
 import { keepParts } from "../../host/keep-offline.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { useConsoleView } from "../console/use-console-view.ts";
+import { CodeView } from "../editor/code-view.tsx";
+import { ELIXIR_LANGUAGE } from "../editor/elixir-language.ts";
 import { EntryDiagram } from "../messages/entry-diagram.tsx";
 import type { AnyPage } from "../navigation/use-page.tsx";
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import type { PageProps } from "../page.ts";
 import { ConnectionPanel } from "../shell/connection-panel.tsx";
 import { onFileDrag } from "../shell/file-drop.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { usePausedRun } from "../shell/use-paused-run.ts";
-import { useUi } from "../state/hooks.ts";
+import { approveLines } from "../state/approved-lines.ts";
+import { uiStore, useUi } from "../state/hooks.ts";
+import type { CodeOffer } from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
 import { CodeCard } from "./code-card.tsx";
 import { ConsoleCard, WaitingEntries } from "./console-card.tsx";
 import { EnlargeButton, useEnlarged } from "./enlarge.tsx";
 import { type EntryGroup, groupByEntry, withMissedInputs } from "./entry-groups.ts";
 import { LivePicture } from "./live-picture.tsx";
-import { playgroundStore } from "./playground-store.ts";
-import { Review } from "./review.tsx";
+import { draftOfRun, openCode, playgroundStore } from "./playground-store.ts";
+import { entryTextsOf } from "./recorded-inputs.ts";
 import { useLaterEntries } from "./use-later-entries.ts";
 import { useRuns } from "./use-runs.ts";
 import "../console/console.css";
@@ -138,4 +145,35 @@ function NoRun({ isStarting }: { readonly isStarting: boolean }): ReactNode {
 function PausedRun(): null {
   usePausedRun({ startsRuns: true });
   return null;
+}
+
+/** Shows the code of a link or journal until the user decides. One approval covers the entries listed below it too. */
+function Review({ offer: { reference, inputs, nodes, decide } }: { readonly offer: CodeOffer }): ReactNode {
+  const draft = useMemo(() => draftOfRun(reference, inputs), [reference, inputs]);
+  // Both buttons go when they are pressed, so each passes the focus on.
+  const approve = (): void => {
+    approveLines(entryTextsOf(inputs));
+    decide(true);
+    uiStore.setState({ consoleOpen: true });
+  };
+  const edit = (): void => {
+    // A notebook's entries are its cells, which are about to change.
+    flushSync(() => openCode(NOTEBOOK_ENDING.test(draft.fileName) ? draft : { ...draft, inputs, nodes }));
+    document.querySelector<HTMLElement>(".playground-code [role=textbox]")?.focus();
+  };
+  return (
+    <section className="card playground-card playground-code" aria-label="Code to approve">
+      <div className="control-row editor-bar">
+        <Button variant="primary" onPress={approve}>
+          Run this code
+        </Button>
+        <Button onPress={edit}>Edit without running</Button>
+      </div>
+      <p className="editor-note">
+        <span className="data">{draft.fileName}</span> would run in a sandbox without network or storage. Its
+        results are only as trustworthy as its author.
+      </p>
+      <CodeView text={draft.text} label={`Code of ${draft.fileName}`} language={ELIXIR_LANGUAGE} />
+    </section>
+  );
 }

@@ -10,6 +10,7 @@ import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, type UserCode } from "../../host/user-code.ts";
 import { consoleStore } from "../console/console-store.ts";
 import { readEarlierEntries } from "../console/give-input.ts";
+import { templateOf } from "../editor/drafts.ts";
 import type { Runner } from "../editor/elixir-steps.ts";
 import type { RunResult } from "../editor/run-draft.ts";
 import { needsLandingRun, queuedAtStart, runElixir } from "../editor/run-elixir.ts";
@@ -18,12 +19,13 @@ import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useRunState, useUi } from "../state/hooks.ts";
 import type { Session } from "../state/session.ts";
 import { addNotice } from "../state/ui-store.ts";
+import { EXAMPLES } from "./examples.ts";
 import { openInItsEditor } from "./other-language.ts";
-import { isOtherProgram, modulesIn, newNameOf } from "./pasted-program.ts";
 import {
   entriesLeftOut,
   followRun,
   hashOfText,
+  type LastRun,
   openDraftOf,
   openFirstExample,
   playgroundStore,
@@ -203,4 +205,34 @@ export function useRuns(): Runs {
     rememberInputs(session);
   }, [session, place, code, inputs, reached]);
   return { ...useStore(attemptStore), isLive: place === null && hasFrame };
+}
+
+// Recognises another program that was pasted over a file, and finds it a name.
+
+/** A heredoc, a string, a character or a comment, none of which defines a module; or a definition. */
+const DEFINITION = /"""[\s\S]*?"""|"(?:[^"\\\n]|\\.)*"|(?<!\w)\?\S|#.*|\bdefmodule[ (]+([A-Z][\w.]*)/g;
+
+const modulesIn = (text: string): readonly string[] =>
+  [...text.matchAll(DEFINITION)].flatMap(([, name]) => name ?? []);
+
+/** Whether none of the earlier modules is left. */
+function isOtherProgram(earlierText: string, text: string): boolean {
+  const [before, now] = [modulesIn(earlierText), modulesIn(text)];
+  return before.length > 0 && !before.some((name) => now.includes(name));
+}
+
+/** `key_value.exs` for a text whose first module is `KeyValue.Store`. */
+function nameAfterModule(text: string): string {
+  const stem = modulesIn(text)[0]?.split(".")[0] || "scratch";
+  return `${stem.replace(/(?<=[a-z\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, "_").toLowerCase()}.exs`;
+}
+
+/** Undefined unless the file is named after an example or a module that it no longer holds. */
+export function newNameOf({ fileName, text }: UserCode, { code, textHash }: LastRun): string | undefined {
+  const name = fileName.replace(/-\d+(?=\.exs$)/, "");
+  const example = EXAMPLES.find((one) => one.fileName === name);
+  const before = example && hashOfText(example.text) === textHash ? example.text : draftOfSession(code).text;
+  const isNamedAfterIt = example !== undefined || name === nameAfterModule(before);
+  const isReplaced = isNamedAfterIt && templateOf(fileName) === undefined && isOtherProgram(before, text);
+  return isReplaced ? nameAfterModule(text) : undefined;
 }

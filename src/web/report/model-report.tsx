@@ -3,6 +3,7 @@
 import { type ReactNode, useState } from "react";
 import { percentText } from "../../engine/base/index.ts";
 import {
+  amountText,
   baselinesOf,
   type Compared,
   importanceTitle,
@@ -17,12 +18,15 @@ import {
   shortened,
 } from "../../platform/mabeam/scoring/index.ts";
 import { Card, Grid } from "../parts/page.tsx";
+import { ValueAxis } from "../picture/axes.tsx";
+import { clampShare } from "../picture/geometry.ts";
+import { Link } from "../picture/links.tsx";
+import { Label } from "../picture/shapes.tsx";
 import { OutcomeSign } from "../picture/topic.tsx";
 import { Button } from "../widgets/button.tsx";
 import { counted, withoutSplitOption } from "../widgets/words.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";
-import { IntervalLegend, IntervalRow, rangeOf } from "./interval-row.tsx";
-import { ResidualPlot } from "./residual-plot.tsx";
+import { StillPicture } from "./still-picture.tsx";
 import "./model-report.css";
 
 const CLASSES_SHOWN = 6;
@@ -184,5 +188,126 @@ function Importance({ report }: Props): ReactNode {
         {rest > 0 ? ` These are the first ${COLUMNS_SHOWN} of ${importance.length}.` : ""}
       </p>
     </Card>
+  );
+}
+
+/** Residuals against predictions. Those of a good model form an even band around 0. */
+function ResidualPlot({ report }: { readonly report: ModelReport }): ReactNode {
+  const { residuals, target } = report;
+  const predictions = residuals.map(({ predicted }) => predicted);
+  const [least, most] = [Math.min(...predictions), Math.max(...predictions)];
+  const reach = Math.max(...residuals.map(({ residual }) => Math.abs(residual))) || 1;
+  const texts = [amountText(-reach), amountText(reach)] as const;
+  const description = `For ${residuals.length} rows, predictions run from ${amountText(least)} to ${amountText(most)}, and no residual exceeds ${texts[1]}.`;
+  return (
+    <StillPicture label="Residual plot" description={description}>
+      {({ width, height }) => {
+        const [left, right, top, bottom] = [10 + 7 * texts[0].length, width - 6, 10, height - 36];
+        const middle = (top + bottom) / 2;
+        const xOf = (value: number): number =>
+          left + (right - left) * (most > least ? (value - least) / (most - least) : 0.5);
+        const points = residuals.map(
+          ({ predicted, residual }, key) =>
+            ({ key, cx: xOf(predicted), cy: middle - (residual / reach) * (middle - top) }) as const,
+        );
+        return (
+          <>
+            <ValueAxis {...{ left, right, top, bottom, texts }} />
+            <Link
+              from={{ x: left, y: middle }}
+              to={{ x: right, y: middle }}
+              tone="neutral"
+              width={1}
+              isDashed
+            />
+            <Label at={{ x: left - 4, y: middle }} anchor="end" size={11} tone="quiet">
+              0
+            </Label>
+            <g className="report-points">
+              {points.map(({ key, ...centre }) => (
+                <circle key={key} {...centre} r={2.5} />
+              ))}
+            </g>
+            <Label at={{ x: left, y: bottom + 12 }} anchor="start" size={11} tone="quiet">
+              {amountText(least)}
+            </Label>
+            <Label at={{ x: right, y: bottom + 12 }} anchor="end" size={11} tone="quiet">
+              {amountText(most)}
+            </Label>
+            <Label at={{ x: (left + right) / 2, y: bottom + 27 }} size={12} tone="quiet">
+              {`predicted ${shortened(target, 24)}`}
+            </Label>
+          </>
+        );
+      }}
+    </StillPicture>
+  );
+}
+
+// One row of a forest plot: estimates with their intervals on one scale. Each model has its own shape.
+
+const MODELS = ["model", "linear", "dummy"] as const;
+
+type Range = readonly [from: number, to: number];
+
+/** An R² far below 0 would squeeze the others together, so it is drawn at the edge. */
+function rangeOf(name: MetricName, compared: Compared): Range {
+  const estimates = MODELS.map((who) => compared[who]);
+  if (name === "r2") return [Math.max(-1, Math.min(0, ...estimates.map(({ low }) => low))), 1];
+  const isShare = name !== "logLoss" && name !== "rmse" && name !== "mae";
+  return [0, isShare ? 1 : Math.max(...estimates.map(({ high }) => high))];
+}
+
+interface IntervalRowProps {
+  readonly label: string;
+  readonly value: string;
+  readonly interval: string;
+  readonly range: Range;
+  readonly marks: Partial<Compared>;
+  readonly detail?: string;
+  readonly isTrouble?: boolean;
+}
+
+function IntervalRow(props: IntervalRowProps): ReactNode {
+  const { label, value, interval, range, marks, detail, isTrouble } = props;
+  const percentOf = (at: number): number => 100 * clampShare((at - range[0]) / (range[1] - range[0]));
+  return (
+    <li data-trouble={isTrouble}>
+      <div className="report-figures">
+        <span>
+          {label}
+          {isTrouble ? <em> mostly missed</em> : null}
+        </span>
+        <b>{value}</b>
+        <small>{interval}</small>
+      </div>
+      <div className="report-track" aria-hidden="true">
+        {MODELS.toReversed().map((who) => {
+          const mark = marks[who];
+          if (mark === undefined) return null;
+          const [left, right] = [percentOf(mark.low), percentOf(mark.high)];
+          return (
+            <span key={who} data-model={who}>
+              <span className="report-interval" style={{ left: `${left}%`, width: `${right - left}%` }} />
+              <span className="report-mark" style={{ left: `${percentOf(mark.value)}%` }} />
+            </span>
+          );
+        })}
+      </div>
+      {detail === undefined ? null : <p className="report-detail">{detail}</p>}
+    </li>
+  );
+}
+
+function IntervalLegend({ shown }: { readonly shown: readonly (keyof Compared)[] }): ReactNode {
+  return (
+    <ul className="legend report-legend" aria-label="Legend">
+      {shown.map((who) => (
+        <li key={who} data-model={who}>
+          <span className="report-mark" />
+          {who}
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -6,7 +6,7 @@ import { createRoot } from "react-dom/client";
 import { afterEach, expect, test, vi } from "vitest";
 import { type StoryCard, StoryCards } from "../parts/story-cards.tsx";
 import { Announcer, useHasSpokenCards } from "./announcer.tsx";
-import { rescueFocus } from "./rescue-focus.ts";
+import { rescueFocus } from "./shell.tsx";
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 afterEach(() => document.body.replaceChildren());

@@ -9,8 +9,8 @@ import { runStore, uiStore } from "../state/hooks.ts";
 import { openLabs } from "../state/open-labs.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { INITIAL_UI } from "../state/ui-store.ts";
-import { LabsSlot } from "./labs-slot.tsx";
 import { SessionProvider } from "./session-context.tsx";
+import { LabsSlot } from "./shell.tsx";
 
 afterEach(() => {
   runStore.setState(EMPTY_RUN, true);

@@ -7,7 +7,7 @@ import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { INITIAL_UI } from "../state/ui-store.ts";
 import { Navigation } from "./navigation.tsx";
-import { PageTabs } from "./page-tabs.tsx";
+import { PageTabs } from "./page-area.tsx";
 
 afterEach(() => {
   cleanup();

@@ -15,7 +15,7 @@ import { INITIAL_UI } from "../state/ui-store.ts";
 import { NarrationLine } from "./narration-line.tsx";
 import { REST_MS } from "./scrubber.ts";
 import { SessionProvider } from "./session-context.tsx";
-import { keyTargetUs } from "./strip-input.ts";
+import { keyTargetUs } from "./strip-slider.tsx";
 import { TransportBar } from "./transport-bar.tsx";
 import { useShortcuts } from "./use-shortcuts.ts";
 

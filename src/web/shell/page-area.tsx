@@ -5,16 +5,28 @@
  * placeholder of the same size prevents layout shift; the first render is time-sliced.
  */
 
-import { startTransition, useCallback, useLayoutEffect, useState } from "react";
+import { type ReactNode, startTransition, useCallback, useLayoutEffect, useState } from "react";
 import type { AssignsByView } from "../../host/assigns/views.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { LoadFailure } from "../loading/load-failure.tsx";
-import type { PageId } from "../navigation/index.ts";
-import { PAGE_ENTRIES } from "../navigation/index.ts";
-import { type AnyPage, usePage } from "../navigation/use-page.tsx";
+import { PAGE_ENTRIES, type PageId } from "../navigation/index.ts";
+import { type AnyPage, prefetchPage, usePage } from "../navigation/use-page.tsx";
 import { beginDrawing } from "../state/drawing.ts";
-import { uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
-import { type Params, select, setParams, themeOf } from "../state/ui-store.ts";
+import { runStore, uiStore, useRun, useRunState, useUi } from "../state/hooks.ts";
+import { isSameRunAs } from "../state/run-store.ts";
+import type { Session } from "../state/session.ts";
+import {
+  addNotice,
+  dismissNotice,
+  type Params,
+  select,
+  setPage,
+  setParams,
+  themeOf,
+  type UiState,
+} from "../state/ui-store.ts";
+import { Button } from "../widgets/button.tsx";
+import { formatTime } from "../widgets/format.ts";
 import { AwaitedFile } from "./awaited-file.tsx";
 import { ConnectionPanel } from "./connection-panel.tsx";
 import { ErrorBoundary } from "./error-boundary.tsx";
@@ -22,11 +34,11 @@ import { Headline } from "./headline.tsx";
 import { ShowsOpenRun, TellsIncident } from "./incident-line.tsx";
 import { Notices } from "./notices.tsx";
 import { useIsPlayground } from "./open-playground.ts";
-import { PageTabs } from "./page-tabs.tsx";
-import { ReplayProgress } from "./replay-progress.tsx";
 import { RunPace } from "./run-pace.tsx";
 import { useSession } from "./session-context.tsx";
-import { usePageOfLaterTab } from "./use-navigation.ts";
+import { useNavigation, usePageOfLaterTab } from "./use-navigation.ts";
+import "../widgets/empty-state.css";
+import "./page-tabs.css";
 import "./page-area.css";
 
 const NO_PARAMS: Params = {};
@@ -159,4 +171,77 @@ function useTurn(page: PageId, isReady: boolean): boolean {
     return beginDrawing();
   }, [page, isReady, isDrawn]);
   return isDrawn;
+}
+
+/** On a phone the row scrolls. */
+function reveal(tab: HTMLElement | null): void {
+  tab?.scrollIntoView({ block: "nearest", inline: "nearest" });
+}
+
+/** The tabs of the open page, where it has several. Each has its own address, so they are not an ARIA tab list. */
+export function PageTabs(): ReactNode {
+  const open = useUi((state) => state.lens);
+  const page = useNavigation().find(({ pageIds }) => pageIds.includes(open));
+  if (page === undefined || page.pageIds.length < 2 || PAGE_ENTRIES[open].isDialog) return null;
+  return (
+    <ul className="page-tabs" aria-label={`Views of ${page.title}`}>
+      {page.pageIds.map((id) => (
+        <li key={id}>
+          <button
+            ref={id === open ? reveal : undefined}
+            type="button"
+            className="bare-button"
+            aria-current={id === open}
+            aria-keyshortcuts={PAGE_ENTRIES[id].key}
+            title={PAGE_ENTRIES[id].hint}
+            onPointerEnter={() => prefetchPage(id)}
+            onClick={() => setPage(uiStore, id)}
+          >
+            {PAGE_ENTRIES[id].title}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+// Stands in for the page while a reload, a link or a journal replays its run from the start, and offers to start again.
+
+const STARTED_AGAIN = "The run has started again, without its earlier actions.";
+
+export function ReplayProgress({ atUs }: { readonly atUs: number }): ReactNode {
+  const session = useSession();
+  const percent = useRun((run) => run.seekPercent) ?? 0;
+  return (
+    <div className="empty-state replay-progress">
+      <p className="empty-state-title" role="status">
+        Replaying this run to {formatTime(atUs)}
+      </p>
+      <progress aria-label="Replay" value={percent} max={100} />
+      {useUi(mayStartAgain) && <Button onPress={() => void startAgain(session)}>Start again</Button>}
+    </div>
+  );
+}
+
+/** A quiz asks about its run's actions, and a link may have locked the faults or the time. */
+function mayStartAgain({ carried, display }: UiState): boolean {
+  return !carried.ask && !display.lock.some((lock) => lock === "time" || lock === "faults");
+}
+
+/** Opens the run anew, without its actions. The link may be their only record, so a notice offers Undo while the new run is open. */
+async function startAgain(session: Session): Promise<void> {
+  const [link, runId] = [uiStore.getState().openedLink, runStore.getState().opened?.id];
+  const hadActions = session.client.inputs().length > 0;
+  await session.openRun({});
+  if (!hadActions || link === undefined) return;
+  addNotice(uiStore, "info", STARTED_AGAIN, {
+    label: "Undo",
+    press: () => void session.returnTo(link, runId),
+  });
+  const stop = runStore.subscribe((state, before) => {
+    if (isSameRunAs(before, state)) return;
+    stop();
+    for (const { id, text } of uiStore.getState().notices)
+      if (text === STARTED_AGAIN) dismissNotice(uiStore, id);
+  });
 }

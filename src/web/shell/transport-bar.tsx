@@ -1,5 +1,5 @@
 /** The bottom bar: play, step, speed, the timeline, undo and invariants. */
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import type { Transport } from "../../host/protocol.ts";
 import { partsOff } from "../state/display.ts";
 import { runStore, useAssigns, useRun, useRunState, useUi } from "../state/hooks.ts";
@@ -8,7 +8,6 @@ import { IconButton } from "../widgets/button.tsx";
 import { formatSpeed, formatTime } from "../widgets/format.ts";
 import { Icon, type IconName } from "../widgets/icon.tsx";
 import { PHONE, useMedia } from "../widgets/use-media.ts";
-import { BranchMenu } from "./branch-menu.tsx";
 import { useHasNavigation } from "./events-button.tsx";
 import { InvariantLights } from "./invariant-lights.tsx";
 import { Moments, OverviewStrip } from "./overview-strip.tsx";
@@ -234,5 +233,24 @@ export function VirtualTime() {
         </span>
       )}
     </output>
+  );
+}
+
+/** The open branch by name, once there are several or checkpoints are off. Until then, Run details has the branches. */
+export function BranchMenu(): ReactNode {
+  const name = useAssigns("timeline", ({ branch, branches }) => branches[branch]?.name ?? branch);
+  const count = useAssigns("timeline", ({ branchOrder }) => branchOrder.length) ?? 0;
+  const isOff = useAssigns("timeline", ({ recording }) => recording.off !== null) ?? false;
+  if (count <= 1 && !isOff) return null;
+  const others = count > 1 ? `, ${count} in all` : "";
+  return (
+    <PopoverButton
+      label={`Branch: ${name}${others}${isOff ? "; no checkpoints" : ""}`}
+      overlay="branches"
+      className="button branch-button"
+    >
+      <Icon name={isOff ? "alert" : "branch"} size={16} />
+      <span className="number">{count}</span>
+    </PopoverButton>
   );
 }

@@ -1,10 +1,9 @@
 import { expect, test, vi } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingClient } from "../../dev/testkit/session-fixture.ts";
-import { afterSeek } from "./after-seek.ts";
 import { openMoment } from "./open-moment.ts";
 import { countOpenRequest, createRunStore } from "./run-store.ts";
-import { createSession } from "./session.ts";
+import { afterSeek, createSession } from "./session.ts";
 import { addNotice, createUiStore } from "./ui-store.ts";
 
 const MOMENT = { scenario: "pbft", seed: 7, parameters: {}, defects: [], inputs: [], atUs: 0, hash: "" };

@@ -29,13 +29,13 @@
 import { INPUT_LIMITS } from "../../engine/base/index.ts";
 import type { Action } from "../../host/protocol.ts";
 import { fromBase64Url, toBase64Url } from "./base64url.ts";
-import { parseFields, writeFields } from "./codec-fields.ts";
 import {
   isPid,
   parseName,
   parseTarget,
   parseValue,
   readsAsOther,
+  type Scalar,
   splitOnce,
   writeName,
   writeTarget,
@@ -228,4 +228,51 @@ function example(verb: string): string {
     do: "do:slow_node:n3=factor~10",
   };
   return objects[verb] ?? `${verb}:n3.17`;
+}
+
+// Generic URL encoding, by kind and fields, for actions that have no verb of their own:
+// `link_quality:n1%3En2=delayMs~50,lossPercent~5`, a list as `!n1!n2`, a list of lists as `*n1!n2*n3!n4`.
+//
+// This encoding knows no action kinds; the worker validates the fields.
+
+type Field = Scalar | readonly string[] | readonly (readonly string[])[];
+
+function writeFields(action: Action): string {
+  const { kind, target, ...rest } = action as { kind: string; target: string } & Record<string, Field>;
+  const fields = Object.entries(rest).map(([name, value]) => `${writeName(name)}~${writeField(value)}`);
+  return `${writeName(kind)}:${writeTarget(target)}${fields.length === 0 ? "" : `=${fields.join(",")}`}`;
+}
+
+function parseFields(text: string): Action | null {
+  const [kind, object = ""] = splitOnce(text, ":");
+  const [name, list] = splitOnce(object, "=");
+  const target = parseTarget(name);
+  if (target === null || !/^[a-z][a-z0-9_]*$/.test(kind)) return null;
+  const action: Record<string, unknown> = { kind, target };
+  for (const part of list?.split(",") ?? []) {
+    const [field, value = ""] = splitOnce(part, "~");
+    const parsed = parseField(value);
+    if (!/^[a-zA-Z]\w*$/.test(field) || parsed === null) return null;
+    action[field] = parsed;
+  }
+  return action as unknown as Action;
+}
+
+function writeField(value: Field): string {
+  if (!Array.isArray(value)) return writeValue(value as Scalar);
+  if (value.every((item) => typeof item === "string"))
+    return value.map((item) => `!${writeName(item)}`).join("");
+  return value.map((items) => `*${(items as readonly string[]).map(writeName).join("!")}`).join("");
+}
+
+function parseField(text: string): Field | null {
+  if (text.startsWith("!")) return parseNames(text.slice(1));
+  if (!text.startsWith("*")) return parseValue(text);
+  const lists = text.slice(1).split("*").map(parseNames);
+  return lists.some((list) => list === null) ? null : (lists as (readonly string[])[]);
+}
+
+function parseNames(text: string): readonly string[] | null {
+  const names = text.split("!").map(parseName);
+  return names.some((name) => name === null) ? null : (names as string[]);
 }

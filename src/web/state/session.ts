@@ -20,7 +20,6 @@ import { codeIn, isLabRun } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { firstPageOf, type PageId, pagesOf } from "../navigation/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
-import { afterSeek } from "./after-seek.ts";
 import { NOTHING_CARRIED, namesTourSlide } from "./carried.ts";
 import { compareHash } from "./compare-hash.ts";
 import { WHOLE_PAGE } from "./display.ts";
@@ -28,7 +27,14 @@ import { followViews } from "./follow-views.ts";
 import type { RefuseLink } from "./followed-link.ts";
 import { withoutLesson } from "./lesson-link.ts";
 import { applyViewParams, type Opening, openAddress, resetLinkedParams } from "./open-address.ts";
-import { countOpenRequest, dropAllViews, type RunStore } from "./run-store.ts";
+import {
+  countOpenRequest,
+  dropAllViews,
+  isSameRunAs,
+  liveAssigns,
+  type RunState,
+  type RunStore,
+} from "./run-store.ts";
 import {
   CATALOG_IDS,
   currentAddress,
@@ -41,7 +47,14 @@ import {
   withoutDefaults,
 } from "./session-address.ts";
 import { withLocks } from "./session-locks.ts";
-import { addNotice, addRunProblem, dismissRunProblems, type UiState, type UiStore } from "./ui-store.ts";
+import {
+  addNotice,
+  addRunProblem,
+  dismissNotice,
+  dismissRunProblems,
+  type UiState,
+  type UiStore,
+} from "./ui-store.ts";
 import type { Address, ParsedAddress } from "./url-state.ts";
 
 export interface SessionOptions {
@@ -356,4 +369,43 @@ function waitWhileHidden({ client, runStore, uiStore }: SessionOptions): (hidden
       addNotice(uiStore, "info", "The run was paused while this tab was hidden.");
     }
   };
+}
+
+// Holds back an action during a seek, because the worker refuses inputs until it has arrived.
+
+const isSeeking = ({ assigns, connection }: RunState): boolean =>
+  connection.kind === "live" && assigns.run?.seekPercent != null;
+
+const WAITING = "Your action will be applied where the replay stops.";
+
+/** Each function ends the wait of one action. They all share one notice. */
+const waiting = new Set<(isWanted: boolean) => void>();
+
+function cancelAll(): void {
+  for (const end of waiting) end(false);
+}
+
+/** Calls `act` at once, or when the seek has ended. Resolves to false, without the call, if the user cancels or opens a run first. */
+export function afterSeek(
+  { runStore, uiStore }: { readonly runStore: RunStore; readonly uiStore: UiStore },
+  act: () => Promise<boolean>,
+): Promise<boolean> {
+  const before = runStore.getState();
+  // Unless the worker is in a long seek, the client's own wait for the end of a scrub needs no notice.
+  if (!isSeeking({ ...before, assigns: liveAssigns(before) })) return act();
+  void before.scrub?.settle();
+  return new Promise((resolve) => {
+    const end = (isWanted: boolean): void => {
+      stop();
+      waiting.delete(end);
+      for (const { id, text } of uiStore.getState().notices) if (text === WAITING) dismissNotice(uiStore, id);
+      resolve(isWanted && act());
+    };
+    const stop = runStore.subscribe((state) => {
+      const isSameRun = isSameRunAs(before, state);
+      if (!isSameRun || !isSeeking(state)) end(isSameRun);
+    });
+    waiting.add(end);
+    addNotice(uiStore, "info", WAITING, { label: "Cancel", press: cancelAll });
+  });
 }

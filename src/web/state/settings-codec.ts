@@ -1,8 +1,8 @@
 /** A run's parameters as the `set` field of a link. */
 
+import { PLATFORM_FEATURE_FOLDERS } from "../../catalog/generated/folders.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
-import { normalizeFeatureList } from "./feature-list.ts";
 
 export function writeSetting([name, value]: readonly [string, number | string | boolean]): string {
   const text = encodeURIComponent(escapeBlanks(String(value)));
@@ -68,4 +68,18 @@ export function decode(text: string): string | null {
   } catch {
     return null;
   }
+}
+
+// The parameter `with` in a link.
+
+const LONGEST_FIRST = [...PLATFORM_FEATURE_FOLDERS.keys()].sort((a, b) => b.length - a.length);
+const FEATURE_ID = new RegExp(LONGEST_FIRST.join("|"), "g");
+
+/**
+ * One spelling for every order and separator. It looks for the ids, because blanks have been dropped from the link by
+ * now. A list with anything else in it stays as it is, for the worker to refuse.
+ */
+function normalizeFeatureList(list: string): string {
+  if (/[^\s,+/;]/.test(list.replace(FEATURE_ID, ""))) return list;
+  return [...new Set(list.match(FEATURE_ID))].sort().join("+");
 }

@@ -12,6 +12,7 @@ import { observeElementRect, useVirtualizer, type Virtualizer } from "@tanstack/
 import {
   type CSSProperties,
   type KeyboardEvent,
+  memo,
   type ReactNode,
   type RefObject,
   useCallback,
@@ -20,9 +21,6 @@ import {
   useLayoutEffect,
   useRef,
 } from "react";
-import { GridHeader } from "./grid-header.tsx";
-import { isRowKey, moveRow } from "./grid-keys.ts";
-import { GridRow } from "./grid-row.tsx";
 import "./data-grid.css";
 
 export interface GridColumn<R> {
@@ -195,4 +193,138 @@ function useGridKeys<R>(props: DataGridProps<R>, rows: Rows) {
       onOpen(row, active);
     } else onKey?.(event);
   };
+}
+
+// The header of a grid: sortable columns are buttons, the sorted one says its direction with an arrow and aria-sort.
+
+interface GridHeaderProps<R> {
+  readonly columns: readonly GridColumn<R>[];
+  readonly sort: GridSort | undefined;
+  readonly onSort: ((column: string) => void) | undefined;
+}
+
+function GridHeader<R>({ columns, sort, onSort }: GridHeaderProps<R>) {
+  return (
+    <thead>
+      <tr aria-rowindex={1}>
+        {columns.map((column) => (
+          <th
+            key={column.id}
+            scope="col"
+            className={column.numeric ? "data-grid-number" : undefined}
+            aria-sort={column.sortable ? sortWord(column.id, sort) : undefined}
+          >
+            {column.sortable ? (
+              <button
+                type="button"
+                className="bare-button data-grid-sort"
+                onClick={() => onSort?.(column.id)}
+              >
+                {column.title}
+                <span className="data-grid-arrow" aria-hidden="true">
+                  {arrow(column.id, sort)}
+                </span>
+              </button>
+            ) : (
+              column.title
+            )}
+          </th>
+        ))}
+      </tr>
+    </thead>
+  );
+}
+
+function sortWord(column: string, sort: GridSort | undefined): "ascending" | "descending" | "none" {
+  if (sort?.column !== column) return "none";
+  return sort.descending ? "descending" : "ascending";
+}
+
+function arrow(column: string, sort: GridSort | undefined): string {
+  if (sort?.column !== column) return "";
+  return sort.descending ? "↓" : "↑";
+}
+
+// One row of a grid. Drawn again only when its data or its place changes: scrolling costs the new rows only.
+
+interface GridRowProps<R> {
+  readonly id: string;
+  readonly index: number;
+  readonly row: R | undefined;
+  readonly columns: readonly GridColumn<R>[];
+  readonly active: boolean;
+  readonly isSelected: (row: R) => boolean;
+  readonly onPick: (row: R, index: number) => void;
+}
+
+function DrawnRow<R>({ id, index, row, columns, active, isSelected, onPick }: GridRowProps<R>): ReactNode {
+  const selected = row !== undefined && isSelected(row);
+  return (
+    <tr
+      id={id}
+      aria-rowindex={index + 2}
+      aria-selected={selected}
+      data-active={active || undefined}
+      data-odd={index % 2 === 1 || undefined}
+      onClick={() => row !== undefined && onPick(row, index)}
+    >
+      {columns.map((column) => (
+        <td key={column.id} className={column.numeric ? "data-grid-number" : undefined}>
+          {row === undefined ? <span className="data-grid-pending">…</span> : column.render(row)}
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+/** Two rows are drawn alike when their data, place and marks are the same; `onPick` never changes. */
+function drawnAlike<R>(before: GridRowProps<R>, after: GridRowProps<R>): boolean {
+  return (
+    before.index === after.index &&
+    before.row === after.row &&
+    before.columns === after.columns &&
+    before.active === after.active &&
+    (before.row === undefined || before.isSelected(before.row)) ===
+      (after.row === undefined || after.isSelected(after.row))
+  );
+}
+
+const GridRow = memo(DrawnRow, drawnAlike) as typeof DrawnRow;
+
+// Movement over the rows of a grid, as arithmetic: which row a key leads to.
+
+const STEPS = {
+  ArrowUp: "previous",
+  ArrowDown: "next",
+  PageUp: "page up",
+  PageDown: "page down",
+  Home: "first",
+  End: "last",
+} as const;
+
+export type RowKey = keyof typeof STEPS;
+
+function isRowKey(key: string): key is RowKey {
+  return Object.hasOwn(STEPS, key);
+}
+
+/** The row a key leads to from `index` (null: none yet) in a list of `count` rows with `page` rows in sight. */
+export function moveRow(
+  index: number | null,
+  key: RowKey,
+  list: { readonly count: number; readonly page: number },
+): number | null {
+  const last = list.count - 1;
+  if (last < 0) return null;
+  if (index === null) return key === "End" ? last : 0;
+  const page = Math.max(1, list.page - 1);
+  const target = {
+    ArrowUp: index - 1,
+    ArrowDown: index + 1,
+    PageUp: index - page,
+    PageDown: index + page,
+    Home: 0,
+    End: last,
+  }[key];
+  return Math.min(last, Math.max(0, target));
 }

@@ -20,7 +20,7 @@ import { scriptOf } from "../../../engine/world/fault-script.ts";
 import { checkRandomPresses } from "../../../features/dashboard/testkit/second-run.ts";
 import { readStatus, readVariableValues, summarizePlatform } from "../../../platform/cluster/index.ts";
 import { listDatedCards } from "../../../web/parts/incident-cards.tsx";
-import { arrangeRows } from "../../../web/parts/timeline-layout.ts";
+import { arrangeRows } from "../../../web/parts/incident-timeline.tsx";
 import { readNoteContext } from "../../agents/view/agent-notes.ts";
 import { createRegistryView } from "../../registry/view/registry-view.ts";
 import { createAlertsView } from "../../telemetry/view/alerts-view.ts";

@@ -1,11 +1,13 @@
 /** The Sweep page: the open run, repeated with each of several values on several seeds. It answers with a sentence and a plot. */
 
-import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
+import { type FormEvent, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { shallow } from "zustand/shallow";
+import type { Factor } from "../../../analysis/experiments/sweep.ts";
 import { answerSweep, type SweepAnswer } from "../../../analysis/experiments/sweep-answer.ts";
 import { sweepCsv } from "../../../analysis/experiments/sweep-table.ts";
 import { absentActionText, answerText } from "../../../analysis/experiments/sweep-text.ts";
+import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
 import { pluralize } from "../../../engine/base/index.ts";
 import type { MenuEntry } from "../../aria/menu.tsx";
 import { MenuButton } from "../../aria/menu-button.tsx";
@@ -21,10 +23,9 @@ import { Button } from "../../widgets/button.tsx";
 import { EmptyState } from "../../widgets/empty-state.tsx";
 import { useSavedResult } from "../use-saved-result.ts";
 import { exportEntries } from "./export.ts";
-import { formOf, planOf, type SweepForm } from "./form.ts";
+import { formOf, planOf, SEED_COUNTS, type SweepForm } from "./form.ts";
 import { dismissWayBack, openMeasuredRun, pageOfRun, useBaseRun } from "./open-run.ts";
 import type { PlottedRun } from "./plot-data.ts";
-import { SweepBar } from "./sweep-bar.tsx";
 import { SweepChart } from "./sweep-chart.tsx";
 import { type StartedSweep, showSavedSweep, startSweep, stopSweep, sweepStore } from "./sweep-store.ts";
 import "../../parts/page.css";
@@ -171,5 +172,77 @@ function listExports(
   const run = { scenario, seed: seeds[0] ?? 0, nowUs: untilUs };
   return exportEntries("sweep", run, page?.querySelector("figure:has(.sweep-plot)"), () =>
     sweepCsv(answer, runs),
+  );
+}
+
+interface SweepBarProps {
+  readonly form: SweepForm;
+  readonly factors: readonly Factor[];
+  readonly isRunning: boolean;
+  /** Reports changed fields. A field set to undefined returns to its default. */
+  readonly onChange: (fields: { readonly [K in keyof SweepForm]?: string | undefined }) => void;
+  /** Starts the sweep, or stops the one that is running. */
+  readonly onSubmit: () => void;
+}
+
+const GROUPS = [
+  ["variable", "Variables, held fixed"],
+  ["parameter", "Parameters"],
+  ["setting", "Settings"],
+] as const;
+
+/** The form of a sweep, as one sentence with fields. */
+function SweepBar({ form, factors, isRunning, onChange, onSubmit }: SweepBarProps): ReactNode {
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    onSubmit();
+  };
+  const field = (name: keyof SweepForm, label: string) => ({
+    "aria-label": label,
+    className: `sweep-${name}`,
+    value: form[name],
+    onChange: ({ currentTarget: { value } }: { currentTarget: { value: string } }) =>
+      onChange({ [name]: value, ...(name === "vary" && { values: undefined }) }),
+  });
+  const groups = GROUPS.map(([kind, label]) => ({
+    label,
+    members: factors.filter((one) => one.kind === kind),
+  }));
+  return (
+    <form className="sweep-form" aria-label="Sweep" onSubmit={submit}>
+      <span>
+        Repeat this run with each
+        <select {...field("vary", "What to vary")}>
+          {factors.every(({ name }) => name !== form.vary) && <option>{form.vary}</option>}
+          {groups
+            .filter(({ members }) => members.length > 0)
+            .map(({ label, members }) => (
+              <optgroup key={label} label={label}>
+                {members.map((one) => (
+                  <option key={one.name} value={one.name}>
+                    {labelVariable(one)}
+                  </option>
+                ))}
+              </optgroup>
+            ))}
+        </select>
+      </span>
+      <input {...field("values", "Values, separated by commas")} autoComplete="off" spellCheck={false} />
+      <span>
+        on
+        <select {...field("seeds", "Seeds")}>
+          {[...new Set([...SEED_COUNTS, form.seeds])].map((count) => (
+            <option key={count} value={count}>
+              {pluralize(Number(count), "seed")}
+            </option>
+          ))}
+        </select>
+        until
+        <input {...field("until", "End of each run, in seconds")} inputMode="decimal" autoComplete="off" />s
+      </span>
+      <button type="submit" className={isRunning ? "button" : "button button-primary"}>
+        {isRunning ? "Stop" : "Run"}
+      </button>
+    </form>
   );
 }

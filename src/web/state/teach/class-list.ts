@@ -27,10 +27,10 @@
 import { normaliseText } from "../../../engine/base/index.ts";
 import { isRightAnswer } from "../../../teaching/questions/model/grade.ts";
 import type { Answer, ChoiceQuestion } from "../../../teaching/questions/model/question.ts";
-import { hasTimeStamp, looksLikeName, nameAlone, nameBefore } from "./chat-names.ts";
-import { codeFinder, type FoundCode } from "./find-codes.ts";
-import type { Sheet, SheetQuestion } from "./sheet.ts";
-import { valuesOf } from "./sheet.ts";
+import type { Parsed } from "../input-codec.ts";
+import { GROUP_LENGTH, meantLetters } from "./letters.ts";
+import { codeBeginning, groupsOf, readCode } from "./result-code.ts";
+import { type Sheet, type SheetQuestion, valuesOf } from "./sheet.ts";
 
 export interface Student {
   readonly line: number;
@@ -183,4 +183,133 @@ function choiceBars(question: ChoiceQuestion, answers: readonly Answer[]): reado
   if (question.kind === "one") return bars;
   const count = answers.filter((answer) => Array.isArray(answer) && answer.length === 0).length;
   return [...bars, { label: "none of them", count, isRight: isRightAnswer(question, []) }];
+}
+
+// Finds every result code in one line of text, readable or not.
+
+interface FoundCode {
+  readonly start: number;
+  readonly end: number;
+  readonly answers: Parsed<readonly Answer[]>;
+}
+
+/** Finds codes whose first group is misread or belongs to other questions. */
+const HYPHENATED = /(?<![\p{L}\d-])[0-9A-Za-z]{3,5}(?:[-‐-―−][0-9A-Za-z]{3,5})+(?![\p{L}\d-])/gu;
+
+/** Returns a function that lists the codes of a line from left to right. */
+function codeFinder(sheet: Sheet): (line: string) => readonly FoundCode[] {
+  const beginning = codeBeginning(sheet);
+  const count = groupsOf(sheet);
+  const whole = new RegExp(`[0-9A-Z]{4}(?:[^0-9A-Z]{0,3}[0-9A-Z]{4}){${count - 1}}`, "iy");
+  const partial = new RegExp(`[0-9A-Z]+(?:[-‐-―− ][0-9A-Z]+){0,${count - 1}}`, "iy");
+  const read = (start: number, text: string): FoundCode => ({
+    start,
+    end: start + text.length,
+    answers: readCode(sheet, splitGroups(text).slice(0, count)),
+  });
+  return (line) => {
+    // Only ASCII is mapped: "ß" in capitals is longer, which would shift every index after it.
+    const letters = line.replace(/[a-z]+/gi, meantLetters);
+    const starts = [...letters.matchAll(new RegExp(beginning, "g"))].map(({ index }) => index);
+    const taken = new Uint8Array(line.length);
+    const codes: FoundCode[] = [];
+    const take = (code: FoundCode): void => {
+      if (taken.subarray(code.start, code.end).includes(1)) return;
+      taken.fill(1, code.start, code.end);
+      codes.push(code);
+    };
+    for (const start of starts) {
+      const text = matchAt(whole, line, start);
+      const code = text === "" ? undefined : read(start, text);
+      if (code?.answers.ok) take(code);
+    }
+    // A damaged code must contain a digit and a letter, or "Ana-Lena" and phone numbers would be taken for one.
+    const isCodeLike = (text: string): boolean => /\d/.test(text) && /[a-z]/i.test(text);
+    for (const [i, start] of starts.entries()) {
+      const text = matchAt(partial, line.slice(start, starts[i + 1]), 0);
+      if (taken[start] === 0 && isCodeLike(text)) take(read(start, text));
+    }
+    for (const { 0: text, index } of line.matchAll(HYPHENATED))
+      if (taken[index] === 0 && isCodeLike(text)) take(read(index, text));
+    return codes.sort((a, b) => a.start - b.start);
+  };
+}
+
+function matchAt(pattern: RegExp, text: string, at: number): string {
+  pattern.lastIndex = at;
+  return pattern.exec(text)?.[0] ?? "";
+}
+
+/** Groups as they are separated; letters that were run together are cut into fours. */
+function splitGroups(text: string): readonly string[] {
+  return text
+    .split(/[^0-9A-Za-z]+/)
+    .flatMap((group) => (group.length > GROUP_LENGTH + 1 ? (group.match(/.{1,4}/g) ?? []) : group));
+}
+
+// Finds students' names in the text around their codes, without the time stamps and wording that chat programs add.
+
+const NAME_LENGTH_MAX = 80;
+/** Only this much text next to a code is searched for a name. */
+const SEARCHED_LENGTH = 300;
+const TIME = /(?<![\d:])\d{1,2}(?::\d{2}){1,2}(?:\s?(?:[ap]\.?\s?m\b\.?|Uhr\b))?/i;
+const DATE = String.raw`(?:\d{1,4}[./-]\d{1,2}(?:[./-]\d{1,4}|\.)?|today|yesterday|heute|gestern)`;
+const STAMP = new RegExp(
+  String.raw`[[(]?(?:${DATE}[, T]*(?:at |um )?)?${TIME.source}(?:,? ${DATE})?[\])]?`,
+  "gi",
+);
+/** Zoom and Webex: "From Ana to Everyone:". */
+const SENDER = /^(?:from|von)\s+(.+?)(?:\s+(?:to|an)\s+[^:]+)?\s*(?::|$)/i;
+const LABEL = /^(?:name|code|my code(?: is)?|mein code(?: ist)?)$/i;
+const REMARK =
+  /^(?:hi|hello|hallo|hey|thanks?|thx|danke|done|fertig|ok|okay|here|hier|sorry|please|bitte|my|mein)(?!\p{L})/iu;
+const PARTICLE = /^(?:van|von|de|der|den|da|di|del|la|le|al|bin|zu|dos|y)$/;
+const SEPARATORS = /^[\s:;,|/&>~•·–—]+|[\s:;,|=>→~•·–—\-(["“„'`*]+$/gu;
+
+/** Whether a chat program wrote this text as the header of a message. */
+function hasTimeStamp(text: string): boolean {
+  return TIME.test(text.slice(0, SEARCHED_LENGTH));
+}
+
+/** The name in the text before a code: "[10:31] Ana: my code is" gives "Ana". Empty if there is none. */
+function nameBefore(text: string): string {
+  const near = text.slice(-SEARCHED_LENGTH);
+  const unstamped = tidy(near.replace(STAMP, " "));
+  const plain = hasTimeStamp(near) ? unstamped.replace(SENDER, "$1: ") : unstamped;
+  const [sender = "", ...message] = plain
+    .split(/:\s/)
+    .map((part) => tidy(part.replace(/[,;]\s*code$/i, "")))
+    .filter((part) => /[\p{L}\p{N}\p{Extended_Pictographic}]/u.test(part) && !LABEL.test(part));
+  // A student may send a code under another name, or for a neighbour.
+  const names = new Set([sender, ...message.filter((part) => isCapitalised(part) && looksLikeName(part))]);
+  return [...names].join(": ").slice(0, NAME_LENGTH_MAX);
+}
+
+/** The name in text that may as well be a remark: after a code, or on a line of its own. Empty for a remark. */
+function nameAlone(text: string): string {
+  const name = nameBefore(text.slice(0, SEARCHED_LENGTH).replace(/^[\s([=-]+|[)\].,;\s]+$/g, ""));
+  return looksLikeName(name) ? name : "";
+}
+
+function looksLikeName(text: string): boolean {
+  return (
+    /\p{L}/u.test(text) &&
+    !/[?!]/.test(text) &&
+    !REMARK.test(text) &&
+    (text.split(" ").length <= 2 || isCapitalised(text))
+  );
+}
+
+function isCapitalised(text: string): boolean {
+  const words = text.split(" ");
+  return words.length <= 6 && words.every((word) => !/^\p{Ll}/u.test(word) || PARTICLE.test(word));
+}
+
+function tidy(text: string): string {
+  return text
+    .replace(/\s+/g, " ")
+    .replace(/^[\s"”'`*)\].]+/, "")
+    .replace(SEPARATORS, "")
+    .replace(/^(?:- |\d{1,3}[.)] |and |und |")+/, "")
+    .trim();
 }

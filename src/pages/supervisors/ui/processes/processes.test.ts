@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ProcessRow } from "../../../../host/assigns/views.ts";
-import { moveRow } from "../../../../web/widgets/grid-keys.ts";
+import { moveRow } from "../../../../web/widgets/data-grid.tsx";
 import { ageLevel, isDescendingFirst, mailboxShare } from "./process-columns.tsx";
 import { followProcess, rowUnder } from "./process-cursor.ts";
 import { nextWindow, windowIn } from "./processes-page.tsx";
