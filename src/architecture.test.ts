@@ -223,12 +223,12 @@ const architecture: Architecture = {
   discoveredExports: /_EVENTS$/,
   keptExports: {
     // These mirror OTP's API, and tests compare them with the real one.
-    "src/engine/otp/application/": ["application"],
-    "src/engine/otp/gen-server/": [
+    "src/beam/otp/application/": ["application"],
+    "src/beam/otp/gen-server/": [
       ...["abcast", "sendRequestInto", "receiveAnyResponse", "checkAnyResponse"],
       ...["stopReply", "sys"],
     ],
-    "src/engine/otp/gen-statem/": ["genStatem", "keepStateAndData", "stopAndReply"],
+    "src/beam/otp/gen-statem/": ["genStatem", "keepStateAndData", "stopAndReply"],
   },
 };
 
@@ -377,11 +377,11 @@ describe("the diagrams of docs/ARCHITECTURE.md", () => {
 
 /** A small tree without a violation; each case below adds files to it or replaces some. */
 const cleanTree: Readonly<Record<string, string>> = {
-  "src/engine/base/index.ts": `// Index.\nexport { assert } from "./assert.ts";`,
-  "src/engine/base/assert.ts": "// Assert.\nexport const assert = 1;",
-  "src/engine/kernel/index.ts": `// Index.\nexport { clock } from "./clock.ts";`,
-  "src/engine/kernel/clock.ts": `// Clock.\nimport { assert } from "../base/index.ts";\nexport const clock = assert;`,
-  "src/engine/kernel/clock.test.ts": `import { it } from "vitest";\nimport { clock } from "./clock.ts";\nit("x", () => clock);`,
+  "src/beam/base/index.ts": `// Index.\nexport { assert } from "./assert.ts";`,
+  "src/beam/base/assert.ts": "// Assert.\nexport const assert = 1;",
+  "src/beam/kernel/index.ts": `// Index.\nexport { clock } from "./clock.ts";`,
+  "src/beam/kernel/clock.ts": `// Clock.\nimport { assert } from "../base/index.ts";\nexport const clock = assert;`,
+  "src/beam/kernel/clock.test.ts": `import { it } from "vitest";\nimport { clock } from "./clock.ts";\nit("x", () => clock);`,
   "src/cli/main.ts": `// Main.\nimport "../engine/kernel/index.ts";\nimport "../catalog/all.ts";`,
   "src/catalog/all.ts": `// All.\nimport "../features/serving/index.ts";`,
   "src/features/market/index.ts": `// Index.\nexport { a } from "./auction.ts";`,
@@ -397,7 +397,7 @@ function violationsWith(changes: Readonly<Record<string, string>>): string[] {
 
 /** Code in a file of a pure layer that its index exports, so that only the code itself can be the violation. */
 function inKernel(code: string): Readonly<Record<string, string>> {
-  return { "src/engine/kernel/clock.ts": `// Clock.\nexport const clock = 1;\n${code}\n` };
+  return { "src/beam/kernel/clock.ts": `// Clock.\nexport const clock = 1;\n${code}\n` };
 }
 
 describe("the checker", () => {
@@ -409,19 +409,19 @@ describe("the checker", () => {
   const importing: readonly [rule: string, path: string, code: string][] = [
     [
       "layers",
-      "src/engine/base/assert.ts",
+      "src/beam/base/assert.ts",
       `import type { a } from "../../features/market/index.ts";\nexport const assert: a = 1;`,
     ],
-    ["layers", "src/engine/kernel/clock.test.ts", `import "../../web/index.ts";`],
+    ["layers", "src/beam/kernel/clock.test.ts", `import "../../web/index.ts";`],
     [
       "layers",
-      "src/engine/kernel/clock.ts",
+      "src/beam/kernel/clock.ts",
       `import data from "../../../package.json";\nexport const clock = data;`,
     ],
     ["layers", "src/cellar/wine.ts", "export const wine = 1;"],
     [
       "entry-points",
-      "src/engine/kernel/clock.ts",
+      "src/beam/kernel/clock.ts",
       `import { assert } from "../base/assert.ts";\nexport const clock = assert;`,
     ],
     [
@@ -432,7 +432,7 @@ describe("the checker", () => {
     ["layers", "src/analysis/campaign.ts", `import "../features/market/index.ts";`],
     ["layers", "src/analysis/campaign.ts", `import "../catalog/all.ts";`],
     ["layers", "src/host/views.ts", `import "../features/market/index.ts";`],
-    ["layers", "src/engine/world/world.ts", `import "../../platform/foundation/consensus/index.ts";`],
+    ["layers", "src/beam/world/world.ts", `import "../../platform/foundation/consensus/index.ts";`],
     ["layers", "src/web/more.ts", `import "../pages/overview/ui/index.ts";`],
     ["layers", "src/host/more.ts", `import "../pages/shared/view/offers.ts";`],
     ["layers", "src/features/market/ui/more.ts", `import "../../../pages/overview/ui/card.tsx";`],
@@ -452,20 +452,20 @@ describe("the checker", () => {
     ["layers", "src/cli/more.ts", `import("../dev/bench/kernel/index.ts");`],
     ["layers", "src/web/more.ts", `loadCode(() => import("../dev/commands/raft.ts"));`],
     ["entry-points", "src/scenarios/ml/studies/more.ts", `import "../learning/manifest.ts";`],
-    ["re-export", "src/engine/kernel/index.ts", `export { assert } from "../base/index.ts";`],
-    ["npm", "src/engine/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
-    ["npm", "src/engine/kernel/clock.ts", `import { a } from "node:fs";\nexport const clock = a;`],
-    ["npm", "src/engine/kernel/clock.ts", `export { clock } from "@stdlib/math";`],
+    ["re-export", "src/beam/kernel/index.ts", `export { assert } from "../base/index.ts";`],
+    ["npm", "src/beam/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
+    ["npm", "src/beam/kernel/clock.ts", `import { a } from "node:fs";\nexport const clock = a;`],
+    ["npm", "src/beam/kernel/clock.ts", `export { clock } from "@stdlib/math";`],
     [
       "testkit",
-      "src/engine/kernel/clock.ts",
+      "src/beam/kernel/clock.ts",
       `import "../../dev/testkit/setup.ts";\nexport const clock = 1;`,
     ],
-    ["export-all", "src/engine/kernel/index.ts", `export * from "./clock.ts";`],
+    ["export-all", "src/beam/kernel/index.ts", `export * from "./clock.ts";`],
   ];
   it.each(importing)("finds a violation of %s in %s", (rule, path, code) => {
     const extra = path.includes("cellar")
-      ? { "src/engine/kernel/clock.test.ts": `import "../../cellar/wine.ts";` }
+      ? { "src/beam/kernel/clock.test.ts": `import "../../cellar/wine.ts";` }
       : {};
     expect(violationsWith({ ...extra, [path]: `// Seeded.\n${code}` })).toEqual([`${rule} ${path}`]);
   });
@@ -477,9 +477,9 @@ describe("the checker", () => {
     expect(found.map(({ rule, path }) => `${rule} ${path}`)).toEqual(["npm src/features/serving/bids.ts"]);
   });
 
-  const CLOCK = "src/engine/kernel/clock.ts";
-  const TEST = "src/engine/kernel/clock.test.ts";
-  const INDEX = "src/engine/kernel/index.ts";
+  const CLOCK = "src/beam/kernel/clock.ts";
+  const TEST = "src/beam/kernel/clock.test.ts";
+  const INDEX = "src/beam/kernel/index.ts";
   const MAIN = "src/cli/main.ts";
   const passedOn = { [CLOCK]: "export const a = 1;", [INDEX]: `export { a } from "./clock.ts";` };
   const testing = { [TEST]: `import { a } from "./clock.ts";` };
@@ -497,7 +497,7 @@ describe("the checker", () => {
       { ...passedOn, [MAIN]: `import type * as All from "../engine/kernel/index.ts";` },
       [],
     ],
-    ["no kept name", { "src/engine/otp/gen-server/sys.ts": "export const sys = 1;" }, []],
+    ["no kept name", { "src/beam/otp/gen-server/sys.ts": "export const sys = 1;" }, []],
     [
       "no name of a namespace import",
       { ...passedOn, [MAIN]: `import * as all from "../engine/kernel/index.ts"; all.a;` },
@@ -519,7 +519,7 @@ describe("the checker", () => {
       { ...passedOn, [MAIN]: `() => import("../engine/kernel/index.ts");` },
       [],
     ],
-    ["no public name", { ...passedOn, "src/index.ts": `export { a } from "./engine/kernel/index.ts";` }, []],
+    ["no public name", { ...passedOn, "src/index.ts": `export { a } from "./beam/kernel/index.ts";` }, []],
     ["no inner function with a test", { [CLOCK]: "export const a = 1; f({ a });", ...testing }, []],
     ["no type of a signature", { [CLOCK]: "export type A = 1; let a: A;" }, []],
   ])("finds among the exports %s", (_what, files, paths) => {
@@ -529,8 +529,8 @@ describe("the checker", () => {
 
   it("finds files that import each other", () => {
     const back = `// Assert.\nimport { assert as a } from "./index.ts";\nexport const assert = () => a;`;
-    expect(violationsWith({ "src/engine/base/assert.ts": back })).toEqual([
-      "cycles src/engine/base/index.ts",
+    expect(violationsWith({ "src/beam/base/assert.ts": back })).toEqual([
+      "cycles src/beam/base/index.ts",
     ]);
   });
 
@@ -549,19 +549,19 @@ describe("the checker", () => {
 
   it("lets two files name each other's types", () => {
     const back = `// Assert.\nimport type { assert as a } from "./index.ts";\nexport const assert: a = 1;`;
-    expect(violationsWith({ "src/engine/base/assert.ts": back })).toEqual([]);
+    expect(violationsWith({ "src/beam/base/assert.ts": back })).toEqual([]);
   });
 
   it("finds a file that only its own test uses, once the tree is whole", () => {
     const orphan = {
-      "src/engine/kernel/orphan.ts": "// Orphan.\nexport const orphan = 1;",
-      "src/engine/kernel/orphan.test.ts": `import "./orphan.ts";`,
+      "src/beam/kernel/orphan.ts": "// Orphan.\nexport const orphan = 1;",
+      "src/beam/kernel/orphan.test.ts": `import "./orphan.ts";`,
     };
     expect(violationsWith(orphan)).toEqual([]);
     const whole = Object.fromEntries(
       architecture.entryPoints.map((path) => [path, cleanTree[path] ?? "// Entry.\nexport {};"]),
     );
-    expect(violationsWith({ ...whole, ...orphan })).toEqual(["unused src/engine/kernel/orphan.ts"]);
+    expect(violationsWith({ ...whole, ...orphan })).toEqual(["unused src/beam/kernel/orphan.ts"]);
   });
 
   it.each([
@@ -590,7 +590,7 @@ describe("the checker", () => {
     "setTimeout(() => 1, 1);",
     "globalThis.x;",
   ])("finds %s in a pure layer", (code) => {
-    expect(violationsWith(inKernel(code))).toEqual(["purity src/engine/kernel/clock.ts"]);
+    expect(violationsWith(inKernel(code))).toEqual(["purity src/beam/kernel/clock.ts"]);
   });
 
   it.each([
@@ -616,7 +616,7 @@ describe("the checker", () => {
     "(event: DomainEvent) => event.data as Fields;",
     "domain.since(0).map(({ data }) => data as Fields);",
   ])("finds that %s avoids the types of a catalogue", (code) => {
-    expect(violationsWith(inKernel(code))).toEqual(["untyped src/engine/kernel/clock.ts"]);
+    expect(violationsWith(inKernel(code))).toEqual(["untyped src/beam/kernel/clock.ts"]);
   });
 
   it.each([
@@ -663,19 +663,19 @@ describe("the checker", () => {
     const code = `// Free.\nexport const now = async () => Date.now() + Math.exp(Math.random());`;
     const index = `// Index.\nexport { now } from "./now.ts";`;
     expect(violationsWith({ "src/web/now.ts": code, "src/web/index.ts": index })).toEqual([]);
-    expect(violationsWith({ "src/engine/kernel/now.test.ts": code })).toEqual([]);
+    expect(violationsWith({ "src/beam/kernel/now.test.ts": code })).toEqual([]);
   });
 
   const lines = (count: number) => Array.from({ length: count }, (_, line) => `x(${line});`).join("\n");
   it.each([
     ["length", inKernel(`const long = () => {\n${lines(70)}\n};`)],
     ["length", inKernel(`class C { method() {\n${lines(70)}\n} }`)],
-    ["header", { "src/engine/kernel/clock.ts": "export const clock = 1;\n// Too late." }],
+    ["header", { "src/beam/kernel/clock.ts": "export const clock = 1;\n// Too late." }],
     ["leftover", inKernel("// FIXME: later")],
     ["leftover", inKernel("/* TODO later */")],
     ["syntax", inKernel("const = ;")],
   ])("finds a violation of %s in a file", (rule, changes) => {
-    expect(violationsWith(changes)).toEqual([`${rule} src/engine/kernel/clock.ts`]);
+    expect(violationsWith(changes)).toEqual([`${rule} src/beam/kernel/clock.ts`]);
   });
 
   it("allows a long file, and a function of 70 lines", () => {
@@ -684,18 +684,18 @@ describe("the checker", () => {
   });
 
   it.each(["it.only", "test.only", "describe.skip.only"])("finds %s in a test", (call) => {
-    const path = "src/engine/kernel/clock.test.ts";
+    const path = "src/beam/kernel/clock.test.ts";
     expect(violationsWith({ [path]: `${call}("x", () => undefined);` })).toEqual([`leftover ${path}`]);
   });
 
   it.each([
-    "src/engine/kernel/eventQueue.ts",
-    "src/engine/kernel/Clock.ts",
-    "src/engine/kernel/time-utils.ts",
-    "src/engine/kernel/common/x.ts",
+    "src/beam/kernel/eventQueue.ts",
+    "src/beam/kernel/Clock.ts",
+    "src/beam/kernel/time-utils.ts",
+    "src/beam/kernel/common/x.ts",
   ])("refuses the name %s", (path) => {
     const used = {
-      "src/engine/kernel/index.ts": `// Index.\nexport { clock } from "./clock.ts";\nexport { y } from ".//${path.slice(18)}";`,
+      "src/beam/kernel/index.ts": `// Index.\nexport { clock } from "./clock.ts";\nexport { y } from ".//${path.slice(18)}";`,
     };
     expect(violationsWith({ ...used, [path]: "// Named.\nexport const y = 1;" })).toEqual([
       `file-name ${path}`,
@@ -713,10 +713,10 @@ describe("the checker", () => {
   it("writes a violation as a place, a rule and what to do", () => {
     const [violation] = checkTree(
       architecture,
-      new Map([["src/engine/base/index.ts", "// Index.\nexport const now = Date.now();\n"]]),
+      new Map([["src/beam/base/index.ts", "// Index.\nexport const now = Date.now();\n"]]),
     );
     expect(violation && renderViolation(violation)).toBe(
-      "src/engine/base/index.ts:2 [purity] Date: read the virtual clock",
+      "src/beam/base/index.ts:2 [purity] Date: read the virtual clock",
     );
   });
 });

@@ -14,7 +14,7 @@ function temporaryFolder(name: string): string {
 }
 
 it.each([
-  ["src/engine/a.ts?raw", "src/engine/a.ts?raw"],
+  ["src/beam/a.ts?raw", "src/beam/a.ts?raw"],
   ["index.html", "index.html"],
   ["node_modules/a/src/b.js", "node_modules/a/src/b.js"],
   ["node_modules/a/node_modules/b/c.js", "node_modules/b/c.js"],

@@ -1,8 +1,8 @@
 /** The contract between a feature and the catalog: what is known of a feature before its code is loaded. */
 
-import { ensure } from "../engine/base/index.ts";
-import type { Parameters } from "../engine/world/scenario.ts";
-import type { ScenarioSummary } from "../engine/world/scenario-summary.ts";
+import { ensure } from "../beam/base/index.ts";
+import type { Parameters } from "../beam/world/scenario.ts";
+import type { ScenarioSummary } from "../beam/world/scenario-summary.ts";
 import type { FeatureSummary } from "../platform/cluster/index.ts";
 
 /** The gallery's sections, in order: the ten chapters of the course, then the user's own work. */

@@ -1,7 +1,7 @@
 /** Public API: a run's parameters, which are fixed, and the config server's settings, which change at run time. */
 
-import { err, ok } from "../engine/base/index.ts";
-import { tryCall } from "../engine/otp/index.ts";
+import { err, ok } from "../beam/base/index.ts";
+import { tryCall } from "../beam/otp/index.ts";
 import { SETTINGS_ROW } from "../platform/foundation/config/index.ts";
 import { CONFIG_SERVER, type Settings } from "../platform/foundation/service/index.ts";
 import type { Scalar } from "./feature-options.ts";

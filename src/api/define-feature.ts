@@ -1,7 +1,7 @@
 /** Public API: a user's platform feature. It has the same contract as the built-in ones. */
 
 import { RESERVED_FEATURES, RESERVED_PARAMETERS } from "../catalog/reserved-names.ts";
-import type { Parameters } from "../engine/world/scenario.ts";
+import type { Parameters } from "../beam/world/scenario.ts";
 import type { PlatformFeature } from "../platform/cluster/index.ts";
 import type {
   Interest,

@@ -1,7 +1,7 @@
 /** Public API: labs that grade themselves, and their solutions. docs/writing-labs.md is the guide. */
 
-import { mistake } from "../engine/base/index.ts";
-import type { RemoteName } from "../engine/kernel/index.ts";
+import { mistake } from "../beam/base/index.ts";
+import type { RemoteName } from "../beam/kernel/index.ts";
 import * as labs from "../teaching/labs/model/lab.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { AgentOptions } from "./feature-options.ts";

@@ -4,9 +4,9 @@ import { createServiceSystem } from "../analysis/application/own-offers.ts";
 import { TEAM_READER } from "../analysis/incident/team-series.ts";
 import { platformPreset } from "../catalog/builders/platform.ts";
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
-import { nearestName } from "../engine/base/index.ts";
-import { migrateParameters } from "../engine/world/migration.ts";
-import { resolveParameters } from "../engine/world/scenario.ts";
+import { nearestName } from "../beam/base/index.ts";
+import { migrateParameters } from "../beam/world/migration.ts";
+import { resolveParameters } from "../beam/world/scenario.ts";
 import {
   adaptScenario,
   type PlatformFeature,

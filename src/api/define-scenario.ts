@@ -7,11 +7,11 @@ import {
   isTagged,
   receive,
   type Term,
-} from "../engine/kernel/index.ts";
-import { defineSupervisor, OTP_MODULES, type SupFlags, supervisor } from "../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../engine/world/checkers/supervision/index.ts";
-import type { LinkModel } from "../engine/world/link-state.ts";
-import type { Scenario as EngineScenario, Parameters } from "../engine/world/scenario.ts";
+} from "../beam/kernel/index.ts";
+import { defineSupervisor, OTP_MODULES, type SupFlags, supervisor } from "../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../beam/world/checkers/supervision/index.ts";
+import type { LinkModel } from "../beam/world/link-state.ts";
+import type { Scenario as EngineScenario, Parameters } from "../beam/world/scenario.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";
 import type { Module } from "./processes.ts";

@@ -1,8 +1,8 @@
 /** Public API: the event store and telemetry. */
 
 import { whyBadEventName } from "../analysis/narration/event-names.ts";
-import { err, ok } from "../engine/base/index.ts";
-import { cast } from "../engine/otp/index.ts";
+import { err, ok } from "../beam/base/index.ts";
+import { cast } from "../beam/otp/index.ts";
 import { reportOutcomes, SERVICE_LEVEL_OBJECTIVES } from "../platform/cluster/index.ts";
 import * as store from "../platform/foundation/event-store/index.ts";
 import { feedEvent } from "../platform/foundation/telemetry/index.ts";

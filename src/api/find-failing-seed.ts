@@ -2,11 +2,11 @@
 
 import { searchSerially, shrinkSerially } from "../analysis/experiments/seed-search-alone.ts";
 import { allActionsFor } from "../catalog/actions.ts";
-import { ensure } from "../engine/base/index.ts";
-import { planOfInputs } from "../engine/world/faults/plan.ts";
-import { writePlan } from "../engine/world/faults/plan-text.ts";
-import { migrateParameters } from "../engine/world/migration.ts";
-import { resolveParameters } from "../engine/world/scenario.ts";
+import { ensure } from "../beam/base/index.ts";
+import { planOfInputs } from "../beam/world/faults/plan.ts";
+import { writePlan } from "../beam/world/faults/plan-text.ts";
+import { migrateParameters } from "../beam/world/migration.ts";
+import { resolveParameters } from "../beam/world/scenario.ts";
 import { readResources } from "../host/node/resources.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";

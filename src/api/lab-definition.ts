@@ -1,7 +1,7 @@
 /** Checks the argument of `defineLab` and fills in its defaults. Every mistake is named with its place. */
 
-import { nodeName, pluralize } from "../engine/base/index.ts";
-import type { Blocking, Term } from "../engine/kernel/index.ts";
+import { nodeName, pluralize } from "../beam/base/index.ts";
+import type { Blocking, Term } from "../beam/kernel/index.ts";
 import { drawEpisodes, planOfFault, startUsOf } from "../teaching/labs/model/episodes.ts";
 import {
   type FaultPlanner,

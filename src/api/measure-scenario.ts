@@ -8,8 +8,8 @@ import { marksOf, markText, type SweepRun } from "../analysis/experiments/sweep-
 import { answerText } from "../analysis/experiments/sweep-text.ts";
 import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
 import type { Run } from "../analysis/run/run.ts";
-import { describeError } from "../engine/base/index.ts";
-import type { RunResult } from "../engine/world/run-result.ts";
+import { describeError } from "../beam/base/index.ts";
+import type { RunResult } from "../beam/world/run-result.ts";
 import { runRefinedSweep } from "../host/experiments.ts";
 import { prepareInputs } from "../host/load-console.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";

@@ -3,11 +3,11 @@
 import type { RunOptions as EngineOptions } from "../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../catalog/actions.ts";
 import { loadFeaturesOf, loadScenario } from "../catalog/load-scenario.ts";
-import { INPUT_LIMITS, type Result } from "../engine/base/index.ts";
-import type { InputRecord } from "../engine/world/input.ts";
-import { parseSeed } from "../engine/world/journal.ts";
-import { retiredParametersNote, retiredSeededBugsNote } from "../engine/world/migration.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { INPUT_LIMITS, type Result } from "../beam/base/index.ts";
+import type { InputRecord } from "../beam/world/input.ts";
+import { parseSeed } from "../beam/world/journal.ts";
+import { retiredParametersNote, retiredSeededBugsNote } from "../beam/world/migration.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../beam/world/scenario.ts";
 import { loadSimd } from "../host/load-simd.ts";
 import { parseDuration } from "../host/node/duration.ts";
 import { readResources } from "../host/node/resources.ts";

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { optionsFor } from "../dev/testkit/sim/open-run.ts";
-import type { Parameters } from "../engine/world/scenario.ts";
+import type { Parameters } from "../beam/world/scenario.ts";
 import { readEntries } from "../features/agent-memory/readings.ts";
 import { readDevices } from "../features/edge/readings.ts";
 import { createProposalsView } from "../pages/decisions/view/proposals/proposals-view.ts";

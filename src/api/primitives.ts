@@ -1,7 +1,7 @@
 /** Public API: cluster-wide locks, barriers and counters. */
 
-import { err, ok } from "../engine/base/index.ts";
-import { isTagged } from "../engine/kernel/index.ts";
+import { err, ok } from "../beam/base/index.ts";
+import { isTagged } from "../beam/kernel/index.ts";
 import * as primitives from "../platform/foundation/primitives/index.ts";
 import { count, readShared, SHARED_DATA } from "../platform/foundation/shared-data/index.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";

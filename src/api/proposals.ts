@@ -1,7 +1,7 @@
 /** Public API: changing a variable by the agents' vote. */
 
-import { err, ok, type Result } from "../engine/base/index.ts";
-import { receiveWithin } from "../engine/kernel/index.ts";
+import { err, ok, type Result } from "../beam/base/index.ts";
+import { receiveWithin } from "../beam/kernel/index.ts";
 import { decodedValue, isSearchOn, TEAM_TUNES } from "../platform/cluster/index.ts";
 import {
   DECISION_TIMEOUT_MAX_US,

@@ -7,7 +7,7 @@ import { Run } from "../analysis/run/run.ts";
 import { figureText } from "../analysis/tuning/wording.ts";
 import { briefLines } from "../cli/summary-brief.ts";
 import { summaryLines } from "../cli/summary-text.ts";
-import { readObservations } from "../engine/kernel/index.ts";
+import { readObservations } from "../beam/kernel/index.ts";
 import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
 import { notableEvents } from "../host/views/why-subject.ts";
 import { curvesOf } from "../pages/overview/ui/charts/chart-cards.tsx";

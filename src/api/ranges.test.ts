@@ -1,9 +1,9 @@
 // The parameter `ranges`: starting values, and the values within which agents move.
 
 import { expect, test } from "vitest";
-import { receiveWithin } from "../engine/kernel/index.ts";
-import { overridesIn } from "../engine/world/parameter-defaults.ts";
-import { resolveParameters } from "../engine/world/scenario.ts";
+import { receiveWithin } from "../beam/kernel/index.ts";
+import { overridesIn } from "../beam/world/parameter-defaults.ts";
+import { resolveParameters } from "../beam/world/scenario.ts";
 import { readConfig, readLiveStudy, readTeam } from "../platform/cluster/index.ts";
 import { FEATURE_VARIABLES, formatRanges, parseRanges } from "../platform/tuning/model/index.ts";
 import { propose } from "./agents.ts";

@@ -2,7 +2,7 @@
 
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
-import { describeExpectedFailure } from "../engine/world/checks.ts";
+import { describeExpectedFailure } from "../beam/world/checks.ts";
 import type { RunReport } from "./run-scenario.ts";
 
 /**

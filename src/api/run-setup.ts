@@ -3,14 +3,14 @@
 import { allActionsFor } from "../catalog/actions.ts";
 import { CRITERION_BUG_LISTS } from "../catalog/generated/criterion-bugs.ts";
 import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
-import { err, type InputLimits, nearestName, ok, type Result } from "../engine/base/index.ts";
-import { compilePlan } from "../engine/world/faults/plan.ts";
-import { readPlan } from "../engine/world/faults/plan-text.ts";
-import { resolveTarget, whyImpossible } from "../engine/world/impossible-action.ts";
-import type { Action, InputRecord } from "../engine/world/input.ts";
-import { migrateSeededBugs } from "../engine/world/migration.ts";
-import type { Parameters, Scenario } from "../engine/world/scenario.ts";
-import { World } from "../engine/world/world.ts";
+import { err, type InputLimits, nearestName, ok, type Result } from "../beam/base/index.ts";
+import { compilePlan } from "../beam/world/faults/plan.ts";
+import { readPlan } from "../beam/world/faults/plan-text.ts";
+import { resolveTarget, whyImpossible } from "../beam/world/impossible-action.ts";
+import type { Action, InputRecord } from "../beam/world/input.ts";
+import { migrateSeededBugs } from "../beam/world/migration.ts";
+import type { Parameters, Scenario } from "../beam/world/scenario.ts";
+import { World } from "../beam/world/world.ts";
 import { readResources } from "../host/node/resources.ts";
 
 export const DEFAULT_SEED = 42;

@@ -1,7 +1,7 @@
 /** Public API: service discovery, and calls that survive a failed service. */
 
-import { err, ok } from "../engine/base/index.ts";
-import { exitReasonOf, formatTerm, isBlocking, Raise } from "../engine/kernel/index.ts";
+import { err, ok } from "../beam/base/index.ts";
+import { exitReasonOf, formatTerm, isBlocking, Raise } from "../beam/kernel/index.ts";
 import { lookupService } from "../platform/foundation/registry/service/index.ts";
 import { requireName, requirePlatform } from "./features/on-platform.ts";
 import { BACKGROUND } from "./features/runtime.ts";

@@ -1,9 +1,9 @@
 /** Every action of the engine, the platform and the features, for parsers that have no scenario. Not for the first load. */
 
-import { ActionSet } from "../engine/world/faults/action-set.ts";
-import type { ActionSpec } from "../engine/world/faults/action-spec.ts";
-import { CORE_ACTIONS } from "../engine/world/faults/core-actions.ts";
-import type { Scenario } from "../engine/world/scenario.ts";
+import { ActionSet } from "../beam/world/faults/action-set.ts";
+import type { ActionSpec } from "../beam/world/faults/action-spec.ts";
+import { CORE_ACTIONS } from "../beam/world/faults/core-actions.ts";
+import type { Scenario } from "../beam/world/scenario.ts";
 import { ALERT_ACTIONS } from "../platform/foundation/alerts/index.ts";
 import { CONSENSUS_ACTIONS } from "../platform/foundation/consensus/index.ts";
 import { VARIABLE_ACTIONS } from "../platform/mabeam/variables/index.ts";

@@ -5,9 +5,9 @@ import { Run, type RunOptions } from "../analysis/run/run.ts";
 import { CheckedWorld } from "../dev/testkit/sim/checked-world.ts";
 import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { drawFaults } from "../dev/testkit/sim/random-faults.ts";
-import { SECOND_US } from "../engine/base/index.ts";
-import { createChecks } from "../engine/world/checks.ts";
-import { scriptOf } from "../engine/world/fault-script.ts";
+import { SECOND_US } from "../beam/base/index.ts";
+import { createChecks } from "../beam/world/checks.ts";
+import { scriptOf } from "../beam/world/fault-script.ts";
 import { TUNING_CHECKERS } from "../platform/cluster/index.ts";
 import { SCENARIOS } from "./scenarios.ts";
 

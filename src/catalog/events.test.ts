@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { BOOT } from "../dev/testkit/boot.ts";
-import { type Context, createCode, Node, receive } from "../engine/kernel/index.ts";
-import { defineSupervisor, OTP_MODULES } from "../engine/otp/index.ts";
-import { CLIENT_EVENTS } from "../engine/world/client-events.ts";
+import { type Context, createCode, Node, receive } from "../beam/kernel/index.ts";
+import { defineSupervisor, OTP_MODULES } from "../beam/otp/index.ts";
+import { CLIENT_EVENTS } from "../beam/world/client-events.ts";
 import { ALERT_EVENTS } from "../platform/foundation/alerts/index.ts";
 import { FOUNDATION_EVENTS } from "../platform/foundation/catalogue.ts";
 import { CIRCUIT_EVENTS } from "../platform/foundation/circuit-breaker/index.ts";

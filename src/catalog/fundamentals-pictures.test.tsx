@@ -5,8 +5,8 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { type FigureReading, openFigure } from "../dev/testkit/figure-run.ts";
-import { SECOND_US } from "../engine/base/index.ts";
-import { scriptOf } from "../engine/world/fault-script.ts";
+import { SECOND_US } from "../beam/base/index.ts";
+import { scriptOf } from "../beam/world/fault-script.ts";
 import type { AssignsByView } from "../host/assigns/views.ts";
 import type { Parameters } from "../host/protocol.ts";
 import { PictureWidth } from "../web/picture/picture.tsx";

@@ -2,7 +2,7 @@
 
 import { GALLERY_SECTIONS, type GallerySectionId, type ScenarioEntry } from "../analysis/catalog.ts";
 import { matching, type Searchable } from "../analysis/search/match.ts";
-import { ensure } from "../engine/base/index.ts";
+import { ensure } from "../beam/base/index.ts";
 import { releasedTopicOf } from "./released-topics.ts";
 import { SUMMARIES } from "./summaries.ts";
 

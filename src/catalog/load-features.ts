@@ -1,7 +1,7 @@
 /** Fetches the code of the features that a run adds to its scenario, and of no others. */
 
-import { ensure, type Result } from "../engine/base/index.ts";
-import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { ensure, type Result } from "../beam/base/index.ts";
+import type { Parameters, Scenario } from "../beam/world/scenario.ts";
 import { loadCode } from "../host/load-code.ts";
 import { FEATURE_LOADERS } from "./generated/feature-loaders.ts";
 import { PLATFORM_FEATURE_FOLDERS } from "./generated/folders.ts";

@@ -1,7 +1,7 @@
 /** Loads a scenario's code on demand: only the feature that it belongs to is fetched. */
 
-import { err, ok, type Result } from "../engine/base/index.ts";
-import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { err, ok, type Result } from "../beam/base/index.ts";
+import type { Parameters, Scenario } from "../beam/world/scenario.ts";
 import { loadCode } from "../host/load-code.ts";
 import type { PlatformParameters } from "../platform/cluster/index.ts";
 import { featureOf } from "./folders.ts";

@@ -8,8 +8,8 @@ import { topicFolders } from "../../tools/generate/topic-folders.mjs";
 import { PLATFORM_MESSAGES } from "../analysis/narration/english/index.ts";
 import { LEVELS } from "../analysis/narration/level.ts";
 import { isNarrated, tellEvent } from "../analysis/narration/narrate.ts";
-import type { DomainEvent } from "../engine/world/domain-log.ts";
-import type { Messages } from "../engine/world/messages.ts";
+import type { DomainEvent } from "../beam/world/domain-log.ts";
+import type { Messages } from "../beam/world/messages.ts";
 import type { Catalogue } from "../platform/foundation/telemetry/index.ts";
 import { PLATFORM_FEATURES } from "./generated/features.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
@@ -32,7 +32,7 @@ function messagesOfFeature(id: string | undefined): Messages["en"] {
   return PLATFORM_FEATURES.find((feature) => feature.id === id)?.messages;
 }
 
-const platform = { ...(await declaredIn("src/engine/otp")), ...(await declaredIn("src/platform")) };
+const platform = { ...(await declaredIn("src/beam/otp")), ...(await declaredIn("src/platform")) };
 const features = await Promise.all(
   MANIFESTS.map(async ({ id, platformFeature }) => {
     const scenarios = (await SCENARIO_LOADERS[id]?.()) ?? [];

@@ -4,7 +4,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { type FigureReading, openFigure } from "../dev/testkit/figure-run.ts";
-import { SECOND_US } from "../engine/base/index.ts";
+import { SECOND_US } from "../beam/base/index.ts";
 import { PictureWidth } from "../web/picture/picture.tsx";
 
 const LONG = { timeout: 120_000 };

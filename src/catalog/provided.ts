@@ -1,6 +1,6 @@
 /** The default scenario, and what a run provides. Both are known in the first load. */
 
-import { ensure } from "../engine/base/index.ts";
+import { ensure } from "../beam/base/index.ts";
 import { ELIXIR_APPLICATION, isProjectScenario } from "../host/user-code.ts";
 import { findCatalogId, foldersOf, hasOwnTeam, type RunOutline } from "./folders.ts";
 import { FEATURE_OUTLINES, SCENARIO_OUTLINES, type ScenarioOutline } from "./outlines.ts";

@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { testSeeds } from "../dev/testkit/seeds.ts";
 import { openRun, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
-import { createPrng } from "../engine/base/index.ts";
-import { scriptOf } from "../engine/world/fault-script.ts";
+import { createPrng } from "../beam/base/index.ts";
+import { scriptOf } from "../beam/world/fault-script.ts";
 
 const PLATFORM = ["stop agent_02 for 300 ms", "suspend agent_01 for 900 ms", "freeze momentum for 700 ms"];
 

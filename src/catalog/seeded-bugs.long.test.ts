@@ -6,8 +6,8 @@ import { runSeed, type SeedOutcome } from "../analysis/campaign/seed-run.ts";
 import { type FoundBug, runThatFinds } from "../dev/testkit/sim/bug-seeds.ts";
 import { CheckedWorld } from "../dev/testkit/sim/checked-world.ts";
 import { scenarioNamed } from "../dev/testkit/sim/open-run.ts";
-import { DirtyProcesses } from "../engine/kernel/dirty-processes.ts";
-import { type Checks, createChecks } from "../engine/world/checks.ts";
+import { DirtyProcesses } from "../beam/kernel/dirty-processes.ts";
+import { type Checks, createChecks } from "../beam/world/checks.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 
 /** Replays continue past the first violation, so that more checkers fail. */

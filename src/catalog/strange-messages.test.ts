@@ -4,8 +4,8 @@ import { expect, it } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { openRun, optionsFor } from "../dev/testkit/sim/open-run.ts";
 import { SCENARIO_IDS } from "../dev/testkit/sim/under-test.ts";
-import { SECOND_US } from "../engine/base/index.ts";
-import { giveInput } from "../engine/world/give-input.ts";
+import { SECOND_US } from "../beam/base/index.ts";
+import { giveInput } from "../beam/world/give-input.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 /** Limits the number of processes tested in large worlds. */

@@ -1,7 +1,7 @@
 /** Reads the parameter `with`, and adds the features that it names to a scenario. */
 
-import { err, ok, type Result } from "../engine/base/index.ts";
-import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { err, ok, type Result } from "../beam/base/index.ts";
+import type { Parameters, Scenario } from "../beam/world/scenario.ts";
 import { featureIdsIn, type PlatformFeature, WITH_PARAMETER } from "../platform/cluster/index.ts";
 import { PLATFORM_FEATURE_FOLDERS } from "./generated/folders.ts";
 

@@ -8,7 +8,7 @@ import type { RefusedRule, RulesFile } from "../analysis/promql/rules-file.ts";
 import { DEFAULT_VERSION, PROMETHEUS_VERSIONS, type PrometheusVersion } from "../analysis/promql/version.ts";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
-import { decodeText, err, pluralize, type Result, SECOND_US } from "../engine/base/index.ts";
+import { decodeText, err, pluralize, type Result, SECOND_US } from "../beam/base/index.ts";
 import { readBytes } from "../host/node/files.ts";
 import { startProgress } from "../host/node/progress.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";

@@ -3,8 +3,8 @@
 import { describeInput } from "../analysis/narration/action-descriptions.ts";
 import { narrate } from "../analysis/narration/narrate.ts";
 import type { Run } from "../analysis/run/run.ts";
-import { nodeName } from "../engine/base/index.ts";
-import { parsePid } from "../engine/world/faults/targets.ts";
+import { nodeName } from "../beam/base/index.ts";
+import { parsePid } from "../beam/world/faults/targets.ts";
 import { namesOf } from "../host/views/names.ts";
 
 const LINES_MAX = 200;

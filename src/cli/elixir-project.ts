@@ -26,7 +26,7 @@ import {
 } from "../elixir/project/files.ts";
 import { createIgnoreTest, GITIGNORE, markIgnored } from "../elixir/project/git-ignore.ts";
 import { type Entry, type Folder, readCheckout as readRest } from "../elixir/project/read-checkout.ts";
-import { decodeBytes, err, ok, type Result } from "../engine/base/index.ts";
+import { decodeBytes, err, ok, type Result } from "../beam/base/index.ts";
 import { claimInput } from "../host/node/file-claims.ts";
 import { isFolder, readText, userPath, whyUnreadable } from "../host/node/files.ts";
 import { messageOf } from "../host/node/subcommand.ts";

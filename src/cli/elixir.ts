@@ -1,8 +1,8 @@
 /** `mabeam elixir`: runs a script on one simulated node, and prints what Elixir would. */
 
 import { writeSync } from "node:fs";
-import { err, INPUT_LIMITS, ok, type Result } from "../engine/base/index.ts";
-import { warningText } from "../engine/world/console.ts";
+import { err, INPUT_LIMITS, ok, type Result } from "../beam/base/index.ts";
+import { warningText } from "../beam/world/console.ts";
 import { readText } from "../host/node/files.ts";
 import { type CommandBody, fail, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
 import { readLandingScript } from "./iex/landing-script.ts";

@@ -11,7 +11,7 @@ import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { ALL_FORMATS } from "../catalog/export-formats.ts";
 import { loadFeatureFormat } from "../catalog/load-format.ts";
-import { err, type Result } from "../engine/base/index.ts";
+import { err, type Result } from "../beam/base/index.ts";
 import {
   claimFilesIn,
   isFolder,

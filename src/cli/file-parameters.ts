@@ -1,9 +1,9 @@
 /** File parameters on the command line: paths become references, and a journal's embedded files are unpacked. */
 
 import { existsSync } from "node:fs";
-import { ATTACHMENT_BYTES_MAX, decodeBytes, decodeFile, err, ok, type Result } from "../engine/base/index.ts";
-import { type Attachments, fileNameOf, givenNameOf, isReference } from "../engine/world/attachments.ts";
-import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import { ATTACHMENT_BYTES_MAX, decodeBytes, decodeFile, err, ok, type Result } from "../beam/base/index.ts";
+import { type Attachments, fileNameOf, givenNameOf, isReference } from "../beam/world/attachments.ts";
+import type { Parameters, Scenario } from "../beam/world/scenario.ts";
 import { recordedTextOf } from "../host/attachments/recorded-text.ts";
 import { type TableRequest, tableTextOf } from "../host/attachments/table-file.ts";
 import { nameWithChoice, readChoiceInName } from "../host/attachments/table-name.ts";

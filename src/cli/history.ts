@@ -9,8 +9,8 @@ import { recordHistory } from "../analysis/linearizability/recorded-run.ts";
 import { verdictLine } from "../analysis/linearizability/verdict.ts";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { SCENARIOS } from "../catalog/scenarios.ts";
-import { err, ok, type Result } from "../engine/base/index.ts";
-import type { Scenario } from "../engine/world/scenario.ts";
+import { err, ok, type Result } from "../beam/base/index.ts";
+import type { Scenario } from "../beam/world/scenario.ts";
 import { startProgress } from "../host/node/progress.ts";
 import { PLAN_USAGE } from "../host/node/run-options.ts";
 import {

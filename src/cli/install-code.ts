@@ -1,7 +1,7 @@
 /** Compiles a user's attached file and makes it this thread's scenario. A built-in scenario runs without this module. */
 
 import { isElixirFile } from "../elixir/project/files.ts";
-import type { Scenario } from "../engine/world/scenario.ts";
+import type { Scenario } from "../beam/world/scenario.ts";
 import { isPython, type UserCode } from "../host/user-code.ts";
 import { loadLab, loadSolution } from "../teaching/labs/loader/load-lab.ts";
 import { restrictBuiltIns } from "../user-code/built-ins.ts";

@@ -2,7 +2,7 @@
 
 import { findScenario } from "../catalog/scenarios.ts";
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
-import type { ParameterSpec } from "../engine/world/scenario.ts";
+import type { ParameterSpec } from "../beam/world/scenario.ts";
 import { fail, noteUnused, type ParsedOptions } from "../host/node/subcommand.ts";
 import { type FeatureSummary, WITH_PARAMETER, whyInConflict } from "../platform/cluster/index.ts";
 import { configure } from "./settings.ts";

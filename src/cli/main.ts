@@ -5,7 +5,7 @@
  * Invariant: the static imports of this file hold no subcommand and no simulator, because every start pays for them.
  */
 
-import { ENGINE_VERSION } from "../engine/world/engine.ts";
+import { ENGINE_VERSION } from "../beam/world/engine.ts";
 import type { CommandBody } from "../host/node/subcommand.ts";
 import { NeedsCheckout } from "./checkout.ts";
 import { VERSION } from "./nats/job.ts";
@@ -39,7 +39,7 @@ export async function main(argv: readonly string[]): Promise<number> {
   if (entry === undefined) {
     const wantsHelp = name === undefined || ["--help", "-h", "help", "--all"].includes(name);
     if (!wantsHelp) {
-      const { nearestName } = await import("../engine/base/index.ts");
+      const { nearestName } = await import("../beam/base/index.ts");
       const nearest = nearestName(
         name,
         SUBCOMMANDS.map((known) => known.name),

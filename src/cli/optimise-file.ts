@@ -1,9 +1,9 @@
 /** `optimise --objective FILE.ts`: the samplers on a user's objective, whose optimum may be unknown. */
 
 import type { ObjectiveScenario } from "../api/define-objective.ts";
-import { err, ok, pluralize, type Result } from "../engine/base/index.ts";
-import { quantiles } from "../engine/numeric/index.ts";
-import type { Scenario } from "../engine/world/scenario.ts";
+import { err, ok, pluralize, type Result } from "../beam/base/index.ts";
+import { quantiles } from "../beam/numeric/index.ts";
+import type { Scenario } from "../beam/world/scenario.ts";
 import { note } from "../host/node/subcommand.ts";
 import { isPython } from "../host/user-code.ts";
 import type { Objective, Point } from "../platform/mabeam/samplers/index.ts";

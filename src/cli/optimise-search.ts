@@ -1,6 +1,6 @@
 /** The searches of `optimise`, one for each sampler and seed: in this thread, or on workers. */
 
-import { ensure } from "../engine/base/index.ts";
+import { ensure } from "../beam/base/index.ts";
 import type { NatsServer } from "../host/node/nats-options.ts";
 import { startProgress } from "../host/node/progress.ts";
 import { messageOf } from "../host/node/subcommand.ts";

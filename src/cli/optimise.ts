@@ -2,7 +2,7 @@
 
 import { writeFileSync } from "node:fs";
 import { trialsCsv } from "../analysis/exports/trials.ts";
-import { err, ok, pluralize, type Result } from "../engine/base/index.ts";
+import { err, ok, pluralize, type Result } from "../beam/base/index.ts";
 import { outputPath } from "../host/node/files.ts";
 import { NATS_OPTIONS, natsServerOf, natsUsage } from "../host/node/nats-options.ts";
 import { type CommandBody, fail, noteUnused, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";

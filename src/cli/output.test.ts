@@ -17,7 +17,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { captureOutput } from "../dev/testkit/capture-output.ts";
 import { asTypedIn, runCli } from "../dev/testkit/released.ts";
-import { ENGINE_VERSION } from "../engine/world/engine.ts";
+import { ENGINE_VERSION } from "../beam/world/engine.ts";
 import { main } from "./main.ts";
 import { SUBCOMMANDS } from "./subcommands.ts";
 

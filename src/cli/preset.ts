@@ -3,9 +3,9 @@
 import { providedScenario } from "../catalog/load-scenario.ts";
 import { withFeaturesOf } from "../catalog/scenarios.ts";
 import { SUMMARIES } from "../catalog/summaries.ts";
-import { err, ok, type Result } from "../engine/base/index.ts";
-import { overridesIn } from "../engine/world/parameter-defaults.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+import { err, ok, type Result } from "../beam/base/index.ts";
+import { overridesIn } from "../beam/world/parameter-defaults.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../beam/world/scenario.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
 
 /**

@@ -7,7 +7,7 @@ import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { provideScenario } from "../catalog/load-scenario.ts";
 import { runCli } from "../dev/testkit/released.ts";
-import { contentHashOf, referencesIn } from "../engine/world/attachments.ts";
+import { contentHashOf, referencesIn } from "../beam/world/attachments.ts";
 import { runIex } from "./iex/iex.ts";
 
 vi.setConfig({ testTimeout: 120_000 });

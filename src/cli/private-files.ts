@@ -3,10 +3,10 @@
 import { hasReadIgnoredFiles } from "../analysis/exports/private-values.ts";
 import { filesOfBundle, type ProjectFile } from "../elixir/project/bundle.ts";
 import { manifestOf } from "../elixir/project/checkout.ts";
-import { err, ok, type Result } from "../engine/base/index.ts";
-import { fileNameOf, givenNameOf, referencesIn } from "../engine/world/attachments.ts";
-import { type Journal, journalOf } from "../engine/world/journal.ts";
-import type { World } from "../engine/world/world.ts";
+import { err, ok, type Result } from "../beam/base/index.ts";
+import { fileNameOf, givenNameOf, referencesIn } from "../beam/world/attachments.ts";
+import { type Journal, journalOf } from "../beam/world/journal.ts";
+import type { World } from "../beam/world/world.ts";
 import {
   completeProject,
   describeLeftOutFiles,

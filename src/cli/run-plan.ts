@@ -21,21 +21,21 @@ import {
   normaliseText,
   ok,
   type Result,
-} from "../engine/base/index.ts";
-import { contentHashOf, fileNameOf } from "../engine/world/attachments.ts";
-import { needsConsole } from "../engine/world/console.ts";
-import { tryReading } from "../engine/world/console-errors.ts";
-import { describeOtherVersion, isEarlierEngine } from "../engine/world/engine.ts";
-import { describeAction, type InputRecord } from "../engine/world/input.ts";
+} from "../beam/base/index.ts";
+import { contentHashOf, fileNameOf } from "../beam/world/attachments.ts";
+import { needsConsole } from "../beam/world/console.ts";
+import { tryReading } from "../beam/world/console-errors.ts";
+import { describeOtherVersion, isEarlierEngine } from "../beam/world/engine.ts";
+import { describeAction, type InputRecord } from "../beam/world/input.ts";
 import {
   isOfOtherEngine,
   type Journal,
   parseInputs,
   parseJournal,
   parseSeed,
-} from "../engine/world/journal.ts";
-import { retiredSeededBugsNote } from "../engine/world/migration.ts";
-import { type Parameters, type Scenario, settled } from "../engine/world/scenario.ts";
+} from "../beam/world/journal.ts";
+import { retiredSeededBugsNote } from "../beam/world/migration.ts";
+import { type Parameters, type Scenario, settled } from "../beam/world/scenario.ts";
 import { prepareInputs } from "../host/load-console.ts";
 import { readText, userPath } from "../host/node/files.ts";
 import { startProgress } from "../host/node/progress.ts";

@@ -1,7 +1,7 @@
 /** The verdict of a run whose command prints something else, such as an export. Standard output stays that command's. */
 
 import type { Run } from "../analysis/run/run.ts";
-import { SECOND_US } from "../engine/base/index.ts";
+import { SECOND_US } from "../beam/base/index.ts";
 import type { RunPlan } from "../host/node/run-options.ts";
 import { runName } from "./settings.ts";
 import { printable } from "./summary-text.ts";

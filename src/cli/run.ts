@@ -7,10 +7,10 @@ import { isTuningUnhelpful } from "../analysis/tuning/tuning-verdict.ts";
 import { reportOf } from "../api/run-report.ts";
 import type { RunReport } from "../api/run-scenario.ts";
 import { isElixirFile } from "../elixir/project/files.ts";
-import { listed, ok, pluralize, type Result } from "../engine/base/index.ts";
-import { sumBy } from "../engine/numeric/index.ts";
-import { fileNameOf } from "../engine/world/attachments.ts";
-import { tryReading } from "../engine/world/console-errors.ts";
+import { listed, ok, pluralize, type Result } from "../beam/base/index.ts";
+import { sumBy } from "../beam/numeric/index.ts";
+import { fileNameOf } from "../beam/world/attachments.ts";
+import { tryReading } from "../beam/world/console-errors.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
 import {
   type CommandBody,

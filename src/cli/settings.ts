@@ -4,15 +4,15 @@ import { readFactors } from "../analysis/experiments/factors.ts";
 import { findFactor } from "../analysis/experiments/sweep.ts";
 import { PLATFORM_FEATURES } from "../catalog/generated/features.ts";
 import { withFeaturesOf } from "../catalog/scenarios.ts";
-import { err, ok, type Result } from "../engine/base/index.ts";
-import { isOfOtherEngine, type Journal } from "../engine/world/journal.ts";
+import { err, ok, type Result } from "../beam/base/index.ts";
+import { isOfOtherEngine, type Journal } from "../beam/world/journal.ts";
 import {
   type DeclaredParameters,
   migrateParameters,
   retiredParametersNote,
-} from "../engine/world/migration.ts";
-import { overridesIn } from "../engine/world/parameter-defaults.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../engine/world/scenario.ts";
+} from "../beam/world/migration.ts";
+import { overridesIn } from "../beam/world/parameter-defaults.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../beam/world/scenario.ts";
 import { readResources } from "../host/node/resources.ts";
 import { type Configured, parseSettings } from "../host/node/run-options.ts";
 import { note, type ParsedOptions } from "../host/node/subcommand.ts";

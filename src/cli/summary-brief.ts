@@ -12,9 +12,9 @@ import { isTrainingBesideService, listedObjectives } from "../analysis/tuning/in
 import { missesText } from "../analysis/tuning/objective-costs.ts";
 import { missedAt } from "../analysis/tuning/returns.ts";
 import { variableLabel, withTitles } from "../analysis/tuning/variable-wording.ts";
-import { percentText } from "../engine/base/index.ts";
-import { sum } from "../engine/numeric/index.ts";
-import type { World } from "../engine/world/world.ts";
+import { percentText } from "../beam/base/index.ts";
+import { sum } from "../beam/numeric/index.ts";
+import type { World } from "../beam/world/world.ts";
 import {
   breachTimeText,
   featureSections,

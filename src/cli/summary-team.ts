@@ -1,7 +1,7 @@
 /** Writes the lines of the command line's run summary about a user's own agents: their results, fields and messages. */
 
 import { formatSeconds } from "../analysis/figures/numbers.ts";
-import { SECOND_US } from "../engine/base/index.ts";
+import { SECOND_US } from "../beam/base/index.ts";
 import type { ModelResult, TeamSummary } from "../platform/cluster/index.ts";
 import { wrappedLines } from "./summary-text.ts";
 

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import { isElixirFile } from "../elixir/project/files.ts";
-import { err, ok, type Result } from "../engine/base/index.ts";
+import { err, ok, type Result } from "../beam/base/index.ts";
 import { DUMP_ADVICE, TREE_LIMITS, treeSourceOf } from "../host/elixir/tree-source.ts";
 import { isFolder, readText, userPath } from "../host/node/files.ts";
 import { attachText } from "../host/node/resources.ts";

@@ -9,9 +9,9 @@
  */
 
 import { formatSeconds } from "../analysis/figures/numbers.ts";
-import { SECOND_US } from "../engine/base/index.ts";
-import type { InputRecord } from "../engine/world/input.ts";
-import { migrateParameters, migrateSeededBugs } from "../engine/world/migration.ts";
+import { SECOND_US } from "../beam/base/index.ts";
+import type { InputRecord } from "../beam/world/input.ts";
+import { migrateParameters, migrateSeededBugs } from "../beam/world/migration.ts";
 import type { RunAssigns, TimelineAssigns, ViewName } from "./assigns/views.ts";
 import type { Client, ClientOptions, ClientStatus } from "./client-types.ts";
 import { applyPatch } from "./diff.ts";

@@ -14,9 +14,9 @@
 import type { Run } from "../analysis/run/run.ts";
 import type { Target } from "../analysis/timeline/target.ts";
 import { Timeline } from "../analysis/timeline/timeline.ts";
-import { type EventPattern, matches } from "../engine/world/domain-log.ts";
-import { compilePlan } from "../engine/world/faults/plan.ts";
-import type { Action, InputRecord } from "../engine/world/input.ts";
+import { type EventPattern, matches } from "../beam/world/domain-log.ts";
+import { compilePlan } from "../beam/world/faults/plan.ts";
+import type { Action, InputRecord } from "../beam/world/input.ts";
 import { limitsOfPlay } from "./holds.ts";
 import type { Driving } from "./live-view.ts";
 import { createMeter, createRate, type Meter, type Rate } from "./meter.ts";

@@ -8,14 +8,14 @@ import { searchSeed } from "../analysis/experiments/seed-search.ts";
 import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
 import { JOB_RUNNER_LOADERS } from "../catalog/generated/job-runners.ts";
 import { loadScenario } from "../catalog/load-scenario.ts";
-import { describeError, err, type Result } from "../engine/base/index.ts";
-import { resourceNamesOf } from "../engine/world/attachments.ts";
+import { describeError, err, type Result } from "../beam/base/index.ts";
+import { resourceNamesOf } from "../beam/world/attachments.ts";
 import {
   type Parameters,
   type Resources,
   resolveParameters,
   type Scenario,
-} from "../engine/world/scenario.ts";
+} from "../beam/world/scenario.ts";
 import { loadCode } from "./load-code.ts";
 import { prepareInputs } from "./load-console.ts";
 import { bugProblem } from "./variations.ts";

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { summarise } from "../analysis/experiments/summary.ts";
 import { planSeeds } from "../analysis/experiments/sweep.ts";
 import { fakeWorker } from "../dev/testkit/fake-worker.ts";
-import { SECOND_US } from "../engine/base/index.ts";
+import { SECOND_US } from "../beam/base/index.ts";
 import { attachmentOf } from "./attachments/reference.ts";
 import { createExperimentHost } from "./experiment-host.ts";
 import { createExperimentPool, type ExperimentWorker, poolSizeFor } from "./experiment-pool.ts";

@@ -24,8 +24,8 @@ import type { SweepJob, SweepPlan } from "../analysis/experiments/sweep.ts";
 import { answerSweep } from "../analysis/experiments/sweep-answer.ts";
 import { refineSweep } from "../analysis/experiments/sweep-refinement.ts";
 import { type SweepRun, sweepRunOf } from "../analysis/experiments/sweep-runs.ts";
-import { sum } from "../engine/numeric/index.ts";
-import type { InputRecord } from "../engine/world/input.ts";
+import { sum } from "../beam/numeric/index.ts";
+import type { InputRecord } from "../beam/world/input.ts";
 import type { ExperimentPool } from "./experiment-pool.ts";
 import type { Reply } from "./protocol.ts";
 

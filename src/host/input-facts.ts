@@ -2,11 +2,11 @@
 
 import { type InputOutcome, outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
-import type { Action } from "../engine/world/faults/action.ts";
-import type { ActionSpec } from "../engine/world/faults/action-spec.ts";
-import { actionsOf } from "../engine/world/faults/core-actions.ts";
-import { describeAction } from "../engine/world/input.ts";
-import { variablesIn } from "../engine/world/scenario.ts";
+import type { Action } from "../beam/world/faults/action.ts";
+import type { ActionSpec } from "../beam/world/faults/action-spec.ts";
+import { actionsOf } from "../beam/world/faults/core-actions.ts";
+import { describeAction } from "../beam/world/input.ts";
+import { variablesIn } from "../beam/world/scenario.ts";
 
 /** The page lists this many past inputs, so it needs no more of any kind. */
 const ROWS_MAX = 100;

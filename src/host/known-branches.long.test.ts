@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { timelineFixture } from "../dev/testkit/assigns/timeline.ts";
 import { openHost } from "../dev/testkit/host-fixture.ts";
-import { SECOND_US } from "../engine/base/index.ts";
+import { SECOND_US } from "../beam/base/index.ts";
 import type { TimelineAssigns } from "./assigns/views.ts";
 import { applyPatch } from "./diff.ts";
 import { knownBranches } from "./known-branches.ts";

@@ -1,8 +1,8 @@
 /** Loads Elixir on demand, and installs its console for this thread. */
 
-import { err, ok, type Result } from "../engine/base/index.ts";
-import { type ConsoleRuntime, installConsole, needsConsole } from "../engine/world/console.ts";
-import type { InputRecord } from "../engine/world/input.ts";
+import { err, ok, type Result } from "../beam/base/index.ts";
+import { type ConsoleRuntime, installConsole, needsConsole } from "../beam/world/console.ts";
+import type { InputRecord } from "../beam/world/input.ts";
 import { loadCode, NOT_LOADED } from "./load-code.ts";
 
 let loading: Promise<Result<ConsoleRuntime>> | undefined;

@@ -13,12 +13,12 @@
 import type { InputInContext } from "../analysis/console/input-context.ts";
 import type { ExportFile } from "../analysis/exports/export-format.ts";
 import type { BranchPlan } from "../analysis/timeline/regrow.ts";
-import type { Completions } from "../engine/world/console.ts";
-import type { EventPattern } from "../engine/world/domain-log.ts";
-import type { Action, InputRecord } from "../engine/world/input.ts";
-import type { Journal } from "../engine/world/journal.ts";
-import type { DeclaredParameters } from "../engine/world/migration.ts";
-import type { Parameters } from "../engine/world/scenario.ts";
+import type { Completions } from "../beam/world/console.ts";
+import type { EventPattern } from "../beam/world/domain-log.ts";
+import type { Action, InputRecord } from "../beam/world/input.ts";
+import type { Journal } from "../beam/world/journal.ts";
+import type { DeclaredParameters } from "../beam/world/migration.ts";
+import type { Parameters } from "../beam/world/scenario.ts";
 import type { ViewName } from "./assigns/views.ts";
 import type { Patch } from "./diff.ts";
 

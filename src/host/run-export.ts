@@ -8,7 +8,7 @@ import { exportMlflow, exportOnnx } from "../analysis/exports/model-exports.ts";
 import { needsArchive, RunArchive } from "../analysis/exports/run-archive.ts";
 import { Run } from "../analysis/run/run.ts";
 import { loadFeatureFormat } from "../catalog/load-format.ts";
-import { err, ok, type Result } from "../engine/base/index.ts";
+import { err, ok, type Result } from "../beam/base/index.ts";
 import type { ExportFile, Reply } from "./protocol.ts";
 
 /** A zip stores local time. A fixed one gives the same bytes at any time and in any zone. */

@@ -7,8 +7,8 @@ import { listGrid } from "../analysis/experiments/search-grid.ts";
 import { planSearch } from "../analysis/experiments/search-plan.ts";
 import { listCorners } from "../analysis/experiments/search-ranges.ts";
 import { searchCsv } from "../analysis/experiments/search-table.ts";
-import { createPrng, err, ok } from "../engine/base/index.ts";
-import { nextOpenUnit } from "../engine/numeric/index.ts";
+import { createPrng, err, ok } from "../beam/base/index.ts";
+import { nextOpenUnit } from "../beam/numeric/index.ts";
 import { runSearch } from "./run-search.ts";
 
 const REQUESTS = 10_000;

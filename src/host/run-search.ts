@@ -4,7 +4,7 @@ import type { ExperimentOutcome } from "../analysis/experiments/order.ts";
 import { searchSteps } from "../analysis/experiments/search.ts";
 import type { SearchJob, SearchPlan, SearchRun, SearchState } from "../analysis/experiments/search-types.ts";
 import { sweepRunOf } from "../analysis/experiments/sweep-runs.ts";
-import type { Result } from "../engine/base/index.ts";
+import type { Result } from "../beam/base/index.ts";
 
 /** Runs the jobs of one round, in any order, and calls `hear` for each. */
 export type RunRound = (

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { openRun } from "../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../engine/base/index.ts";
+import { SECOND_US } from "../beam/base/index.ts";
 import type { TimelineAssigns } from "./assigns/views.ts";
 import { Driver } from "./driver.ts";
 import type { Transport } from "./protocol.ts";

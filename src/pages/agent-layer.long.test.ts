@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { optionsFor } from "../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../engine/world/give-input.ts";
+import { giveInput } from "../beam/world/give-input.ts";
 import { LANDING_RUN } from "../web/state/session-address.ts";
 import { restartToDraw } from "./supervisors/ui/last-restart.tsx";
 import { createSupervisionView } from "./supervisors/view/supervision-view.ts";

@@ -7,7 +7,7 @@ import { isYourProposal, withAuthor } from "../analysis/run/proposers.ts";
 import { Run } from "../analysis/run/run.ts";
 import { openRun, optionsFor } from "../dev/testkit/sim/open-run.ts";
 import { comparePages } from "../dev/testkit/sim/page-agreement.ts";
-import { giveInput } from "../engine/world/give-input.ts";
+import { giveInput } from "../beam/world/give-input.ts";
 import {
   readAgents,
   readPlacement,

@@ -3,8 +3,8 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { openRun, optionsFor } from "../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../engine/world/give-input.ts";
-import type { Parameters } from "../engine/world/scenario.ts";
+import { giveInput } from "../beam/world/give-input.ts";
+import type { Parameters } from "../beam/world/scenario.ts";
 import type { LiveView, ViewParams } from "../host/live-view.ts";
 import { readTeam, summarizePlatform } from "../platform/cluster/index.ts";
 import { createAgentsView } from "./agents/view/agents-view.ts";

@@ -25,7 +25,7 @@ import {
   Raise,
   Steps,
   traceRaises,
-} from "../engine/kernel/index.ts";
+} from "../beam/kernel/index.ts";
 import { BlockingCalls } from "./blocking-calls.ts";
 import { CodeError, FatalCodeError } from "./code-error.ts";
 import { freezeTerm } from "./freeze.ts";

@@ -1,7 +1,7 @@
 /** Makes a user's scenario the one that this thread finds under its id, so that every tool opens it like a built-in one. */
 
 import { provideScenario } from "../catalog/load-scenario.ts";
-import type { Parameters, Scenario } from "../engine/world/scenario.ts";
+import type { Parameters, Scenario } from "../beam/world/scenario.ts";
 import { CODE_PARAMETER } from "../host/user-code.ts";
 import { adaptScenario } from "../platform/cluster/index.ts";
 import { LAB_PARAMETER } from "../teaching/labs/host/lab-files.ts";

@@ -6,7 +6,7 @@ import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { runPlatform } from "../api/testkit/platform.ts";
 import { ALL_ACTIONS } from "../catalog/actions.ts";
-import { parseJournal } from "../engine/world/journal.ts";
+import { parseJournal } from "../beam/world/journal.ts";
 import { faultFacade } from "../host/fault-facade.ts";
 import { inputFacts } from "../host/input-facts.ts";
 import { readServices, readTeam } from "../platform/cluster/index.ts";

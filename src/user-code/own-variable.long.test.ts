@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { runTuning } from "../api/testkit/tuning.ts";
-import { createPrng } from "../engine/base/index.ts";
-import type { Parameters } from "../engine/world/scenario.ts";
+import { createPrng } from "../beam/base/index.ts";
+import type { Parameters } from "../beam/world/scenario.ts";
 import { PROTOCOLS } from "../platform/mabeam/protocols/index.ts";
 import type { TuningContext } from "../platform/mabeam/variable-definition/index.ts";
 import { loadCode } from "./load.ts";

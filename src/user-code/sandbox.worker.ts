@@ -5,9 +5,9 @@
 
 import { expose } from "comlink";
 import { isElixirFile } from "../elixir/project/files.ts";
-import { decodeBytes, describeError, ensure } from "../engine/base/index.ts";
-import { fileNameOf } from "../engine/world/attachments.ts";
-import type { Scenario } from "../engine/world/scenario.ts";
+import { decodeBytes, describeError, ensure } from "../beam/base/index.ts";
+import { fileNameOf } from "../beam/world/attachments.ts";
+import type { Scenario } from "../beam/world/scenario.ts";
 import { CompareHost } from "../host/compare-host.ts";
 import { createExperimentHost } from "../host/experiment-host.ts";
 import { loadSimd } from "../host/load-simd.ts";

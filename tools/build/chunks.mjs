@@ -35,8 +35,8 @@ export const workerChunks = [
   {
     name: "runtime",
     test: anyOf(
-      /^src\/engine\/(base\/|kernel\/|world\/(checkers\/|root\.))/,
-      /^src\/engine\/otp\/((gen-server|registry|supervisor|task)\/|(core|platform)-modules\.)/,
+      /^src\/beam\/(base\/|kernel\/|world\/(checkers\/|root\.))/,
+      /^src\/beam\/otp\/((gen-server|registry|supervisor|task)\/|(core|platform)-modules\.)/,
       /^src\/analysis\/(catalog|run\/(invitations|proposers))\./,
       /^src\/platform\/cluster\/features\/summary\./,
       /^src\/host\/views\/scenario-series\./,

@@ -32,7 +32,7 @@ const labFile = /^(features|scenarios)[\\/].+[\\/]labs[\\/][^\\/]+[\\/](lab\.ts|
  */
 const groups = [
   { name: "version", test: /^src\/(engine\/world\/engine|cli\/checkout)\.ts/ },
-  { name: "engine", test: /^src\/engine\// },
+  { name: "engine", test: /^src\/beam\// },
   // What `mabeam elixir` shares with the groups below, which it must not load.
   {
     name: "common",

@@ -2,7 +2,7 @@
 // the removal of private notes from a course in public/.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { decodeText } from "../../src/engine/base/index.ts";
+import { decodeText } from "../../src/beam/base/index.ts";
 import { CHAPTER_ENDING, LIST_FILE } from "../../src/teaching/course/model/chapter-file.ts";
 import { TEMPLATE_FILE } from "../../src/teaching/course/model/published-site.ts";
 import { publicText } from "../../src/teaching/course/model/read-chapter.ts";

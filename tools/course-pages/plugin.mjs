@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { decodeText } from "../../src/engine/base/index.ts";
+import { decodeText } from "../../src/beam/base/index.ts";
 import { LIST_FILE } from "../../src/teaching/course/model/chapter-file.ts";
 import { parseCoursePlace, staticAddressOf, writeCoursePlace } from "../../src/web/state/course-place.ts";
 import { metadataTags } from "../build/page-metadata.mjs";

@@ -38,7 +38,7 @@ export const catalogLists = [
     file: "scenarios/index.ts",
     exported: "SCENARIOS",
     type: "readonly T[]",
-    item: ["Scenario", "engine/world/scenario.ts"],
+    item: ["Scenario", "beam/world/scenario.ts"],
   },
   {
     output: "scenario-loaders.ts",
@@ -46,7 +46,7 @@ export const catalogLists = [
     file: "scenarios/index.ts",
     exported: "SCENARIOS",
     type: "readonly T[]",
-    item: ["Scenario", "engine/world/scenario.ts"],
+    item: ["Scenario", "beam/world/scenario.ts"],
     isLazy: true,
   },
   {
@@ -88,7 +88,7 @@ export const catalogLists = [
     file: "actions.ts",
     exported: "ACTIONS",
     type: "readonly T[]",
-    item: ["ActionSpec", "engine/world/faults/action-spec.ts"],
+    item: ["ActionSpec", "beam/world/faults/action-spec.ts"],
   },
   {
     output: "views.ts",

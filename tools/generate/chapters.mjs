@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { decodeText, err } from "../../src/engine/base/index.ts";
+import { decodeText, err } from "../../src/beam/base/index.ts";
 import { entryOf } from "../../src/teaching/course/model/contents.ts";
 import { readChapter } from "../../src/teaching/course/model/read-chapter.ts";
 import { projectPath, root } from "../project.mjs";

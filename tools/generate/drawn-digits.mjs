@@ -1,7 +1,7 @@
 // The drawn rows of digits.bin: augmentation for the drawing pad. The scanned digits have few closed fours, plain sevens and
 // ones with a foot, and a thicker pen than a mouse. The forms are model-written, and each row is one of them, distorted at random.
 
-import { createPrng } from "../../src/engine/base/index.ts";
+import { createPrng } from "../../src/beam/base/index.ts";
 import { pixelsOf } from "../../src/platform/drawing.ts";
 
 const ROWS = 450;

@@ -1,9 +1,9 @@
 /** An Elixir application on the platform, as its pages and its summary see it. */
 
-import { groupBy, SECOND_US } from "../../engine/base/index.ts";
-import type { Node } from "../../engine/kernel/index.ts";
-import type { StateField, StateReader } from "../../engine/world/state-field.ts";
-import type { World } from "../../engine/world/world.ts";
+import { groupBy, SECOND_US } from "../../beam/base/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import type { StateField, StateReader } from "../../beam/world/state-field.ts";
+import type { World } from "../../beam/world/world.ts";
 import { isAboutOwnSystem, memberNodes } from "../../platform/cluster/index.ts";
 import { findResponse, type Incident } from "../incident/incident.ts";
 import { readIncident } from "../incident/read-incident.ts";

@@ -1,8 +1,8 @@
 /** Aims the fault buttons at a user's system: its own faults come first, and a kill hits one of its processes. */
 
-import { nodeName } from "../../engine/base/index.ts";
-import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
-import type { Action } from "../../engine/world/input.ts";
+import { nodeName } from "../../beam/base/index.ts";
+import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
+import type { Action } from "../../beam/world/input.ts";
 import { isAboutOwnSystem } from "../../platform/cluster/index.ts";
 import type { Hook } from "../../platform/foundation/hooks/index.ts";
 import type { Offer, Offers, Toggle } from "../cluster/offers.ts";

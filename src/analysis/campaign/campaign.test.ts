@@ -3,7 +3,7 @@ import { findScenario, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { runThatFinds } from "../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import * as alertBugs from "../../platform/foundation/alerts/bugs.ts";
 import { RAFT_BUGS } from "../../platform/foundation/consensus/index.ts";
 import { DETECTOR_BUGS } from "../../platform/foundation/detectors/index.ts";

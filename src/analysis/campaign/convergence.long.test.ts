@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
-import { readPlan } from "../../engine/world/faults/plan-text.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
-import type { Action } from "../../engine/world/input.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
+import { readPlan } from "../../beam/world/faults/plan-text.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
+import type { Action } from "../../beam/world/input.ts";
 import { readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { readVariables } from "../../platform/mabeam/variables/read-cluster-variables.ts";
 import { Run } from "../run/run.ts";

@@ -8,14 +8,14 @@
  * Source: invariants R23, V12, N11, S2, S3 and Z4.
  */
 
-import { nodeName, pluralize } from "../../engine/base/index.ts";
-import { type Node, Pid, type Process } from "../../engine/kernel/index.ts";
-import { isStoppedOnPurpose } from "../../engine/otp/index.ts";
-import { type Action, describeAction } from "../../engine/world/input.ts";
-import { QUEUE_MAX_US } from "../../engine/world/link-bandwidth.ts";
-import { readTree } from "../../engine/world/read-tree.ts";
-import { readTraffic } from "../../engine/world/traffic.ts";
-import type { World } from "../../engine/world/world.ts";
+import { nodeName, pluralize } from "../../beam/base/index.ts";
+import { type Node, Pid, type Process } from "../../beam/kernel/index.ts";
+import { isStoppedOnPurpose } from "../../beam/otp/index.ts";
+import { type Action, describeAction } from "../../beam/world/input.ts";
+import { QUEUE_MAX_US } from "../../beam/world/link-bandwidth.ts";
+import { readTree } from "../../beam/world/read-tree.ts";
+import { readTraffic } from "../../beam/world/traffic.ts";
+import type { World } from "../../beam/world/world.ts";
 import { wouldForfeitVote } from "../../platform/cluster/index.ts";
 import { readServices } from "../../platform/foundation/checkers/index.ts";
 import {

@@ -5,11 +5,11 @@
  * Invariant: all random draws are made when the injection is planned; while it waits, it only reads.
  */
 
-import type { Prng } from "../../engine/base/index.ts";
-import type { Node } from "../../engine/kernel/index.ts";
-import { deafOrMute } from "../../engine/world/faults/partition-shapes.ts";
-import type { Action } from "../../engine/world/input.ts";
-import type { World } from "../../engine/world/world.ts";
+import type { Prng } from "../../beam/base/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import { deafOrMute } from "../../beam/world/faults/partition-shapes.ts";
+import type { Action } from "../../beam/world/input.ts";
+import type { World } from "../../beam/world/world.ts";
 import {
   META_KEY,
   readLeader,

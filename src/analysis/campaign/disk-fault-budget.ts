@@ -5,9 +5,9 @@
  * A damaged server counts against the budget until it has recovered everything committed at the time of the damage.
  */
 
-import type { Node, StorageFate } from "../../engine/kernel/index.ts";
-import { clusterNodes } from "../../engine/world/scenario.ts";
-import type { World } from "../../engine/world/world.ts";
+import type { Node, StorageFate } from "../../beam/kernel/index.ts";
+import { clusterNodes } from "../../beam/world/scenario.ts";
+import type { World } from "../../beam/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 
 /** The outcomes of a crash that lose no synced data. */

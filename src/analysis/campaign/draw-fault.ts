@@ -3,17 +3,17 @@
  * default, within the allowed bounds.
  */
 
-import { nodeName, type Prng } from "../../engine/base/index.ts";
-import type { Node, Process, StorageFate } from "../../engine/kernel/index.ts";
-import { readSupervisor } from "../../engine/otp/index.ts";
-import type { Action } from "../../engine/world/faults/action.ts";
-import type { ActionSet } from "../../engine/world/faults/action-set.ts";
-import type { FieldType, TargetKind } from "../../engine/world/faults/action-spec.ts";
-import { type FaultFacts, type FaultParameter, makeFault } from "../../engine/world/faults/catalogue.ts";
-import { bridge, chain, deafOrMute, majoritiesRing } from "../../engine/world/faults/partition-shapes.ts";
-import { writeSetting } from "../../engine/world/faults/settings.ts";
-import { findProcess } from "../../engine/world/find-process.ts";
-import type { World } from "../../engine/world/world.ts";
+import { nodeName, type Prng } from "../../beam/base/index.ts";
+import type { Node, Process, StorageFate } from "../../beam/kernel/index.ts";
+import { readSupervisor } from "../../beam/otp/index.ts";
+import type { Action } from "../../beam/world/faults/action.ts";
+import type { ActionSet } from "../../beam/world/faults/action-set.ts";
+import type { FieldType, TargetKind } from "../../beam/world/faults/action-spec.ts";
+import { type FaultFacts, type FaultParameter, makeFault } from "../../beam/world/faults/catalogue.ts";
+import { bridge, chain, deafOrMute, majoritiesRing } from "../../beam/world/faults/partition-shapes.ts";
+import { writeSetting } from "../../beam/world/faults/settings.ts";
+import { findProcess } from "../../beam/world/find-process.ts";
+import type { World } from "../../beam/world/world.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import type { DiskFaultBudget } from "./disk-fault-budget.ts";
 import { drawLevel, proposalAt, proposedVariable } from "./proposal.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
 import { atOnce, carryOut, type Step } from "./injection.ts";
 

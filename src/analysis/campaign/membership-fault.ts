@@ -5,9 +5,9 @@
  * Invariant: it draws from a stream of its own, so the other seeds of a campaign do not depend on it.
  */
 
-import { createPrng } from "../../engine/base/index.ts";
-import type { Action } from "../../engine/world/input.ts";
-import type { World } from "../../engine/world/world.ts";
+import { createPrng } from "../../beam/base/index.ts";
+import type { Action } from "../../beam/world/input.ts";
+import type { World } from "../../beam/world/world.ts";
 import {
   LIVENESS_TIMEOUTS,
   readLeader,

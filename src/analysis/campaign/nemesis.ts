@@ -7,13 +7,13 @@
  * Its faults are ordinary inputs, so a run replays from its journal without the nemesis.
  */
 
-import { createPrng, type Prng } from "../../engine/base/index.ts";
-import type { Action } from "../../engine/world/faults/action.ts";
-import type { ActionSet } from "../../engine/world/faults/action-set.ts";
-import type { ActionSpec, FaultFamily } from "../../engine/world/faults/action-spec.ts";
-import { type FaultFacts, faultsOf } from "../../engine/world/faults/catalogue.ts";
-import { CORE_ACTIONS } from "../../engine/world/faults/core-actions.ts";
-import type { World } from "../../engine/world/world.ts";
+import { createPrng, type Prng } from "../../beam/base/index.ts";
+import type { Action } from "../../beam/world/faults/action.ts";
+import type { ActionSet } from "../../beam/world/faults/action-set.ts";
+import type { ActionSpec, FaultFamily } from "../../beam/world/faults/action-spec.ts";
+import { type FaultFacts, faultsOf } from "../../beam/world/faults/catalogue.ts";
+import { CORE_ACTIONS } from "../../beam/world/faults/core-actions.ts";
+import type { World } from "../../beam/world/world.ts";
 import { VARIABLE_ACTIONS } from "../../platform/mabeam/variables/index.ts";
 import { DIRECTED_FAULTS, type DirectedFault, plan } from "./directed-fault.ts";
 import { DiskFaultBudget } from "./disk-fault-budget.ts";

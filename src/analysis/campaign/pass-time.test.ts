@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { become, type Module, receive } from "../../engine/kernel/index.ts";
+import { become, type Module, receive } from "../../beam/kernel/index.ts";
 import { passTime } from "./pass-time.ts";
 import { runSeed } from "./seed-run.ts";
 

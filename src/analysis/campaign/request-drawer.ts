@@ -7,13 +7,13 @@
  * Invariant: it draws from a stream of its own, and only in some seeds, so the others have faults alone.
  */
 
-import { createPrng, type Prng } from "../../engine/base/index.ts";
-import { checkAction } from "../../engine/world/check-action.ts";
-import type { Action } from "../../engine/world/faults/action.ts";
-import type { ActionSpec, FieldSpec } from "../../engine/world/faults/action-spec.ts";
-import { parseAction } from "../../engine/world/faults/parse-action.ts";
-import { variablesIn } from "../../engine/world/scenario.ts";
-import type { World } from "../../engine/world/world.ts";
+import { createPrng, type Prng } from "../../beam/base/index.ts";
+import { checkAction } from "../../beam/world/check-action.ts";
+import type { Action } from "../../beam/world/faults/action.ts";
+import type { ActionSpec, FieldSpec } from "../../beam/world/faults/action-spec.ts";
+import { parseAction } from "../../beam/world/faults/parse-action.ts";
+import { variablesIn } from "../../beam/world/scenario.ts";
+import type { World } from "../../beam/world/world.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { drawNumber, fitted } from "./draw-fault.ts";

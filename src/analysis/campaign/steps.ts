@@ -1,9 +1,9 @@
 /** Building blocks of directed faults: wait for a leader, wait for a duration, pick a target. */
 
-import type { Prng } from "../../engine/base/index.ts";
-import type { Node } from "../../engine/kernel/index.ts";
-import type { Action } from "../../engine/world/input.ts";
-import type { World } from "../../engine/world/world.ts";
+import type { Prng } from "../../beam/base/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import type { Action } from "../../beam/world/input.ts";
+import type { World } from "../../beam/world/world.ts";
 import { readLeader, type ServerReading } from "../../platform/foundation/consensus/index.ts";
 import { atOnce, type Step } from "./injection.ts";
 import { drawLevel, proposalAt } from "./proposal.ts";

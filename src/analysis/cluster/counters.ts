@@ -1,8 +1,8 @@
 /** The counters of a user's features. They show the effect of a team's changes on a service that has no `requests`. */
 
-import { SECOND_US } from "../../engine/base/index.ts";
-import type { ScenarioChart } from "../../engine/world/scenario.ts";
-import type { World } from "../../engine/world/world.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
+import type { ScenarioChart } from "../../beam/world/scenario.ts";
+import type { World } from "../../beam/world/world.ts";
 import { type CurvePoint, isAboutOwnSystem, readOwnService } from "../../platform/cluster/index.ts";
 import type { Run } from "../run/run.ts";
 

@@ -1,8 +1,8 @@
 /** What a run has lost: its clients' late or failed requests or, without clients, the bad events of its service's objectives. */
 
-import { SECOND_US } from "../../engine/base/index.ts";
-import { sumBy } from "../../engine/numeric/index.ts";
-import type { World } from "../../engine/world/world.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
+import { sumBy } from "../../beam/numeric/index.ts";
+import type { World } from "../../beam/world/world.ts";
 import { listServiceObjectives, readClientFigures, readOutcomeTotals } from "../../platform/cluster/index.ts";
 import type { Losses, Sample } from "../run/samples.ts";
 

@@ -1,9 +1,9 @@
 /** Reads the cluster picture from a platform run. It walks over every process, so views call it at most ten times a second. */
 
-import type { Node } from "../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import type { Flight } from "../../engine/world/flights.ts";
-import type { World } from "../../engine/world/world.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import type { Flight } from "../../beam/world/flights.ts";
+import type { World } from "../../beam/world/world.ts";
 import {
   type AgentReading,
   extraNodeIndex,

@@ -1,7 +1,7 @@
 /** The traffic surge that the traffic button starts, and that a search tests under when a run has no plan. */
 
-import type { Action } from "../../engine/world/input.ts";
-import type { World } from "../../engine/world/world.ts";
+import type { Action } from "../../beam/world/input.ts";
+import type { World } from "../../beam/world/world.ts";
 import { readClientFigures } from "../../platform/cluster/index.ts";
 
 /** The preset's own traffic stays below this multiple of the normal rate. */

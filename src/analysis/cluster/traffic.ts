@@ -1,7 +1,7 @@
 /** Traffic, capacity and what the clients got, second by second. Charts, incidents and comparisons all read this series. */
 
-import { SECOND_US } from "../../engine/base/index.ts";
-import type { World } from "../../engine/world/world.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
+import type { World } from "../../beam/world/world.ts";
 import { type ClientSecond, readClientFigures } from "../../platform/cluster/index.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import type { InputRecord } from "../../engine/world/input.ts";
+import type { InputRecord } from "../../beam/world/input.ts";
 import { Run } from "../run/run.ts";
 import { differenceOf, rowOf } from "./difference.ts";
 import { type Divergence, Lockstep } from "./divergence.ts";

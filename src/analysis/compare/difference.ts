@@ -4,7 +4,7 @@
  * Invariant: a row exists if at least one run has a value; a missing value is null, never zero.
  */
 
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import { quantilesOf } from "../../platform/foundation/telemetry/index.ts";
 import { readTrafficSeconds } from "../cluster/traffic.ts";
 import { countCost } from "../incident/impact.ts";

@@ -3,7 +3,7 @@
  * scheduled actions that would change them, but a crash, a console entry, a rollback or a user's code can still change one.
  */
 
-import type { World } from "../../engine/world/world.ts";
+import type { World } from "../../beam/world/world.ts";
 import { readConfig, readTeam } from "../../platform/cluster/index.ts";
 import { variableOf } from "../../platform/mabeam/variables/index.ts";
 import type { HeldValue, LostValue } from "./order.ts";

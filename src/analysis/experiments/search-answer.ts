@@ -1,8 +1,8 @@
 /** Reads the answer of a search from its state, whether it is running, stopped or complete. */
 
-import { listed, pluralize, SECOND_US } from "../../engine/base/index.ts";
-import { sum } from "../../engine/numeric/index.ts";
-import { mergeResultSpecs } from "../../engine/world/run-result.ts";
+import { listed, pluralize, SECOND_US } from "../../beam/base/index.ts";
+import { sum } from "../../beam/numeric/index.ts";
+import { mergeResultSpecs } from "../../beam/world/run-result.ts";
 import {
   formatRanges,
   hasOneValue,

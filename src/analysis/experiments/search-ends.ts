@@ -1,6 +1,6 @@
 /** What lies beyond the ends of the numeric ranges: why a range ends there, and which value could widen it. */
 
-import { mergeResultSpecs } from "../../engine/world/run-result.ts";
+import { mergeResultSpecs } from "../../beam/world/run-result.ts";
 import type { VariableRange } from "../../platform/tuning/model/index.ts";
 import { distanceBetween, placeOf, valueNear } from "./search-grid.ts";
 import type { Point } from "./search-plan.ts";

@@ -4,7 +4,7 @@
  * Invariant: the ranges form a box that holds no point which did worse than the best.
  */
 
-import { sumBy } from "../../engine/numeric/index.ts";
+import { sumBy } from "../../beam/numeric/index.ts";
 import { isInRange, type VariableRange } from "../../platform/tuning/model/index.ts";
 import { distanceBetween, placeOf } from "./search-grid.ts";
 import { fixedRanges, initialPoint, type Point } from "./search-plan.ts";

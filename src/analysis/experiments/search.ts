@@ -7,8 +7,8 @@
  * - The search and its confirmation take at most `plan.budget` runs.
  */
 
-import { createPrng } from "../../engine/base/index.ts";
-import { nextOpenUnit } from "../../engine/numeric/index.ts";
+import { createPrng } from "../../beam/base/index.ts";
+import { nextOpenUnit } from "../../beam/numeric/index.ts";
 import { auto, type Space, type Trial } from "../../platform/mabeam/samplers/index.ts";
 import { hasOneValue, type VariableRange } from "../../platform/tuning/model/index.ts";
 import { findWideningPoint } from "./search-ends.ts";

@@ -8,11 +8,11 @@
  * - The jobs in which the agents choose have the same seeds and faults as those with a fixed value.
  */
 
-import { err, ok, type Result, SECOND_US } from "../../engine/base/index.ts";
-import { readSetting } from "../../engine/world/faults/settings.ts";
-import { unknownName } from "../../engine/world/faults/unknown-name.ts";
-import type { Action, InputRecord } from "../../engine/world/input.ts";
-import { type ParameterValue, problemWith } from "../../engine/world/scenario.ts";
+import { err, ok, type Result, SECOND_US } from "../../beam/base/index.ts";
+import { readSetting } from "../../beam/world/faults/settings.ts";
+import { unknownName } from "../../beam/world/faults/unknown-name.ts";
+import type { Action, InputRecord } from "../../beam/world/input.ts";
+import { type ParameterValue, problemWith } from "../../beam/world/scenario.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import type { VariableWords } from "../tuning/variable-wording.ts";
 import type { HeldValue, RunOrder, TrialOrder } from "./order.ts";

@@ -1,7 +1,7 @@
 /** Reads what a search ranks a trial by, and decides whether a running trial has clearly lost. */
 
-import { sumBy } from "../../engine/numeric/index.ts";
-import type { World } from "../../engine/world/world.ts";
+import { sumBy } from "../../beam/numeric/index.ts";
+import type { World } from "../../beam/world/world.ts";
 import { objectiveResults, readOutcomeTotals, readRankedLevels } from "../../platform/cluster/index.ts";
 import { readLosses } from "../cluster/losses.ts";
 import type { StopRule, TrialScore } from "./order.ts";

@@ -4,10 +4,10 @@
  * are the same on every machine, so a stop rule ends a run at the same moment everywhere.
  */
 
-import { assert, ok, type Result, SECOND_US } from "../../engine/base/index.ts";
-import type { EventName } from "../../engine/kernel/index.ts";
-import { describeAction } from "../../engine/world/input.ts";
-import type { Resources, Scenario } from "../../engine/world/scenario.ts";
+import { assert, ok, type Result, SECOND_US } from "../../beam/base/index.ts";
+import type { EventName } from "../../beam/kernel/index.ts";
+import { describeAction } from "../../beam/world/input.ts";
+import type { Resources, Scenario } from "../../beam/world/scenario.ts";
 import { hidesModel } from "../../platform/cluster/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";

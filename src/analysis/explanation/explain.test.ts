@@ -1,9 +1,9 @@
 // Why? as pages get it: a few plain steps that lead back to the fault that is to blame, and to no other.
 import { describe, expect, test } from "vitest";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
-import type { Action } from "../../engine/world/input.ts";
+import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
+import type { Action } from "../../beam/world/input.ts";
 import { storyOf } from "../../host/views/why-rows.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import { textOf } from "../narration/facts.ts";

@@ -6,9 +6,9 @@ import {
   INPUT_NODE,
   type Term,
   type TraceRecord,
-} from "../../engine/kernel/index.ts";
-import type { ByEvent, DomainEvent, EventWith } from "../../engine/world/domain-log.ts";
-import { nodeIndexOf } from "../../engine/world/input.ts";
+} from "../../beam/kernel/index.ts";
+import type { ByEvent, DomainEvent, EventWith } from "../../beam/world/domain-log.ts";
+import { nodeIndexOf } from "../../beam/world/input.ts";
 import { readServices } from "../../platform/cluster/index.ts";
 import { lostDependencyReason } from "../../platform/foundation/health/index.ts";
 import { numberOf, textOf } from "../narration/facts.ts";

@@ -5,7 +5,7 @@
  * would get one name. The metric that is defined first keeps it, and the other is exported as `cache_hit.rate_2`.
  */
 
-import type { World } from "../../engine/world/world.ts";
+import type { World } from "../../beam/world/world.ts";
 import {
   definedMetrics,
   type MetricDefinition,

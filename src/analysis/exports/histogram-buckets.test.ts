@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { EMPTY_HISTOGRAM } from "../../engine/numeric/index.ts";
+import { EMPTY_HISTOGRAM } from "../../beam/numeric/index.ts";
 import { mergeMetrics } from "../../platform/foundation/telemetry/index.ts";
 import { fedSeries } from "../../platform/foundation/telemetry/series.ts";
 import { bucketsOf } from "./histogram-buckets.ts";

@@ -13,7 +13,7 @@
  * @format Histogram bounds
  */
 
-import { barsOf, type Histogram } from "../../engine/numeric/index.ts";
+import { barsOf, type Histogram } from "../../beam/numeric/index.ts";
 import type { MetricReading } from "../../platform/foundation/telemetry/index.ts";
 
 /** Powers of two from 1/1024 to 1,048,576. In milliseconds that is about 1 µs to 17 minutes. */

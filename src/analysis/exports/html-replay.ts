@@ -7,14 +7,14 @@
  * - Text of the run is escaped, in the markup as well as in the data of the script.
  */
 
-import { nodeName } from "../../engine/base/index.ts";
-import type { Pid } from "../../engine/kernel/index.ts";
-import { CODE_PARAMETER, givenNameOf, isReference } from "../../engine/world/attachments.ts";
-import { describeExpectedFailure } from "../../engine/world/checks.ts";
-import { tryReading } from "../../engine/world/console-errors.ts";
-import { ENGINE_VERSION } from "../../engine/world/engine.ts";
-import { describeAction } from "../../engine/world/input.ts";
-import { type Journal, journalOf } from "../../engine/world/journal.ts";
+import { nodeName } from "../../beam/base/index.ts";
+import type { Pid } from "../../beam/kernel/index.ts";
+import { CODE_PARAMETER, givenNameOf, isReference } from "../../beam/world/attachments.ts";
+import { describeExpectedFailure } from "../../beam/world/checks.ts";
+import { tryReading } from "../../beam/world/console-errors.ts";
+import { ENGINE_VERSION } from "../../beam/world/engine.ts";
+import { describeAction } from "../../beam/world/input.ts";
+import { type Journal, journalOf } from "../../beam/world/journal.ts";
 import { hidesModel, isModelVariable, ownTeamOf, TRAINING_ONLY } from "../../platform/cluster/index.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { narrate } from "../narration/narrate.ts";

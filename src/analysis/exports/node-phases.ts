@@ -5,7 +5,7 @@
  * events of the replicated log. Where the beginning of the run is no longer kept, the first phase is what the later events imply.
  */
 
-import type { ByEvent, DomainEvent } from "../../engine/world/domain-log.ts";
+import type { ByEvent, DomainEvent } from "../../beam/world/domain-log.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import type { Run } from "../run/run.ts";
 

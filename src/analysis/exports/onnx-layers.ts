@@ -9,7 +9,7 @@
  * @format ONNX trees
  */
 
-import { sum } from "../../engine/numeric/index.ts";
+import { sum } from "../../beam/numeric/index.ts";
 import type {
   AdditiveLayer,
   BoostedLayer,

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
 import { SHIVIZ_LINE, writeShiviz } from "./shiviz.ts";
 
 test("line breaks in a value do not split its event", () => {

@@ -1,7 +1,7 @@
 /** Telemetry as tables and as one JSON document: samples at whole virtual seconds, and the metrics as they stand. */
 
-import { ENGINE_VERSION } from "../../engine/world/engine.ts";
-import { mergeResultSpecs, resultValue } from "../../engine/world/run-result.ts";
+import { ENGINE_VERSION } from "../../beam/world/engine.ts";
+import { mergeResultSpecs, resultValue } from "../../beam/world/run-result.ts";
 import { hidesModel } from "../../platform/cluster/index.ts";
 import { resultsIn } from "../run/results.ts";
 import type { Run } from "../run/run.ts";

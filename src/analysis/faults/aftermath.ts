@@ -1,11 +1,11 @@
 /** What supervisors, elections and the replicated log have done since an input, and their state now. */
 
-import { listed, nodeName, pluralize } from "../../engine/base/index.ts";
-import { isTagged, Pid } from "../../engine/kernel/index.ts";
-import { eventsNamed } from "../../engine/world/domain-log.ts";
-import type { OutcomeTone } from "../../engine/world/messages.ts";
-import { clusterNodes } from "../../engine/world/scenario.ts";
-import type { World } from "../../engine/world/world.ts";
+import { listed, nodeName, pluralize } from "../../beam/base/index.ts";
+import { isTagged, Pid } from "../../beam/kernel/index.ts";
+import { eventsNamed } from "../../beam/world/domain-log.ts";
+import type { OutcomeTone } from "../../beam/world/messages.ts";
+import { clusterNodes } from "../../beam/world/scenario.ts";
+import type { World } from "../../beam/world/world.ts";
 import {
   consensusStateOf,
   entryAt,

@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { slowDown } from "../../engine/kernel/index.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
-import type { Action } from "../../engine/world/input.ts";
+import { slowDown } from "../../beam/kernel/index.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
+import type { Action } from "../../beam/world/input.ts";
 import { joinFaults, listCures, listMarksOn, listStanding } from "./fault.ts";
 
 const run = openRun("consensus-five", 1);

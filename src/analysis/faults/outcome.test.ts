@@ -3,9 +3,9 @@
 import { describe, expect, test } from "vitest";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
-import { type Action, describeAction } from "../../engine/world/input.ts";
-import { readTree } from "../../engine/world/read-tree.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
+import { type Action, describeAction } from "../../beam/world/input.ts";
+import { readTree } from "../../beam/world/read-tree.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
 import { Run } from "../run/run.ts";
 import { describeOutcome } from "./outcome.ts";

@@ -5,9 +5,9 @@
  * Invariant: it says what followed, and never that the input was the cause.
  */
 
-import { listedUpTo } from "../../engine/base/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import type { OutcomeTone } from "../../engine/world/messages.ts";
+import { listedUpTo } from "../../beam/base/index.ts";
+import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import type { OutcomeTone } from "../../beam/world/messages.ts";
 import { actionText, describeInput } from "../narration/action-descriptions.ts";
 import { roleOf } from "../run/action-role.ts";
 import { type InputNote, isScripted } from "../run/input-note.ts";

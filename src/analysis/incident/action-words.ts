@@ -1,6 +1,6 @@
 /** Describes an action in words: the sentence on its incident's first card, its title on a timeline, and that it is still in effect. */
 
-import { nodeName } from "../../engine/base/index.ts";
+import { nodeName } from "../../beam/base/index.ts";
 import { nameProcess } from "../faults/fault-log.ts";
 import { describeInput } from "../narration/action-descriptions.ts";
 import { observedSpec } from "../run/action-role.ts";

@@ -5,9 +5,9 @@
  * Invariant: a response that has not happened in this run has no time and no place.
  */
 
-import { nodeName } from "../../engine/base/index.ts";
-import { type DomainEvent, eventsNamed } from "../../engine/world/domain-log.ts";
-import { findProcess } from "../../engine/world/find-process.ts";
+import { nodeName } from "../../beam/base/index.ts";
+import { type DomainEvent, eventsNamed } from "../../beam/world/domain-log.ts";
+import { findProcess } from "../../beam/world/find-process.ts";
 import { readPlacement, readStage } from "../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
 import { readPlacedNodes } from "../../platform/foundation/distributed-supervision/index.ts";

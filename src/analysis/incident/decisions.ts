@@ -22,7 +22,7 @@ import { countedBallots, decidingRule, isAccepted } from "../tuning/vote-wording
 import type { Change, Decision, Effect, ResponseOf } from "./incident.ts";
 import type { TEAM_READER } from "./team-series.ts";
 
-declare module "../../engine/world/scenario.ts" {
+declare module "../../beam/world/scenario.ts" {
   interface Scenario {
     /** Present with a user's own team. It reads the team's part in incidents. */
     readonly teamReader?: typeof TEAM_READER;

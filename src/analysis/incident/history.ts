@@ -1,7 +1,7 @@
 /** What all incidents of a run are read from: its actions with their responses, and what its clients got in each second. */
 
-import { SECOND_US } from "../../engine/base/index.ts";
-import { eventsNamed } from "../../engine/world/domain-log.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
+import { eventsNamed } from "../../beam/world/domain-log.ts";
 import {
   breachText,
   listPartlyCutOff,

@@ -9,8 +9,8 @@
  * - An incident's result is "open" until the response is done and the clients' figures show the outcome.
  */
 
-import type { FaultEffect } from "../../engine/world/faults/fault-declaration.ts";
-import type { Action } from "../../engine/world/input.ts";
+import type { FaultEffect } from "../../beam/world/faults/fault-declaration.ts";
+import type { Action } from "../../beam/world/input.ts";
 import type { TelemetrySample } from "../../platform/cluster/index.ts";
 import type { Priority } from "../../platform/mabeam/variables/index.ts";
 import type { StateChange } from "../application/states.ts";

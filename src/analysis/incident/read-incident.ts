@@ -4,7 +4,7 @@
  * Invariant: both depend only on the run's present state, so they are the same after a seek.
  */
 
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import { readInterests, readOwnService } from "../../platform/cluster/index.ts";
 import { eventIdText } from "../narration/why.ts";
 import { eventsOfNames } from "../run/event-index.ts";

@@ -1,8 +1,8 @@
 /** Joins each action with the record of its fault: which nodes it took out, and until when something was broken. */
 
-import { nodeName } from "../../engine/base/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import type { FaultEffect } from "../../engine/world/faults/fault-declaration.ts";
+import { nodeName } from "../../beam/base/index.ts";
+import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import type { FaultEffect } from "../../beam/world/faults/fault-declaration.ts";
 import { readSource } from "../../platform/cluster/index.ts";
 import type { Fault } from "../faults/fault.ts";
 import { findRestart } from "../faults/repairs.ts";

@@ -8,8 +8,8 @@ import {
   type Service,
 } from "../../dev/testkit/linearizability/history-bench.ts";
 import { createVersionedModel } from "../../dev/testkit/linearizability/versioned-variable.ts";
-import { createPrng, type Prng } from "../../engine/base/index.ts";
-import type { Json } from "../../engine/world/client-events.ts";
+import { createPrng, type Prng } from "../../beam/base/index.ts";
+import type { Json } from "../../beam/world/client-events.ts";
 import { decide } from "./decide.ts";
 import { createLockModel } from "./models/lock.ts";
 import { createRegisterModel } from "./models/register.ts";

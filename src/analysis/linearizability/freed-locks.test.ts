@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import { judgeHistory } from "./judge.ts";
 import type { Operation } from "./operation.ts";
 import { recordHistory } from "./recorded-run.ts";

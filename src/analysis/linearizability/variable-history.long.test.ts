@@ -3,8 +3,8 @@
 import { expect, it } from "vitest";
 import { createVersionedModel } from "../../dev/testkit/linearizability/versioned-variable.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
-import type { InputRecord } from "../../engine/world/input.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
+import type { InputRecord } from "../../beam/world/input.ts";
 import { rolloutPreset } from "../../features/distributed-training/index.ts";
 import {
   VARIABLE_CLIENT_MODULE,

@@ -3,8 +3,8 @@
 import { describe, expect, test } from "vitest";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
-import type { Action } from "../../engine/world/input.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
+import type { Action } from "../../beam/world/input.ts";
 import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
 import { en } from "../../scenarios/ml/parallel-search/text/en.ts";
 import { describeOutcome } from "../faults/outcome.ts";

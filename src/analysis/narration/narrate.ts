@@ -6,8 +6,8 @@
  * Fallbacks: novice to operator, and an event without any message to its raw form.
  */
 
-import { describeElixirCrash, formatTerm, type Term } from "../../engine/kernel/index.ts";
-import type { AnyEvent, DomainEvent } from "../../engine/world/domain-log.ts";
+import { describeElixirCrash, formatTerm, type Term } from "../../beam/kernel/index.ts";
+import type { AnyEvent, DomainEvent } from "../../beam/world/domain-log.ts";
 import {
   type EventMessage,
   type Importance,
@@ -15,8 +15,8 @@ import {
   type Messages,
   type Sentences,
   type Template,
-} from "../../engine/world/messages.ts";
-import type { World } from "../../engine/world/world.ts";
+} from "../../beam/world/messages.ts";
+import type { World } from "../../beam/world/world.ts";
 import { type VariableNames, variableNames } from "../tuning/variable-wording.ts";
 import { PLATFORM_MESSAGES } from "./english/index.ts";
 import { field } from "./facts.ts";

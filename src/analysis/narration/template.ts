@@ -4,10 +4,10 @@
  * For the path of a setting, `{field:setting}` is its title.
  */
 
-import { nodeName } from "../../engine/base/index.ts";
-import { formatTerm, Pid, type Term } from "../../engine/kernel/index.ts";
-import type { AnyEvent } from "../../engine/world/domain-log.ts";
-import type { Template } from "../../engine/world/messages.ts";
+import { nodeName } from "../../beam/base/index.ts";
+import { formatTerm, Pid, type Term } from "../../beam/kernel/index.ts";
+import type { AnyEvent } from "../../beam/world/domain-log.ts";
+import type { Template } from "../../beam/world/messages.ts";
 import { type VariableNames, withCapitalArticle } from "../tuning/variable-wording.ts";
 import { field, spanText } from "./facts.ts";
 

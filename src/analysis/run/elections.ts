@@ -1,7 +1,7 @@
 /** The latest Raft elections. They say where each term begins in the log, also after the log has been compacted. */
 
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import type { World } from "../../engine/world/world.ts";
+import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import type { World } from "../../beam/world/world.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 
 export interface Election {

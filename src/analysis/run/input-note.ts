@@ -1,12 +1,12 @@
 /** The state at the moment an input took effect, recorded to describe its outcome later. */
 
-import type { Process } from "../../engine/kernel/index.ts";
-import { consoleSessionOf } from "../../engine/world/console.ts";
-import { findProcess } from "../../engine/world/find-process.ts";
-import type { InputRecord } from "../../engine/world/input.ts";
-import { processName } from "../../engine/world/process-name.ts";
-import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
-import type { World } from "../../engine/world/world.ts";
+import type { Process } from "../../beam/kernel/index.ts";
+import { consoleSessionOf } from "../../beam/world/console.ts";
+import { findProcess } from "../../beam/world/find-process.ts";
+import type { InputRecord } from "../../beam/world/input.ts";
+import { processName } from "../../beam/world/process-name.ts";
+import { readTree, type TreeRow } from "../../beam/world/read-tree.ts";
+import type { World } from "../../beam/world/world.ts";
 import {
   committedOn,
   type OpenEntry,

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../engine/world/fault-script.ts";
+import { scriptOf } from "../../beam/world/fault-script.ts";
 import { outcomesOf } from "./input-outcomes.ts";
 import { Run } from "./run.ts";
 

@@ -1,10 +1,10 @@
 /** Fills an `OwnershipLog` from what the kernel reports, and from the events of the platform's process registry. */
 
-import type { Node, Pid } from "../../engine/kernel/index.ts";
-import { isOrderly } from "../../engine/otp/index.ts";
-import { tryReading } from "../../engine/world/console-errors.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import type { World } from "../../engine/world/world.ts";
+import type { Node, Pid } from "../../beam/kernel/index.ts";
+import { isOrderly } from "../../beam/otp/index.ts";
+import { tryReading } from "../../beam/world/console-errors.ts";
+import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import type { World } from "../../beam/world/world.ts";
 import { PROCESS_REGISTRY, readRegistry } from "../../platform/foundation/registry/process/index.ts";
 import { SERVICE_NAMES } from "../../platform/foundation/registry/service/index.ts";
 import type { OwnershipLog } from "./ownership-log.ts";

@@ -11,18 +11,18 @@
  * - capture() holds all restorable state: restore() and the same events lead to the same run, whatever was done in between.
  */
 
-import { createLanes, SECOND_US } from "../../engine/base/index.ts";
-import type { Node, TraceRecord, TraceTail } from "../../engine/kernel/index.ts";
-import { mixNode } from "../../engine/kernel/index.ts";
-import { AppendLog } from "../../engine/world/append-log.ts";
-import { whySkipped } from "../../engine/world/check-action.ts";
-import { type Checks, createChecks } from "../../engine/world/checks.ts";
-import { CONSOLE_EVENT } from "../../engine/world/console.ts";
-import { tryReading } from "../../engine/world/console-errors.ts";
-import { DeadlockLog } from "../../engine/world/deadlock.ts";
-import { type DomainEvent, DomainLog } from "../../engine/world/domain-log.ts";
-import type { InputRecord } from "../../engine/world/input.ts";
-import { World, type WorldOptions } from "../../engine/world/world.ts";
+import { createLanes, SECOND_US } from "../../beam/base/index.ts";
+import type { Node, TraceRecord, TraceTail } from "../../beam/kernel/index.ts";
+import { mixNode } from "../../beam/kernel/index.ts";
+import { AppendLog } from "../../beam/world/append-log.ts";
+import { whySkipped } from "../../beam/world/check-action.ts";
+import { type Checks, createChecks } from "../../beam/world/checks.ts";
+import { CONSOLE_EVENT } from "../../beam/world/console.ts";
+import { tryReading } from "../../beam/world/console-errors.ts";
+import { DeadlockLog } from "../../beam/world/deadlock.ts";
+import { type DomainEvent, DomainLog } from "../../beam/world/domain-log.ts";
+import type { InputRecord } from "../../beam/world/input.ts";
+import { World, type WorldOptions } from "../../beam/world/world.ts";
 import {
   type MetricReading,
   mergeMetrics,

@@ -1,9 +1,9 @@
 /** Finds the process that a supervisor started in place of a dead one, so that the inspector and late clicks follow the restart. */
 
-import type { DeclaredEvents } from "../../engine/kernel/index.ts";
-import { parsePid } from "../../engine/world/faults/targets.ts";
-import { findProcess } from "../../engine/world/find-process.ts";
-import type { Action } from "../../engine/world/input.ts";
+import type { DeclaredEvents } from "../../beam/kernel/index.ts";
+import { parsePid } from "../../beam/world/faults/targets.ts";
+import { findProcess } from "../../beam/world/find-process.ts";
+import type { Action } from "../../beam/world/input.ts";
 import { readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
 import type { Run } from "./run.ts";
 

@@ -3,9 +3,9 @@
 
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
-import { type EventId, INPUT_NODE, type TraceRecord } from "../../engine/kernel/index.ts";
-import type { Action } from "../../engine/world/input.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
+import { type EventId, INPUT_NODE, type TraceRecord } from "../../beam/kernel/index.ts";
+import type { Action } from "../../beam/world/input.ts";
 import type { Run } from "../run/run.ts";
 import { CauseFinder } from "./cause-finder.ts";
 import { Timeline } from "./timeline.ts";

@@ -5,10 +5,10 @@
  * the run loses all its marks.
  */
 
-import { nodeName } from "../../engine/base/index.ts";
-import type { Pid } from "../../engine/kernel/index.ts";
-import type { ByEvent, DomainEvent } from "../../engine/world/domain-log.ts";
-import type { World } from "../../engine/world/world.ts";
+import { nodeName } from "../../beam/base/index.ts";
+import type { Pid } from "../../beam/kernel/index.ts";
+import type { ByEvent, DomainEvent } from "../../beam/world/domain-log.ts";
+import type { World } from "../../beam/world/world.ts";
 import { actionText } from "../narration/action-descriptions.ts";
 import { numberOf } from "../narration/facts.ts";
 import { narrate } from "../narration/narrate.ts";

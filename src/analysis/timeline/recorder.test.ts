@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { resolveParameters } from "../../engine/world/scenario.ts";
+import { resolveParameters } from "../../beam/world/scenario.ts";
 import { supervisionBasics as scenario } from "../../scenarios/otp/supervision/scenarios/supervision-basics.ts";
 import { Run } from "../run/run.ts";
 import { Recorder } from "./recorder.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { formatTerm, type Term } from "../../engine/kernel/index.ts";
+import { formatTerm, type Term } from "../../beam/kernel/index.ts";
 import type { Run } from "../run/run.ts";
 import { historyBytes, reachableBytes } from "./recorder.ts";
 import { Timeline } from "./timeline.ts";

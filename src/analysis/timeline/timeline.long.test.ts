@@ -3,10 +3,10 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
-import { Ref } from "../../engine/kernel/index.ts";
-import type { Action } from "../../engine/world/input.ts";
-import { journalOf } from "../../engine/world/journal.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
+import { Ref } from "../../beam/kernel/index.ts";
+import type { Action } from "../../beam/world/input.ts";
+import { journalOf } from "../../beam/world/journal.ts";
 import { isBefore, momentOf } from "./checkpoint.ts";
 import type { Target } from "./target.ts";
 import { Timeline } from "./timeline.ts";

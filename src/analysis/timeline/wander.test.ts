@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import { WANDER_KINDS, wander } from "./wander.ts";
 
 describe("moves of every kind at random", () => {

@@ -1,6 +1,6 @@
 /** The search as agents' paired comparisons with the agreed value, which is how they search on training. */
 
-import { median } from "../../engine/numeric/index.ts";
+import { median } from "../../beam/numeric/index.ts";
 import {
   type Effect,
   type Evaluation,

@@ -1,6 +1,6 @@
 /** What pages and the summary say about a return to earlier values. */
 
-import type { Node } from "../../engine/kernel/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
 import { readAlertHistory, readObjectives } from "../../platform/cluster/index.ts";
 
 /** It follows the sentence about the decision. */

@@ -1,6 +1,6 @@
 /** How a vote is counted and explained in words, on every page. */
 
-import { pluralize } from "../../engine/base/index.ts";
+import { pluralize } from "../../beam/base/index.ts";
 import type {
   InterestSide,
   InterestVote,

@@ -1,7 +1,7 @@
 /** What a band needs to know of a scenario with its parameters, as plain data that a worker can send. */
 
-import { ok, type Result } from "../../engine/base/index.ts";
-import { type Parameters, resolveParameters } from "../../engine/world/scenario.ts";
+import { ok, type Result } from "../../beam/base/index.ts";
+import { type Parameters, resolveParameters } from "../../beam/world/scenario.ts";
 import {
   listServiceObjectives,
   listTeamVariables,

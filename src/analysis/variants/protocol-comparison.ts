@@ -1,6 +1,6 @@
 /** The same run under each voting protocol: what the Decisions page orders, and what the scenario's job runner answers. */
 
-import type { InputRecord } from "../../engine/world/input.ts";
+import type { InputRecord } from "../../beam/world/input.ts";
 import type { Levels, SessionCosts } from "../../platform/cluster/index.ts";
 import type { ProtocolName } from "../../platform/mabeam/protocols/index.ts";
 import type { Values } from "../../platform/tuning/model/index.ts";

@@ -4,8 +4,8 @@
  * Invariant: the seconds do not depend on the slices, nor on whether inputs came at the start or through `extend`.
  */
 
-import { describeError, SECOND_US } from "../../engine/base/index.ts";
-import { needsConsole } from "../../engine/world/console.ts";
+import { describeError, SECOND_US } from "../../beam/base/index.ts";
+import { needsConsole } from "../../beam/world/console.ts";
 import {
   type GoalLevel,
   listServiceObjectives,

@@ -1,6 +1,6 @@
 /** Advances a variant: to its end at once, or in the slices of a worker. */
 
-import { type Result, SECOND_US } from "../../engine/base/index.ts";
+import { type Result, SECOND_US } from "../../beam/base/index.ts";
 import { readClientFigures } from "../../platform/cluster/index.ts";
 import { HOLD_AT_US } from "../experiments/sweep.ts";
 import type { Run } from "../run/run.ts";

@@ -1,7 +1,7 @@
 /** Validates the options `agent` and `agents` of `defineFeature`, and builds a team from the kinds of agent in `agents`. */
 
-import { formatTerm, type Term } from "../../engine/kernel/index.ts";
-import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import { formatTerm, type Term } from "../../beam/kernel/index.ts";
+import type { ParameterSpec, Parameters } from "../../beam/world/scenario.ts";
 import {
   agentName,
   type DeclaredResult,

@@ -1,8 +1,8 @@
 /** Where an agent keeps the state of a user's behaviour. Checkers read it without loading the platform. */
 
-import type { Node, Process, Term } from "../../engine/kernel/index.ts";
-import { serverStateOf } from "../../engine/otp/index.ts";
-import { Cell } from "../../engine/world/checkers/memory/memory.ts";
+import type { Node, Process, Term } from "../../beam/kernel/index.ts";
+import { serverStateOf } from "../../beam/otp/index.ts";
+import { Cell } from "../../beam/world/checkers/memory/memory.ts";
 import type { AgentState } from "../../platform/cluster/index.ts";
 
 type Holder = { readonly [field: string]: Term };

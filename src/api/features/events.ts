@@ -1,7 +1,7 @@
 /** The names and sentences of a feature's events. */
 
 import { whyBadEventName } from "../../analysis/narration/event-names.ts";
-import type { EventMessages } from "../../engine/world/messages.ts";
+import type { EventMessages } from "../../beam/world/messages.ts";
 import { defineHook } from "../../platform/foundation/hooks/index.ts";
 import { entriesOf } from "./options.ts";
 

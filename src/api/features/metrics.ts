@@ -1,8 +1,8 @@
 /** A feature's metrics. They live in each node's telemetry, so cards, exports and alert rules treat them like the platform's. */
 
 import { whyBadEventName } from "../../analysis/narration/event-names.ts";
-import type { Node } from "../../engine/kernel/index.ts";
-import type { ScenarioChart } from "../../engine/world/scenario.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import type { ScenarioChart } from "../../beam/world/scenario.ts";
 import { defineHook } from "../../platform/foundation/hooks/index.ts";
 import {
   type MetricDefinition,

@@ -1,9 +1,9 @@
 /** Maps the options of `defineFeature` that are not about variables onto the contract of built-in features. */
 
-import type { Context, Module, Node, Term } from "../../engine/kernel/index.ts";
-import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
-import { reportRefused } from "../../engine/world/outcomes.ts";
-import type { ParameterSpec } from "../../engine/world/scenario.ts";
+import type { Context, Module, Node, Term } from "../../beam/kernel/index.ts";
+import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
+import { reportRefused } from "../../beam/world/outcomes.ts";
+import type { ParameterSpec } from "../../beam/world/scenario.ts";
 import {
   type AgentRole,
   type AgentState,

@@ -1,6 +1,6 @@
 /** The option `requests`: checks the roles of a feature's metrics, and gives the dashboard its clients' figures. */
 
-import { nearestName } from "../../engine/base/index.ts";
+import { nearestName } from "../../beam/base/index.ts";
 import {
   CLIENT_FIGURES,
   type ClientFigures,

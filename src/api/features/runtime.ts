@@ -8,8 +8,8 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../engine/otp/index.ts";
+} from "../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../beam/otp/index.ts";
 import { type PlatformFeature, restoreOwnParameters } from "../../platform/cluster/index.ts";
 import {
   createEventBuffer,

@@ -9,9 +9,9 @@ import {
   type Module,
   Raise,
   type Term,
-} from "../../engine/kernel/index.ts";
-import { type ChildSpec, type InitResult, noreply, type ServerCallbacks } from "../../engine/otp/index.ts";
-import type { ActionSpec } from "../../engine/world/faults/action-spec.ts";
+} from "../../beam/kernel/index.ts";
+import { type ChildSpec, type InitResult, noreply, type ServerCallbacks } from "../../beam/otp/index.ts";
+import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
 import { defineHook } from "../../platform/foundation/hooks/index.ts";
 import {
   asService,

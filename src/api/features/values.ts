@@ -1,7 +1,7 @@
 /** A feature's parameters, settings and action fields, which users all write in one form. */
 
-import type { FieldSpec } from "../../engine/world/faults/action-spec.ts";
-import type { ParameterSpec, Parameters } from "../../engine/world/scenario.ts";
+import type { FieldSpec } from "../../beam/world/faults/action-spec.ts";
+import type { ParameterSpec, Parameters } from "../../beam/world/scenario.ts";
 import type { SettingSpec } from "../../platform/foundation/config/index.ts";
 import { defineHook } from "../../platform/foundation/hooks/index.ts";
 import { refuseUnknown } from "../arguments.ts";

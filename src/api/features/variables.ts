@@ -1,6 +1,6 @@
 /** Completes a feature's variables that are bound to settings. */
 
-import { nearestName } from "../../engine/base/index.ts";
+import { nearestName } from "../../beam/base/index.ts";
 import type { SettingSpec } from "../../platform/foundation/config/index.ts";
 import type {
   Interest,

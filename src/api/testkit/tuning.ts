@@ -1,7 +1,7 @@
 /** Runs of a platform with users' variables, for tests. */
 
 import { Run } from "../../analysis/run/run.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
+import type { Scenario } from "../../beam/world/scenario.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import { readVariables } from "../../platform/mabeam/variables/index.ts";
 import { openScenario, settingsOf } from "../options.ts";

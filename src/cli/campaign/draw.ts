@@ -5,8 +5,8 @@
  */
 
 import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
-import { createPrng } from "../../engine/base/index.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
+import { createPrng } from "../../beam/base/index.ts";
+import type { Parameters } from "../../beam/world/scenario.ts";
 import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
 import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
 

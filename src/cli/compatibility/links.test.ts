@@ -6,7 +6,7 @@ import { migratePageId } from "../../analysis/retired-pages.ts";
 import { CHAPTERS } from "../../catalog/chapters.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { RELEASES, readReleased, releasedPath } from "../../dev/testkit/released.ts";
-import { contentHashOf, referencesIn } from "../../engine/world/attachments.ts";
+import { contentHashOf, referencesIn } from "../../beam/world/attachments.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { attachExample } from "../../host/examples/texts.ts";

@@ -13,7 +13,7 @@
 
 import * as v from "valibot";
 import type { Finding } from "../../elixir/diagnosis/report.ts";
-import { err, ok, parseJson, type Result } from "../../engine/base/index.ts";
+import { err, ok, parseJson, type Result } from "../../beam/base/index.ts";
 import { readText } from "../../host/node/files.ts";
 
 export const REPORT_VERSION = 1;

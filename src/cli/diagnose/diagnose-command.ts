@@ -12,8 +12,8 @@ import {
 import { shortList } from "../../elixir/diagnosis/wording.ts";
 import { bundleOf, filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
 import { PROJECT_LIMITS } from "../../elixir/project/files.ts";
-import { err, ok, percentText, pluralize, type Result } from "../../engine/base/index.ts";
-import { SEED_MAX } from "../../engine/world/journal.ts";
+import { err, ok, percentText, pluralize, type Result } from "../../beam/base/index.ts";
+import { SEED_MAX } from "../../beam/world/journal.ts";
 import {
   claimFilesIn,
   isFolder,

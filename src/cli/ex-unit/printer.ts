@@ -1,6 +1,6 @@
 /** What `mabeam test` prints while it runs: the tests' output, failures and progress. */
 
-import { pluralize } from "../../engine/base/index.ts";
+import { pluralize } from "../../beam/base/index.ts";
 import { startLine } from "../../host/node/progress.ts";
 import { failureText, type TestResult } from "./report.ts";
 

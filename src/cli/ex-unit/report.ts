@@ -3,7 +3,7 @@
 import type { Leftovers } from "../../elixir/diagnosis/report.ts";
 import { leftoversText } from "../../elixir/diagnosis/wording.ts";
 import { type LoggedOperation, mayBeOfDependency, type UnsupportedUse } from "../../elixir/index.ts";
-import { pluralize } from "../../engine/base/index.ts";
+import { pluralize } from "../../beam/base/index.ts";
 
 export interface Failure {
   readonly seed: number;

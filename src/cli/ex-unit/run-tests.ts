@@ -10,8 +10,8 @@ import {
   type TestSuite,
 } from "../../elixir/index.ts";
 import { bundleOf, filesOfBundle } from "../../elixir/project/bundle.ts";
-import { err, ok, type Result } from "../../engine/base/index.ts";
-import { warningText } from "../../engine/world/console.ts";
+import { err, ok, type Result } from "../../beam/base/index.ts";
+import { warningText } from "../../beam/world/console.ts";
 import { userPath } from "../../host/node/files.ts";
 import { note } from "../../host/node/subcommand.ts";
 import type { UserCode } from "../../host/user-code.ts";

@@ -12,7 +12,7 @@ import {
   REQUIRED_FILE,
   TESTS_MARK,
 } from "../../elixir/project/files.ts";
-import { err, ok, type Result } from "../../engine/base/index.ts";
+import { err, ok, type Result } from "../../beam/base/index.ts";
 import { isFolder, userPath } from "../../host/node/files.ts";
 import { appsFolderOf, isWithin, readCheckout, readProject } from "../elixir-project.ts";
 

@@ -2,8 +2,8 @@
 
 import { writeFileSync } from "node:fs";
 import { TEST_BUDGET } from "../../elixir/index.ts";
-import { err, ok, type Result } from "../../engine/base/index.ts";
-import { SEED_MAX } from "../../engine/world/journal.ts";
+import { err, ok, type Result } from "../../beam/base/index.ts";
+import { SEED_MAX } from "../../beam/world/journal.ts";
 import { namesFolder, outputPath } from "../../host/node/files.ts";
 import {
   type CommandBody,

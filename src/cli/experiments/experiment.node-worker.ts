@@ -1,7 +1,7 @@
 /** A Node worker thread as a pool worker, running the same experiment host as the page. */
 
 import { parentPort } from "node:worker_threads";
-import { ensure } from "../../engine/base/index.ts";
+import { ensure } from "../../beam/base/index.ts";
 import { loadSimd } from "../../host/load-simd.ts";
 import { progressReporter } from "../../host/remote-worker.ts";
 import { inheritCode } from "../code-file.ts";

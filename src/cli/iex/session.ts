@@ -10,7 +10,7 @@ import {
 } from "../../analysis/console/transcript.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { HALT_EVENT, OUTPUT_EVENT } from "../../elixir/index.ts";
-import type { Node } from "../../engine/kernel/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
 import {
   CONSOLE_EVENT,
   CONSOLE_SERVER,
@@ -18,10 +18,10 @@ import {
   consoleSessionOf,
   EVALUATOR_LABEL,
   warningText,
-} from "../../engine/world/console.ts";
-import { type Deadlock, describeDeadlock } from "../../engine/world/deadlock.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
+} from "../../beam/world/console.ts";
+import { type Deadlock, describeDeadlock } from "../../beam/world/deadlock.ts";
+import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
 
 export type Write = (device: "stdio" | "stderr", text: string | Uint8Array) => void;
 

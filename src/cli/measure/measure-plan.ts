@@ -12,8 +12,8 @@ import {
 } from "../../analysis/experiments/sweep.ts";
 import { pointText } from "../../analysis/experiments/sweep-text.ts";
 import { readResults } from "../../analysis/run/results.ts";
-import { err, listed, ok, type Result } from "../../engine/base/index.ts";
-import { SEED_MAX } from "../../engine/world/journal.ts";
+import { err, listed, ok, type Result } from "../../beam/base/index.ts";
+import { SEED_MAX } from "../../beam/world/journal.ts";
 import { outputPath } from "../../host/node/files.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../host/node/nats-options.ts";
 import { readResources } from "../../host/node/resources.ts";

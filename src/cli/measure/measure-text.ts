@@ -11,14 +11,14 @@ import {
   resultText,
 } from "../../analysis/experiments/sweep-text.ts";
 import { formatSeconds, NBSP } from "../../analysis/figures/numbers.ts";
-import { pluralize, SECOND_US } from "../../engine/base/index.ts";
-import { median } from "../../engine/numeric/index.ts";
+import { pluralize, SECOND_US } from "../../beam/base/index.ts";
+import { median } from "../../beam/numeric/index.ts";
 import {
   isModelResult,
   type ResultKind,
   type ResultSpec,
   TEAM_MESSAGES_RESULT,
-} from "../../engine/world/run-result.ts";
+} from "../../beam/world/run-result.ts";
 import type { RunPlan } from "../../host/node/run-options.ts";
 import { alignedLines } from "../columns.ts";
 import { runName } from "../settings.ts";

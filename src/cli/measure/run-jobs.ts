@@ -7,8 +7,8 @@
 import type { ExperimentOutcome } from "../../analysis/experiments/order.ts";
 import type { Sweep, SweepJob, SweepPlan } from "../../analysis/experiments/sweep.ts";
 import { type SweepRun, sweepRunOf } from "../../analysis/experiments/sweep-runs.ts";
-import type { Result } from "../../engine/base/index.ts";
-import { needsConsole } from "../../engine/world/console.ts";
+import type { Result } from "../../beam/base/index.ts";
+import { needsConsole } from "../../beam/world/console.ts";
 import { createExperimentPool } from "../../host/experiment-pool.ts";
 import { runSweep } from "../../host/experiments.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";

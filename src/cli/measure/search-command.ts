@@ -15,7 +15,7 @@ import { marksOf, markText } from "../../analysis/experiments/sweep-runs.ts";
 import { resultText } from "../../analysis/experiments/sweep-text.ts";
 import { formatCount } from "../../analysis/figures/numbers.ts";
 import { findCommonMistakes } from "../../analysis/run/mistakes.ts";
-import { listed, pluralize } from "../../engine/base/index.ts";
+import { listed, pluralize } from "../../beam/base/index.ts";
 import { createExperimentPool } from "../../host/experiment-pool.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";
 import { startLine } from "../../host/node/progress.ts";

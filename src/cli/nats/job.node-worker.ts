@@ -1,7 +1,7 @@
 /** A thread that runs the jobs of `worker`, with the same functions as a local command. */
 
 import { workerData } from "node:worker_threads";
-import { err, ok, type Result } from "../../engine/base/index.ts";
+import { err, ok, type Result } from "../../beam/base/index.ts";
 import { loadSimd } from "../../host/load-simd.ts";
 import { messageOf } from "../../host/node/subcommand.ts";
 import { carryOut } from "../campaign/block.ts";

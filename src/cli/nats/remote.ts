@@ -1,8 +1,8 @@
 /** How a command reaches its workers. The NATS client is loaded only here, when `--nats` is given. */
 
-import { decodeBytes } from "../../engine/base/index.ts";
-import { referencesIn } from "../../engine/world/attachments.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
+import { decodeBytes } from "../../beam/base/index.ts";
+import { referencesIn } from "../../beam/world/attachments.ts";
+import type { Parameters } from "../../beam/world/scenario.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";
 import { readResource } from "../../host/node/resources.ts";
 import { loadedCode } from "../code-file.ts";

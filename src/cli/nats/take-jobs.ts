@@ -7,8 +7,8 @@
 import { hostname } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Consumer, JsMsg } from "@nats-io/jetstream";
-import { ensure, err, type Result } from "../../engine/base/index.ts";
-import { needsConsole } from "../../engine/world/console.ts";
+import { ensure, err, type Result } from "../../beam/base/index.ts";
+import { needsConsole } from "../../beam/world/console.ts";
 import type { NatsServer } from "../../host/node/nats-options.ts";
 import { messageOf, note } from "../../host/node/subcommand.ts";
 import type { RemoteWorker } from "../../host/remote-worker.ts";

@@ -1,7 +1,7 @@
 /** `worker`: takes the jobs of `campaign`, `measure`, `optimise` and `roadmap` from a NATS server. */
 
 import { availableParallelism } from "node:os";
-import { pluralize, type Result } from "../../engine/base/index.ts";
+import { pluralize, type Result } from "../../beam/base/index.ts";
 import { NATS_OPTIONS, natsServerOf } from "../../host/node/nats-options.ts";
 import { type CommandBody, fail, note, parseOptions, wholeNumbers } from "../../host/node/subcommand.ts";
 import { type JobMessage, type RemoteJob, VERSION } from "./job.ts";

@@ -6,7 +6,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
-import type { Result } from "../../engine/base/index.ts";
+import type { Result } from "../../beam/base/index.ts";
 import type { Interpreter, Reply } from "../../user-code/python/protocol.ts";
 import { isCheckout } from "../checkout.ts";
 

@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { workerData } from "node:worker_threads";
-import { err, ok, type Result } from "../../engine/base/index.ts";
+import { err, ok, type Result } from "../../beam/base/index.ts";
 import { startInterpreter } from "../../user-code/python/interpreter.ts";
 import type { Interpreter } from "../../user-code/python/protocol.ts";
 import type { ThreadData } from "./python-thread.ts";

@@ -11,10 +11,10 @@ import { WANDER_KINDS, type WanderKind, type WanderReport, wander } from "../../
 import { findScenario } from "../../catalog/scenarios.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile } from "../../cli/code-file.ts";
 import { configure, impliedScenario } from "../../cli/settings.ts";
-import { createPrng } from "../../engine/base/index.ts";
-import { sum } from "../../engine/numeric/index.ts";
-import type { InputRecord } from "../../engine/world/input.ts";
-import { SEED_MAX } from "../../engine/world/journal.ts";
+import { createPrng } from "../../beam/base/index.ts";
+import { sum } from "../../beam/numeric/index.ts";
+import type { InputRecord } from "../../beam/world/input.ts";
+import { SEED_MAX } from "../../beam/world/journal.ts";
 import { DiskCache } from "../../host/checkpoint-cache/disk-cache.ts";
 import { startProgress } from "../../host/node/progress.ts";
 import { readResources } from "../../host/node/resources.ts";

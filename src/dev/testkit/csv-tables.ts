@@ -1,7 +1,7 @@
 /** Generated CSV files, and their frames. */
 
-import { createPrng, type Result } from "../../engine/base/index.ts";
-import { nextIndex } from "../../engine/numeric/index.ts";
+import { createPrng, type Result } from "../../beam/base/index.ts";
+import { nextIndex } from "../../beam/numeric/index.ts";
 import type { FrameTask, TableSettings, TableTask } from "../../platform/mabeam/learning/index.ts";
 import { readTableTask } from "../../platform/mabeam/tables/index.ts";
 

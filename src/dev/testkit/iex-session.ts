@@ -1,9 +1,9 @@
 /** Opens Elixir source as the Playground does, with the page's loader, driver and views. */
 
 import { provideScenario } from "../../catalog/load-scenario.ts";
-import { ensure } from "../../engine/base/index.ts";
-import type { InputRecord } from "../../engine/world/input.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
+import { ensure } from "../../beam/base/index.ts";
+import type { InputRecord } from "../../beam/world/input.ts";
+import type { Parameters } from "../../beam/world/scenario.ts";
 import type { ConsoleAssigns } from "../../host/assigns/console.ts";
 import { createConsoleView } from "../../host/console/console-view.ts";
 import { stepToAnswer } from "../../host/console/requests.ts";

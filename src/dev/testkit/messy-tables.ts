@@ -4,7 +4,7 @@ import * as fc from "fast-check";
 import Papa from "papaparse";
 import { writeOnnx } from "../../analysis/exports/onnx.ts";
 import type { Bytes } from "../../analysis/exports/protobuf.ts";
-import { mistake } from "../../engine/base/index.ts";
+import { mistake } from "../../beam/base/index.ts";
 import type { FrameTask, Preprocessing } from "../../platform/mabeam/learning/index.ts";
 import { readTable, readTableTask } from "../../platform/mabeam/tables/index.ts";
 

@@ -3,7 +3,7 @@
  * proportions, share nothing with `tools/generate/drawn-digits.mjs`, and must not be used to tune the model or the normalisation.
  */
 
-import { createPrng } from "../../engine/base/index.ts";
+import { createPrng } from "../../beam/base/index.ts";
 import type { Point, Stroke } from "../../platform/drawing.ts";
 
 /** A uniform number between the two. */

@@ -6,7 +6,7 @@
 
 import type { SequenceArrow } from "../../analysis/console/sequence.ts";
 import type { Kill } from "../../analysis/timeline/exchanges.ts";
-import type { EventId, Pid, Term } from "../../engine/kernel/index.ts";
+import type { EventId, Pid, Term } from "../../beam/kernel/index.ts";
 import type { Program } from "../runtime/modules.ts";
 import type { ServerTurn } from "./server-turns.ts";
 

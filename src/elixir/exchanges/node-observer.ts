@@ -24,9 +24,9 @@ import {
   type SignalObserver,
   type Term,
   type TraceRecord,
-} from "../../engine/kernel/index.ts";
-import { callbackStateOf, isSupervisor, sameTerm } from "../../engine/otp/index.ts";
-import { CONSOLE_SERVER, consoleSessionOf, EVALUATOR_LABEL } from "../../engine/world/console.ts";
+} from "../../beam/kernel/index.ts";
+import { callbackStateOf, isSupervisor, sameTerm } from "../../beam/otp/index.ts";
+import { CONSOLE_SERVER, consoleSessionOf, EVALUATOR_LABEL } from "../../beam/world/console.ts";
 import { programOn } from "../project/print-values.ts";
 import { type Exchange, type ExchangeLog, RECORDED_STEPS_MAX, STEPS_MAX, type Step } from "./exchange-log.ts";
 import { identify, identifyAfterTurn } from "./identities.ts";

@@ -5,8 +5,8 @@ import { readTranscript, type TranscriptLine } from "../../analysis/console/tran
 import type { Branch } from "../../analysis/timeline/branch.ts";
 import type { Exchanges } from "../../analysis/timeline/exchanges.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
-import { groupBy } from "../../engine/base/index.ts";
-import type { EventId, Node, Pid, Term } from "../../engine/kernel/index.ts";
+import { groupBy } from "../../beam/base/index.ts";
+import type { EventId, Node, Pid, Term } from "../../beam/kernel/index.ts";
 import { isMap, isTuple } from "../terms/kinds.ts";
 import { mapGet } from "../terms/maps.ts";
 import { asSeenFrom, countOf, entrySequence, killOf } from "./entry-sequence.ts";

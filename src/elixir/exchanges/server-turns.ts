@@ -10,9 +10,9 @@ import {
   type TableContents,
   type Term,
   type TraceRecord,
-} from "../../engine/kernel/index.ts";
-import { EVALUATOR_LABEL } from "../../engine/world/console.ts";
-import { isRuntimeProcess } from "../../engine/world/process-name.ts";
+} from "../../beam/kernel/index.ts";
+import { EVALUATOR_LABEL } from "../../beam/world/console.ts";
+import { isRuntimeProcess } from "../../beam/world/process-name.ts";
 
 /** Tables that are watched, and rows that are kept of each. */
 const TABLES_MAX = 8;

@@ -1,4 +1,4 @@
-/** The clients of the behaviours in `engine/otp`. A server is a pid or `{name, node}`, and the library converts exit reasons. */
+/** The clients of the behaviours in `beam/otp`. A server is a pid or `{name, node}`, and the library converts exit reasons. */
 
 import {
   type Blocking,
@@ -8,7 +8,7 @@ import {
   isTagged,
   Pid,
   type Term,
-} from "../../engine/kernel/index.ts";
+} from "../../beam/kernel/index.ts";
 import {
   cast,
   type From,
@@ -17,7 +17,7 @@ import {
   type ServerName,
   stopServer,
   tryAsk,
-} from "../../engine/otp/index.ts";
+} from "../../beam/otp/index.ts";
 import { thenOf } from "../runtime/behaviours.ts";
 import { putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";

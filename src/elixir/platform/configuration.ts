@@ -1,7 +1,7 @@
 /** The settings as Elixir sees them: nested maps, read through the config server or a client's cache. */
 
-import { type Blocking, type Context, isTagged, type Term } from "../../engine/kernel/index.ts";
-import { tryAsk } from "../../engine/otp/index.ts";
+import { type Blocking, type Context, isTagged, type Term } from "../../beam/kernel/index.ts";
+import { tryAsk } from "../../beam/otp/index.ts";
 import type { AgentState } from "../../platform/cluster/index.ts";
 import {
   type ConfigClient,

@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from "vitest";
 import { defineScenario } from "../../api/define-scenario.ts";
-import { defineServer, namedServer, noreply, started } from "../../engine/otp/index.ts";
-import { watch } from "../../engine/world/checkers/watch.ts";
+import { defineServer, namedServer, noreply, started } from "../../beam/otp/index.ts";
+import { watch } from "../../beam/world/checkers/watch.ts";
 import { loadElixir } from "../index.ts";
 import { CALLS_MAX } from "../runtime/execution.ts";
 import { createElixirCode } from "../runtime/processes.ts";

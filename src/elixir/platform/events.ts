@@ -1,8 +1,8 @@
 /** Emitting and reading agents' events from Elixir. */
 
 import { whyBadEventName } from "../../analysis/narration/event-names.ts";
-import type { Context, Term } from "../../engine/kernel/index.ts";
-import { CONSOLE_EVENT } from "../../engine/world/console.ts";
+import type { Context, Term } from "../../beam/kernel/index.ts";
+import { CONSOLE_EVENT } from "../../beam/world/console.ts";
 import * as store from "../../platform/foundation/event-store/index.ts";
 import { keepOnNode, keptOnNode } from "../../platform/foundation/service/index.ts";
 import type { Functions } from "../natives/native-module.ts";

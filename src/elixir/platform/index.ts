@@ -22,8 +22,8 @@
 
 import { installNotes } from "../../analysis/console/transcript.ts";
 import { installExchanges } from "../../analysis/timeline/exchanges.ts";
-import type { Module } from "../../engine/kernel/index.ts";
-import type { ConsoleRuntime } from "../../engine/world/console.ts";
+import type { Module } from "../../beam/kernel/index.ts";
+import type { ConsoleRuntime } from "../../beam/world/console.ts";
 import { CONSOLE_REQUESTS, PROGRAM_REQUESTS } from "../../platform/foundation/config/index.ts";
 import { hookModules } from "../../platform/foundation/hooks/index.ts";
 import { nativeDefinition } from "../compiler/definitions.ts";

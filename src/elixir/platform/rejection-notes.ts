@@ -1,7 +1,7 @@
 /** Says why the agents rejected a proposal from the console. The result of the call is hashed, so the reason is a note beside it. */
 
-import type { Node } from "../../engine/kernel/index.ts";
-import { REJECTION_LOG } from "../../engine/world/console.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import { REJECTION_LOG } from "../../beam/world/console.ts";
 import { describeMeasurement, readProposals, type VoteReading } from "../../platform/cluster/index.ts";
 
 const REASONS_MAX = 3;

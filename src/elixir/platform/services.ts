@@ -1,6 +1,6 @@
 /** Finding the platform's processes from Elixir. */
 
-import { receiveWithin, type Term } from "../../engine/kernel/index.ts";
+import { receiveWithin, type Term } from "../../beam/kernel/index.ts";
 import { listEntries, lookup } from "../../platform/foundation/registry/process/index.ts";
 import { lookupService, SERVICE_NAMES } from "../../platform/foundation/registry/service/index.ts";
 import { isService } from "../../platform/foundation/service/index.ts";

@@ -15,9 +15,9 @@
  * @format Platform API in Elixir
  */
 
-import { nodeName } from "../../engine/base/index.ts";
-import { type Blocking, type Context, receiveWithin, type Term } from "../../engine/kernel/index.ts";
-import { REJECTION_LOG } from "../../engine/world/console.ts";
+import { nodeName } from "../../beam/base/index.ts";
+import { type Blocking, type Context, receiveWithin, type Term } from "../../beam/kernel/index.ts";
+import { REJECTION_LOG } from "../../beam/world/console.ts";
 import {
   DECISION_TIMEOUT_MAX_US,
   DECISION_TIMEOUT_US,

@@ -3,7 +3,7 @@ import {
   fillLeftOutFiles,
   leaveOutIgnoredFiles,
   listLeftOutFiles,
-} from "../../engine/world/private-files.ts";
+} from "../../beam/world/private-files.ts";
 import { bundleOf, filesOfBundle } from "./bundle.ts";
 import { createIgnoreTest, listPublicPackages } from "./git-ignore.ts";
 

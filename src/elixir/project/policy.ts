@@ -10,7 +10,7 @@ import {
   Node,
   type Term,
   withinTurn,
-} from "../../engine/kernel/index.ts";
+} from "../../beam/kernel/index.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { callElixir } from "../runtime/execution.ts";
 import { OUTPUT_EVENT } from "../runtime/output.ts";

@@ -1,5 +1,5 @@
 /**
- * An Elixir module as a kernel module, so that the behaviours of `engine/otp` can run its callbacks and start functions.
+ * An Elixir module as a kernel module, so that the behaviours of `beam/otp` can run its callbacks and start functions.
  * Messages and states pass as they are. Only what follows a callback, and the reason of a crash, are converted.
  */
 
@@ -13,8 +13,8 @@ import {
   type Module,
   type ProcessFunction,
   type Term,
-} from "../../engine/kernel/index.ts";
-import { DECLINED, type Then } from "../../engine/otp/index.ts";
+} from "../../beam/kernel/index.ts";
+import { DECLINED, type Then } from "../../beam/otp/index.ts";
 import { monotonicUs } from "../natives/time.ts";
 import { convertInit } from "../supervisors/child-specs.ts";
 import { adoptNotice, adoptReason } from "../terms/foreign.ts";

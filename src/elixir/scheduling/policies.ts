@@ -14,7 +14,7 @@
  * @difference ExUnit
  */
 
-import { createLanes, mix, mixString } from "../../engine/base/index.ts";
+import { createLanes, mix, mixString } from "../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -22,7 +22,7 @@ import {
   type Pid,
   type Term,
   work,
-} from "../../engine/kernel/index.ts";
+} from "../../beam/kernel/index.ts";
 import type { Tuple } from "../terms/kinds.ts";
 import { keywordValue } from "../terms/lists.ts";
 

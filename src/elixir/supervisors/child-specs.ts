@@ -7,7 +7,7 @@ import {
   isTagged,
   type Mfa,
   type Term,
-} from "../../engine/kernel/index.ts";
+} from "../../beam/kernel/index.ts";
 import {
   type AutoShutdown,
   type Checked,
@@ -16,7 +16,7 @@ import {
   OTP_ADAPTER,
   refused,
   supervisor,
-} from "../../engine/otp/index.ts";
+} from "../../beam/otp/index.ts";
 import { adopted } from "../terms/foreign.ts";
 import { isMap, isTuple, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, itemsOf, listOf } from "../terms/lists.ts";

@@ -6,14 +6,14 @@
  * @difference OTP
  */
 
-import { SECOND_US } from "../../engine/base/index.ts";
-import type { Context, Term } from "../../engine/kernel/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
+import type { Context, Term } from "../../beam/kernel/index.ts";
 import {
   type Child,
   type StateView,
   type SupervisorState,
   unpackSupervisor,
-} from "../../engine/otp/index.ts";
+} from "../../beam/otp/index.ts";
 import { monotonicUs } from "../natives/time.ts";
 import { enter } from "../runtime/execution.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";

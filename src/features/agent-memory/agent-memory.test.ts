@@ -3,7 +3,7 @@ import { exportRun } from "../../analysis/exports/exports.ts";
 import { loadFeatureFormat } from "../../catalog/load-format.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
 import { readAgents } from "../../platform/cluster/index.ts";
 import { readEntries, readMemories, summarizeMemory } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";

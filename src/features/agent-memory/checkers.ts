@@ -1,12 +1,12 @@
 /** The invariants of the agents' memory. */
 
-import { pluralize } from "../../engine/base/index.ts";
-import type { Node } from "../../engine/kernel/index.ts";
-import { serverStateOf } from "../../engine/otp/index.ts";
-import type { Checker } from "../../engine/world/checkers/checker.ts";
-import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
-import type { ChangeDetector } from "../../engine/world/checkers/subscriptions.ts";
-import { watch } from "../../engine/world/checkers/watch.ts";
+import { pluralize } from "../../beam/base/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import { serverStateOf } from "../../beam/otp/index.ts";
+import type { Checker } from "../../beam/world/checkers/checker.ts";
+import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
+import type { ChangeDetector } from "../../beam/world/checkers/subscriptions.ts";
+import { watch } from "../../beam/world/checkers/watch.ts";
 import type { AgentState } from "../../platform/cluster/index.ts";
 import { LEARNER } from "../../platform/mabeam/agents/index.ts";
 import { memoryIn, type Retrieval } from "./model/memory.ts";

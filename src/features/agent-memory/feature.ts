@@ -1,8 +1,8 @@
 /** The platform's agents remember the team's trials, and consult them before they propose or vote. */
 
-import { err, mistake, ok, type Result } from "../../engine/base/index.ts";
-import { fileNameOf } from "../../engine/world/attachments.ts";
-import type { ParameterSpec, ParametersOf, Resources } from "../../engine/world/scenario.ts";
+import { err, mistake, ok, type Result } from "../../beam/base/index.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
+import type { ParameterSpec, ParametersOf, Resources } from "../../beam/world/scenario.ts";
 import type { PlatformFeature, PlatformParameters } from "../../platform/cluster/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";

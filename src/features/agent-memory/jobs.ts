@@ -2,8 +2,8 @@
 
 import type { JobRunner } from "../../analysis/experiments/feature-job.ts";
 import { Run } from "../../analysis/run/run.ts";
-import { mistake } from "../../engine/base/index.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
+import { mistake } from "../../beam/base/index.ts";
+import type { Parameters } from "../../beam/world/scenario.ts";
 import { summarizeMemory } from "./readings.ts";
 
 export interface ArmJob {

@@ -15,7 +15,7 @@
  */
 
 import * as v from "valibot";
-import { decodeFile, err, ok, parseJson, type Result } from "../../engine/base/index.ts";
+import { decodeFile, err, ok, parseJson, type Result } from "../../beam/base/index.ts";
 import { OPTIMISERS } from "../../platform/mabeam/learning/index.ts";
 import { CAPACITY, type Entry, embed, GAIN_MAX } from "./model/vector-store.ts";
 

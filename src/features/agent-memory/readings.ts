@@ -1,6 +1,6 @@
 /** The agents' memories as the page, the samples, the export and `--summary` show them. Reading never changes a run. */
 
-import type { Node } from "../../engine/kernel/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
 import { AGENT_REPLICAS, type AgentState, readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { AGENT_STATES } from "../../platform/mabeam/agents/index.ts";
 import { type Memory, memoryIn } from "./model/memory.ts";

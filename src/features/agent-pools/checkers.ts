@@ -1,8 +1,8 @@
 /** The invariants of this feature. */
 
-import type { Node, Pid } from "../../engine/kernel/index.ts";
-import type { Checker } from "../../engine/world/checkers/checker.ts";
-import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
+import type { Node, Pid } from "../../beam/kernel/index.ts";
+import type { Checker } from "../../beam/world/checkers/checker.ts";
+import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
 import { readServerState } from "../../platform/cluster/index.ts";
 import { AGENT_DIRECTORY, readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { firstProblem, variablesChecker } from "../../platform/mabeam/checkers/index.ts";

@@ -1,6 +1,6 @@
 /** The platform's agents also work off a stream of jobs, in pools that grow and shrink. */
 
-import { type ChildSpec, defineSupervisor, namedServer, namedSupervisor } from "../../engine/otp/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer, namedSupervisor } from "../../beam/otp/index.ts";
 import {
   type ClusterExtension,
   type ClusterSetup,

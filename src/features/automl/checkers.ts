@@ -1,8 +1,8 @@
 /** The invariants of the pipeline search. */
 
-import { pluralize } from "../../engine/base/index.ts";
-import type { Node } from "../../engine/kernel/index.ts";
-import type { Checker } from "../../engine/world/checkers/checker.ts";
+import { pluralize } from "../../beam/base/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import type { Checker } from "../../beam/world/checkers/checker.ts";
 import { type AgentState, readServerState, VALIDATION_SET } from "../../platform/cluster/index.ts";
 import { getDataset, readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { firstProblem } from "../../platform/mabeam/checkers/index.ts";

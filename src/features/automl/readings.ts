@@ -1,6 +1,6 @@
 /** The search as the page, the samples and `--summary` show it. Reading never changes a run. */
 
-import type { Node } from "../../engine/kernel/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
 import { taskOf } from "../../platform/cluster/index.ts";
 import { type Metric, metricOf } from "../../platform/mabeam/learning/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";

@@ -1,7 +1,7 @@
 /** The report on the pipeline that an export writes. It reads the test rows only after the search has. */
 
-import type { Node } from "../../engine/kernel/index.ts";
-import type { SummaryInput } from "../../engine/world/scenario.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import type { SummaryInput } from "../../beam/world/scenario.ts";
 import { type PlatformParameters, readReport } from "../../platform/cluster/index.ts";
 import type { Dataset, ReadTrainedModel } from "../../platform/mabeam/learning/index.ts";
 import type { ModelReport } from "../../platform/mabeam/scoring/index.ts";

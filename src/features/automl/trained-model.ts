@@ -1,7 +1,7 @@
 /** The best pipeline so far, for the exports and for serving. Fitting is deterministic, so this is the model that was scored. */
 
-import { err, ok } from "../../engine/base/index.ts";
-import type { Node } from "../../engine/kernel/index.ts";
+import { err, ok } from "../../beam/base/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
 import { type LearningTask, type ModelSource, taskOf } from "../../platform/cluster/index.ts";
 import {
   type Dataset,

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
-import { createPrng, ok } from "../../engine/base/index.ts";
-import { scriptOf } from "../../engine/world/fault-script.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
+import { createPrng, ok } from "../../beam/base/index.ts";
+import { scriptOf } from "../../beam/world/fault-script.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
 import { installTableReader } from "../../host/table-reader.ts";
 import { readHealth, readProposals } from "../../platform/cluster/index.ts";
 import { fitBoosting } from "../../platform/mabeam/boosting/index.ts";

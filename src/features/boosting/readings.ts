@@ -1,6 +1,6 @@
 /** The training as the page, `train` and `--summary` show it. Reading never changes a run. */
 
-import type { Node } from "../../engine/kernel/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
 import { agentName, readServerState } from "../../platform/cluster/index.ts";
 import {
   type BoostedModel,

@@ -1,6 +1,6 @@
 /** The run's model for the ONNX and MLflow exports, and its trees for serving. */
 
-import { ok, pluralize } from "../../engine/base/index.ts";
+import { ok, pluralize } from "../../beam/base/index.ts";
 import {
   type LearningTask,
   type ModelOffer,

@@ -1,7 +1,7 @@
 /** The invariant of students' votes. It compares what the agents were told with what the Raft log has counted. */
 
-import { readObservations } from "../../engine/kernel/index.ts";
-import type { Checker } from "../../engine/world/checkers/checker.ts";
+import { readObservations } from "../../beam/kernel/index.ts";
+import type { Checker } from "../../beam/world/checkers/checker.ts";
 import { firstProblem, variablesChecker } from "../../platform/mabeam/checkers/index.ts";
 import type { Proposal, Vote } from "../../platform/mabeam/variables/index.ts";
 import { majorityOf } from "./model/names.ts";

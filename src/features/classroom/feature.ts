@@ -1,6 +1,6 @@
 /** What a live class needs of the platform: agents that wait for their students' votes, and classify drawings. */
 
-import { namedServer } from "../../engine/otp/index.ts";
+import { namedServer } from "../../beam/otp/index.ts";
 import type { PlatformFeature, PlatformParameters } from "../../platform/cluster/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { studentsDecide } from "./checkers.ts";

@@ -1,6 +1,6 @@
 /** The platform's agents have to buy their training time and each other's models. */
 
-import { defineSupervisor, namedServer, namedSupervisor } from "../../engine/otp/index.ts";
+import { defineSupervisor, namedServer, namedSupervisor } from "../../beam/otp/index.ts";
 import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";

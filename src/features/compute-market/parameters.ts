@@ -1,6 +1,6 @@
 /** The scenario's own parameters, and the economy's first settings from them. */
 
-import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf } from "../../beam/world/scenario.ts";
 import { agentName, type PlatformParameters } from "../../platform/cluster/index.ts";
 import { SHARING, SLOT_VALUES } from "./model/role.ts";
 import { BID_PERCENT_MAX, CONDUCTS, MECHANISM_IDS, RULES } from "./names.ts";

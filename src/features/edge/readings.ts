@@ -1,6 +1,6 @@
 /** The agents on devices as observers see them: for the page, the samples and `--summary`. */
 
-import type { Node } from "../../engine/kernel/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
 import { type AgentState, readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { variablesOf } from "../../platform/mabeam/variables/index.ts";
 import { memoryBytesOf } from "./model/budgets.ts";

@@ -1,6 +1,6 @@
 /** The invariants of federated training. */
 
-import type { Checker } from "../../engine/world/checkers/checker.ts";
+import type { Checker } from "../../beam/world/checkers/checker.ts";
 import { type AgentState, readServerState } from "../../platform/cluster/index.ts";
 import { readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { firstProblem } from "../../platform/mabeam/checkers/index.ts";

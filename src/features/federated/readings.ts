@@ -1,7 +1,7 @@
 /** The federation as the page, the samples and `--summary` show it. Reading never changes a run. */
 
-import type { Node } from "../../engine/kernel/index.ts";
-import type { RunResult } from "../../engine/world/run-result.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import type { RunResult } from "../../beam/world/run-result.ts";
 import { scoreResult } from "../../platform/cluster/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";
 import { countAttackers, type GlobalModel, namedSettings, type Settings } from "./model/federation.ts";

@@ -1,6 +1,6 @@
 /** The committed global model, for the ONNX and MLflow exports and for serving. */
 
-import { err, ok } from "../../engine/base/index.ts";
+import { err, ok } from "../../beam/base/index.ts";
 import {
   currentTaskOf,
   type LearningTask,

@@ -1,6 +1,6 @@
 /** Says when Krum or Multi-Krum has too few clients for its guarantee. It reads the run, so it adds no event to it. */
 
-import type { Node } from "../../engine/kernel/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
 import { readTeam } from "../../platform/cluster/index.ts";
 import type { FederatedParameters } from "./feature.ts";
 import { krumTolerance, updatesNeeded } from "./model/aggregators.ts";

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
 import { readAgentStates, readProposals } from "../../platform/cluster/index.ts";
 import { platformPreset } from "../dashboard/index.ts";
 import { FEATURE } from "./feature.ts";

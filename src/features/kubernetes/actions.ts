@@ -1,15 +1,15 @@
 /** What a user would do with kubectl. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { sendFromOutside } from "../../engine/kernel/index.ts";
+import { sendFromOutside } from "../../beam/kernel/index.ts";
 import {
   type ActionSpec,
   type Affected,
   choiceField,
   defineAction,
   numberField,
-} from "../../engine/world/faults/action-spec.ts";
-import { whyLostBy } from "../../engine/world/faults/request-action.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
+} from "../../beam/world/faults/action-spec.ts";
+import { whyLostBy } from "../../beam/world/faults/request-action.ts";
+import type { Scenario } from "../../beam/world/scenario.ts";
 import { extraNodeOf } from "../../platform/cluster/index.ts";
 import {
   CONTROL_PLANE,
@@ -23,7 +23,7 @@ import {
 
 type Workers = { readonly worker: number; readonly last?: number };
 
-declare module "../../engine/world/faults/action.ts" {
+declare module "../../beam/world/faults/action.ts" {
   interface ActionsByKind {
     roll_out_pods: { readonly probe?: Probe };
     drain_workers: Workers;

@@ -1,8 +1,8 @@
 /** kubernetes: each node of the platform is a pod, and one further node is the control plane. */
 
-import type { Node } from "../../engine/kernel/index.ts";
-import { cast } from "../../engine/otp/index.ts";
-import { scriptOf } from "../../engine/world/fault-script.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import { cast } from "../../beam/otp/index.ts";
+import { scriptOf } from "../../beam/world/fault-script.ts";
 import { type AgentRole, ORCHESTRATOR, type PlatformFeature } from "../../platform/cluster/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS, whyExpected } from "./checkers.ts";

@@ -5,7 +5,7 @@ import { describeOutcome } from "../../analysis/faults/outcome.ts";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../engine/world/fault-script.ts";
+import { scriptOf } from "../../beam/world/fault-script.ts";
 import { readAgents } from "../../platform/cluster/index.ts";
 import { readLeader, readQuorum } from "../../platform/foundation/consensus/index.ts";
 import { backOffSeconds } from "./model/containers.ts";

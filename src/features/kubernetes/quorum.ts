@@ -3,7 +3,7 @@
  * it knows only the kubelets' reports, and may be cut off or down while Raft commits.
  */
 
-import type { World } from "../../engine/world/world.ts";
+import type { World } from "../../beam/world/world.ts";
 import { featureMeasure, OUTSIDE_CLIENTS } from "../../platform/cluster/index.ts";
 import { type QuorumStatus, readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
 import { KUBERNETES } from "./model/names.ts";

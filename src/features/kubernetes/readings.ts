@@ -1,6 +1,6 @@
 /** The cluster as observers see it: for the page, the samples and `--summary`. Reading never changes a run. */
 
-import { isDamaged, type Node } from "../../engine/kernel/index.ts";
+import { isDamaged, type Node } from "../../beam/kernel/index.ts";
 import { extraNodeOf, readServerState } from "../../platform/cluster/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import { usageOf } from "./model/autoscaler.ts";

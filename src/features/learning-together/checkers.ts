@@ -1,8 +1,8 @@
 /** Checks the invariant that agents ask for no peer's model while sharing is off. */
 
-import type { Node, Pid } from "../../engine/kernel/index.ts";
-import type { Checker } from "../../engine/world/checkers/checker.ts";
-import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
+import type { Node, Pid } from "../../beam/kernel/index.ts";
+import type { Checker } from "../../beam/world/checkers/checker.ts";
+import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
 import { type AgentState, readServerState } from "../../platform/cluster/index.ts";
 import { readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { firstProblem, variablesChecker } from "../../platform/mabeam/checkers/index.ts";

@@ -3,9 +3,9 @@
  * share their models, which classes each trains on, and their validation scores with and without sharing.
  */
 
-import type { Node } from "../../engine/kernel/index.ts";
-import { sum } from "../../engine/numeric/index.ts";
-import type { RunResult } from "../../engine/world/run-result.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import { sum } from "../../beam/numeric/index.ts";
+import type { RunResult } from "../../beam/world/run-result.ts";
 import {
   readAccuracy,
   readAgentStates,

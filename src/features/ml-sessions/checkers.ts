@@ -1,8 +1,8 @@
 /** The invariants of this feature. Each looks at a session manager whenever that has run. */
 
-import type { Node } from "../../engine/kernel/index.ts";
-import type { Checker } from "../../engine/world/checkers/checker.ts";
-import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import type { Checker } from "../../beam/world/checkers/checker.ts";
+import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
 import { readServerState } from "../../platform/cluster/index.ts";
 import { isQueued } from "../../platform/foundation/consensus/index.ts";
 import { firstProblem, variablesChecker } from "../../platform/mabeam/checkers/index.ts";

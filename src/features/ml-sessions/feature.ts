@@ -1,7 +1,7 @@
 /** The platform's agents also work together in sessions. */
 
-import { namedServer } from "../../engine/otp/index.ts";
-import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
+import { namedServer } from "../../beam/otp/index.ts";
+import type { ParameterSpec, ParametersOf } from "../../beam/world/scenario.ts";
 import type {
   ClusterExtension,
   PlatformFeature,

@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../engine/world/fault-script.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
+import { scriptOf } from "../../beam/world/fault-script.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import { SESSIONS_MACHINE } from "./model/machine.ts";
 import { KINDS } from "./model/names.ts";

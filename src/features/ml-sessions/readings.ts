@@ -1,8 +1,8 @@
 /** The sessions of a running cluster in words, for the page and `--summary`. Reading changes nothing. */
 
-import { percentText } from "../../engine/base/index.ts";
-import type { Node } from "../../engine/kernel/index.ts";
-import { sum } from "../../engine/numeric/index.ts";
+import { percentText } from "../../beam/base/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import { sum } from "../../beam/numeric/index.ts";
 import { readServerState, readTeam } from "../../platform/cluster/index.ts";
 import { formatScore, type SessionData } from "./kinds/data.ts";
 import { WORKFLOWS } from "./kinds/index.ts";

@@ -1,13 +1,13 @@
 /** The invariants behind the reported figures: an acknowledged write is committed, and only running time is billed. */
 
-import type { Node, Pid } from "../../engine/kernel/index.ts";
-import { serverModuleOf, serverStateOf } from "../../engine/otp/index.ts";
-import type { Checker } from "../../engine/world/checkers/checker.ts";
-import { Cell } from "../../engine/world/checkers/memory/memory.ts";
-import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
-import type { ChangeDetector } from "../../engine/world/checkers/subscriptions.ts";
-import { turnsOf } from "../../engine/world/checkers/turns.ts";
-import { watch } from "../../engine/world/checkers/watch.ts";
+import type { Node, Pid } from "../../beam/kernel/index.ts";
+import { serverModuleOf, serverStateOf } from "../../beam/otp/index.ts";
+import type { Checker } from "../../beam/world/checkers/checker.ts";
+import { Cell } from "../../beam/world/checkers/memory/memory.ts";
+import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
+import type { ChangeDetector } from "../../beam/world/checkers/subscriptions.ts";
+import { turnsOf } from "../../beam/world/checkers/turns.ts";
+import { watch } from "../../beam/world/checkers/watch.ts";
 import { type AgentState, readServerState } from "../../platform/cluster/index.ts";
 import { CONSENSUS, type ConsensusState } from "../../platform/foundation/consensus/index.ts";
 import { LEARNER } from "../../platform/mabeam/agents/index.ts";

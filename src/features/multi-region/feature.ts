@@ -1,8 +1,8 @@
 /** multi-region: the platform's nodes are placed in zones, and one further node is their client. */
 
-import { mistake } from "../../engine/base/index.ts";
-import { defineSupervisor, namedServer } from "../../engine/otp/index.ts";
-import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
+import { mistake } from "../../beam/base/index.ts";
+import { defineSupervisor, namedServer } from "../../beam/otp/index.ts";
+import type { ParameterSpec, ParametersOf } from "../../beam/world/scenario.ts";
 import {
   agentName,
   type ClusterExtension,

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../engine/world/fault-script.ts";
+import { scriptOf } from "../../beam/world/fault-script.ts";
 import { readAgents } from "../../platform/cluster/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { JOB_RUNNER } from "./jobs.ts";

@@ -1,8 +1,8 @@
 /** Latency, availability and cost as measured so far: for the page, the comparison and `--summary`. */
 
-import type { Node } from "../../engine/kernel/index.ts";
-import { type Histogram, quantileOfHistogram } from "../../engine/numeric/index.ts";
-import type { Network } from "../../engine/world/network.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import { type Histogram, quantileOfHistogram } from "../../beam/numeric/index.ts";
+import type { Network } from "../../beam/world/network.ts";
 import { extraNodeOf, memberNodes } from "../../platform/cluster/index.ts";
 import { readLeader } from "../../platform/foundation/consensus/index.ts";
 import type { Layout } from "./layout.ts";

@@ -5,11 +5,11 @@ import {
   choiceField,
   defineAction,
   numberField,
-} from "../../engine/world/faults/action-spec.ts";
-import { requestsTo } from "../../engine/world/faults/request-action.ts";
+} from "../../beam/world/faults/action-spec.ts";
+import { requestsTo } from "../../beam/world/faults/request-action.ts";
 import { MACHINE_OF, ROUNDS, type Safeguard, UPLOADER } from "./model/names.ts";
 
-declare module "../../engine/world/faults/action.ts" {
+declare module "../../beam/world/faults/action.ts" {
   interface ActionsByKind {
     set_safeguard: { readonly safeguard: string; readonly state: string };
     pause_lock_holder: { readonly ms: number; readonly waitedUs?: number };

@@ -1,11 +1,11 @@
 /** One invariant for each primitive. Each is about what the agents do with it; the Foundation checks the primitive itself. */
 
-import type { Node, Process } from "../../engine/kernel/index.ts";
-import { serverStateOf } from "../../engine/otp/index.ts";
-import type { Checker, WorldView } from "../../engine/world/checkers/checker.ts";
-import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
-import { type Seen, sharedReaders } from "../../engine/world/checkers/shared-reader.ts";
-import { type ChangeWatchOptions, watchChanges } from "../../engine/world/checkers/watch.ts";
+import type { Node, Process } from "../../beam/kernel/index.ts";
+import { serverStateOf } from "../../beam/otp/index.ts";
+import type { Checker, WorldView } from "../../beam/world/checkers/checker.ts";
+import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
+import { type Seen, sharedReaders } from "../../beam/world/checkers/shared-reader.ts";
+import { type ChangeWatchOptions, watchChanges } from "../../beam/world/checkers/watch.ts";
 import type { AgentState } from "../../platform/cluster/index.ts";
 import { compareClocks } from "../../platform/foundation/shared-data/index.ts";
 import { LEARNER } from "../../platform/mabeam/agents/index.ts";

@@ -1,8 +1,8 @@
 /** The agents use the Foundation's lock, barrier, vector clocks and shared counter, each for a job of its own. */
 
-import { mistake } from "../../engine/base/index.ts";
-import type { Term } from "../../engine/kernel/index.ts";
-import { namedServer } from "../../engine/otp/index.ts";
+import { mistake } from "../../beam/base/index.ts";
+import type { Term } from "../../beam/kernel/index.ts";
+import { namedServer } from "../../beam/otp/index.ts";
 import {
   type ClusterExtension,
   type LearningTask,

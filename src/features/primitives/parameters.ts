@@ -1,8 +1,8 @@
 /** The feature's parameters. The page's form loads this file, so it imports no model. */
 
-import { err, ok, type Result } from "../../engine/base/index.ts";
-import { quoted } from "../../engine/world/faults/tokens.ts";
-import type { ParameterSpec, Parameters, ParametersOf } from "../../engine/world/scenario.ts";
+import { err, ok, type Result } from "../../beam/base/index.ts";
+import { quoted } from "../../beam/world/faults/tokens.ts";
+import type { ParameterSpec, Parameters, ParametersOf } from "../../beam/world/scenario.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";
 import { PARTIES_MAX } from "./model/protocol.ts";
 

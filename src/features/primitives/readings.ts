@@ -1,7 +1,7 @@
 /** The four primitives as the Event store, the samples and `--summary` show them. Reading never changes a run. */
 
-import { type Node, readObservations } from "../../engine/kernel/index.ts";
-import { processAt } from "../../engine/world/process-at.ts";
+import { type Node, readObservations } from "../../beam/kernel/index.ts";
+import { processAt } from "../../beam/world/process-at.ts";
 import { readServerState, readTeam } from "../../platform/cluster/index.ts";
 import {
   countOf,

@@ -5,7 +5,7 @@ import type { Run } from "../../analysis/run/run.ts";
 import type { ComparisonJob, ComparisonRow } from "../../analysis/variants/protocol-comparison.ts";
 import { runVariant } from "../../analysis/variants/run-variant.ts";
 import { varyRun } from "../../analysis/variants/variation.ts";
-import { assert, SECOND_US } from "../../engine/base/index.ts";
+import { assert, SECOND_US } from "../../beam/base/index.ts";
 import {
   costsOf,
   readObjectives,

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { defineFeature } from "../../api/define-feature.ts";
 import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../engine/world/fault-script.ts";
+import { scriptOf } from "../../beam/world/fault-script.ts";
 import { readProposals } from "../../platform/cluster/index.ts";
 
 const SMALL = { nodes: 2, agentsPerNode: 2, trialEveryTasks: 0, taskEveryMs: 5_000 };

@@ -1,13 +1,13 @@
 /** The invariants of access control and of the audit log. Each looks at what an entry of the Raft log did when it was first applied. */
 
-import type { Node, Term } from "../../engine/kernel/index.ts";
-import type { Checker, RunningChecker } from "../../engine/world/checkers/checker.ts";
-import { AppendMap } from "../../engine/world/checkers/memory/append-map.ts";
-import { Cell, type Memory } from "../../engine/world/checkers/memory/memory.ts";
-import { SmallMap } from "../../engine/world/checkers/memory/small-map.ts";
-import type { ChangeDetector } from "../../engine/world/checkers/subscriptions.ts";
-import { watch } from "../../engine/world/checkers/watch.ts";
-import { processAt } from "../../engine/world/process-at.ts";
+import type { Node, Term } from "../../beam/kernel/index.ts";
+import type { Checker, RunningChecker } from "../../beam/world/checkers/checker.ts";
+import { AppendMap } from "../../beam/world/checkers/memory/append-map.ts";
+import { Cell, type Memory } from "../../beam/world/checkers/memory/memory.ts";
+import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
+import type { ChangeDetector } from "../../beam/world/checkers/subscriptions.ts";
+import { watch } from "../../beam/world/checkers/watch.ts";
+import { processAt } from "../../beam/world/process-at.ts";
 import { readServerState } from "../../platform/cluster/index.ts";
 import { CONSENSUS, consensusStateOf, machineOf } from "../../platform/foundation/consensus/index.ts";
 import { firstProblem } from "../../platform/mabeam/checkers/index.ts";

@@ -1,7 +1,7 @@
 /** The platform behind access control: signatures, roles and an audit log. */
 
-import { namedServer } from "../../engine/otp/index.ts";
-import type { ParameterSpec, ParametersOf } from "../../engine/world/scenario.ts";
+import { namedServer } from "../../beam/otp/index.ts";
+import type { ParameterSpec, ParametersOf } from "../../beam/world/scenario.ts";
 import {
   MACHINE_GUARDS,
   type PlatformFeature,

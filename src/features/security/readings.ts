@@ -1,6 +1,6 @@
 /** The results of access control, for `--summary` and the page. */
 
-import type { Node } from "../../engine/kernel/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
 import type { Proposal } from "../../platform/mabeam/variables/index.ts";
 import type { AuditEntry } from "../../platform/security/audit/index.ts";
 import { NOT_PERMITTED } from "./model/access.ts";

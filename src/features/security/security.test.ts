@@ -3,7 +3,7 @@ import { findResponse } from "../../analysis/incident/incident.ts";
 import { readIncident } from "../../analysis/incident/read-incident.ts";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../engine/world/fault-script.ts";
+import { scriptOf } from "../../beam/world/fault-script.ts";
 import { createVariablesMachine } from "../../platform/mabeam/variables/index.ts";
 import { verifyAuditFile, writeAuditFile } from "../../platform/security/audit/index.ts";
 import { guarded } from "./model/guarded-machine.ts";

@@ -5,7 +5,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { columnFeeds, expectClose, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
 import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
 import { exportOf } from "../../host/run-export.ts";
 import { taskOf } from "../../platform/cluster/index.ts";
 import { applyLayers, softmax } from "../../platform/mabeam/learning/index.ts";

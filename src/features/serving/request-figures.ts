@@ -1,7 +1,7 @@
 /** The one reading of requests, latency and queues that the Overview and the Telemetry page both show. */
 
-import type { Node } from "../../engine/kernel/index.ts";
-import type { World } from "../../engine/world/world.ts";
+import type { Node } from "../../beam/kernel/index.ts";
+import type { World } from "../../beam/world/world.ts";
 import {
   type ClientSecond,
   type RequestFigures,

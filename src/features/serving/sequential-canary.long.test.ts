@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
-import { sendFromOutside } from "../../engine/kernel/index.ts";
+import { sendFromOutside } from "../../beam/kernel/index.ts";
 import { learningTaskOf, shapeFor, trainedModelOf } from "../../platform/cluster/index.ts";
 import { layersOf, weightCount } from "../../platform/mabeam/learning/index.ts";
 import { manifest } from "./manifest.ts";

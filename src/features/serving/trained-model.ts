@@ -1,6 +1,6 @@
 /** The stable version, for the ONNX and MLflow exports. */
 
-import { err, ok } from "../../engine/base/index.ts";
+import { err, ok } from "../../beam/base/index.ts";
 import { taskOf, trainedModelOf } from "../../platform/cluster/index.ts";
 import { metricOf, type ReadTrainedModel } from "../../platform/mabeam/learning/index.ts";
 import { loadModel } from "./model/stored-model.ts";

@@ -8,7 +8,7 @@
 
 import type { DiskRecording } from "../../analysis/timeline/checkpoint-cache.ts";
 import type { MarkKind } from "../../analysis/timeline/marks.ts";
-import type { InputRecord } from "../../engine/world/input.ts";
+import type { InputRecord } from "../../beam/world/input.ts";
 
 export interface TimelineAssigns {
   /** The `id` that the run was opened with. It is absent until all the branches of that request have been rebuilt. */

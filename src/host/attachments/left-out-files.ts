@@ -2,8 +2,8 @@
 
 import { bundleOf, type ProjectFile } from "../../elixir/project/bundle.ts";
 import { DATA_SUFFIX } from "../../elixir/project/files.ts";
-import { contentHashOf } from "../../engine/world/attachments.ts";
-import { fillLeftOutFiles, listLeftOutFiles } from "../../engine/world/private-files.ts";
+import { contentHashOf } from "../../beam/world/attachments.ts";
+import { fillLeftOutFiles, listLeftOutFiles } from "../../beam/world/private-files.ts";
 import { attachmentOf } from "./reference.ts";
 
 const NAMES_SHOWN = 3;

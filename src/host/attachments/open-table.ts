@@ -1,6 +1,6 @@
 /** The page's side of previewing a table. Each file gets a worker, which holds its columns until it is closed. */
 
-import { ATTACHMENT_BYTES_MAX, err, type Result } from "../../engine/base/index.ts";
+import { ATTACHMENT_BYTES_MAX, err, type Result } from "../../beam/base/index.ts";
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
 import type { TablePreview } from "../../platform/mabeam/tables/index.ts";
 import { connectWorker, READER } from "../connect-worker.ts";

@@ -1,7 +1,7 @@
 /** A link holds only a file's name and hash. The name records the user's choices, so that the file can be read alike again. */
 
-import { findEncoding } from "../../engine/base/index.ts";
-import { READING_SUFFIXES } from "../../engine/world/attachments.ts";
+import { findEncoding } from "../../beam/base/index.ts";
+import { READING_SUFFIXES } from "../../beam/world/attachments.ts";
 import type { TableLines } from "../../platform/mabeam/tables/index.ts";
 
 /** What the user has chosen about reading a table's file. */

@@ -1,7 +1,7 @@
 /** Decodes, hashes and parses a user's table off the main thread, and previews it with the settings that the user tries. */
 
 import { expose, transfer } from "comlink";
-import { decodeBytes, err, ok, type Result } from "../../engine/base/index.ts";
+import { decodeBytes, err, ok, type Result } from "../../beam/base/index.ts";
 import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
 import {
   linesFoundIn,

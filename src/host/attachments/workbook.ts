@@ -26,7 +26,7 @@
 
 import { strToU8, zipSync } from "fflate";
 import { readSheet } from "read-excel-file/universal";
-import { decodeFile, err, listedUpTo, ok, type Result } from "../../engine/base/index.ts";
+import { decodeFile, err, listedUpTo, ok, type Result } from "../../beam/base/index.ts";
 import { READER_VERSION } from "../../platform/mabeam/learning/index.ts";
 import { sheetFitOf, sizeProblem, withChosenLines } from "../../platform/mabeam/tables/index.ts";
 import { applyFormats, type FormatFindings } from "./column-formats.ts";

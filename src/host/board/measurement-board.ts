@@ -4,13 +4,13 @@ import { listRecent } from "../../analysis/faults/fault.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
-import { nodeName, SECOND_US } from "../../engine/base/index.ts";
-import { sumBy } from "../../engine/numeric/index.ts";
+import { nodeName, SECOND_US } from "../../beam/base/index.ts";
+import { sumBy } from "../../beam/numeric/index.ts";
 import type {
   EventTotals,
   EventTotalsByNode,
   MeasurementTotals,
-} from "../../engine/world/telemetry-totals.ts";
+} from "../../beam/world/telemetry-totals.ts";
 import type { Board } from "../assigns/board.ts";
 import type { MetricSeries } from "../assigns/views.ts";
 import type { ViewParams } from "../live-view.ts";

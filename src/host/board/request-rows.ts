@@ -2,7 +2,7 @@
 
 import { failedShareOf } from "../../analysis/cluster/picture-data.ts";
 import { FIGURES } from "../../analysis/figures/named-figures.ts";
-import { nodeName } from "../../engine/base/index.ts";
+import { nodeName } from "../../beam/base/index.ts";
 import type { ClientFigures, RequestFigures, TelemetrySample } from "../../platform/cluster/index.ts";
 import type { ColumnSpec, Moment, RowSpec } from "../telemetry-rows.ts";
 

@@ -10,7 +10,7 @@
 import type { Branch } from "../../analysis/timeline/branch.ts";
 import type { Checkpoint, StoredCheckpoint } from "../../analysis/timeline/checkpoint.ts";
 import type { CheckpointCache, DiskRecording } from "../../analysis/timeline/checkpoint-cache.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import type { CacheFile, CacheProblem, FileOwner, OpenCacheFile } from "./cache-file.ts";
 import { CaptureStore, type Draft, type StoredCapture } from "./capture-store.ts";
 import { TooDeepError } from "./graph-codec.ts";

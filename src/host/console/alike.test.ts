@@ -5,9 +5,9 @@ import { describe, expect, it } from "vitest";
 import { readTranscript } from "../../analysis/console/transcript.ts";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { CONSOLE_TABLE } from "../../engine/world/console.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
-import type { World } from "../../engine/world/world.ts";
+import { CONSOLE_TABLE } from "../../beam/world/console.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
+import type { World } from "../../beam/world/world.ts";
 import { loadConsole } from "../load-console.ts";
 
 interface Console {

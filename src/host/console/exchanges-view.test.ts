@@ -6,7 +6,7 @@ import { parseEventId } from "../../analysis/narration/why.ts";
 import { Run } from "../../analysis/run/run.ts";
 import type { Target } from "../../analysis/timeline/target.ts";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
-import { callbackStateOf } from "../../engine/otp/index.ts";
+import { callbackStateOf } from "../../beam/otp/index.ts";
 import { labelText } from "../../web/parts/sequence-layout.ts";
 import { groupByEntry } from "../../web/playground/entry-groups.ts";
 import { createConsoleView } from "./console-view.ts";

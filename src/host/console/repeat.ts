@@ -11,7 +11,7 @@
 import { countUnanswered, type InputInContext } from "../../analysis/console/input-context.ts";
 import { processAt } from "../../analysis/console/process-place.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { ok } from "../../engine/base/index.ts";
+import { ok } from "../../beam/base/index.ts";
 import type { Driver } from "../driver.ts";
 import type { RepeatedInput, Reply } from "../protocol.ts";
 import { timesToAnswer } from "./requests.ts";

@@ -2,8 +2,8 @@
 
 import { bundleOf, filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
 import { TESTS_MARK } from "../../elixir/project/files.ts";
-import { decodeBytes } from "../../engine/base/index.ts";
-import { fileNameOf } from "../../engine/world/attachments.ts";
+import { decodeBytes } from "../../beam/base/index.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
 import { storedBytes } from "../attachments/store.ts";
 import type { Parameters } from "../protocol.ts";
 import { codeIn, type UserCode } from "../user-code.ts";

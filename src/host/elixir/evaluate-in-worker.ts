@@ -2,7 +2,7 @@
 
 import type { evaluateTree, ImportedTree } from "../../elixir/load-tree.ts";
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
-import { err, type Result } from "../../engine/base/index.ts";
+import { err, type Result } from "../../beam/base/index.ts";
 import { connectWorker } from "../connect-worker.ts";
 import { keepParts } from "../keep-offline.ts";
 

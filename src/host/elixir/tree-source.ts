@@ -2,7 +2,7 @@
 
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
 import { isErlangFile, PROJECT_LIMITS, type ProjectLimits } from "../../elixir/project/files.ts";
-import { err, normaliseText, ok, type Result } from "../../engine/base/index.ts";
+import { err, normaliseText, ok, type Result } from "../../beam/base/index.ts";
 
 export const TREE_LIMITS: ProjectLimits = {
   files: 4 * PROJECT_LIMITS.files,

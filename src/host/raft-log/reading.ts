@@ -5,8 +5,8 @@
  * state can grow without changes to this file.
  */
 
-import { EVENT_KIND, type Node } from "../../engine/kernel/index.ts";
-import { serverStateOf } from "../../engine/otp/index.ts";
+import { EVENT_KIND, type Node } from "../../beam/kernel/index.ts";
+import { serverStateOf } from "../../beam/otp/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import type { ConsensusMembership } from "../assigns/raft-log.ts";
 

@@ -2,9 +2,9 @@
 
 import { folder, names } from "virtual:python-files";
 import { isElixirFile } from "../../elixir/project/files.ts";
-import { describeError, ensure } from "../../engine/base/index.ts";
-import { fileNameOf } from "../../engine/world/attachments.ts";
-import type { Parameters, Resources } from "../../engine/world/scenario.ts";
+import { describeError, ensure } from "../../beam/base/index.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
+import type { Parameters, Resources } from "../../beam/world/scenario.ts";
 import { keepParts } from "../keep-offline.ts";
 import { loadBytes, loadCode } from "../load-code.ts";
 import type { Reply } from "../protocol.ts";

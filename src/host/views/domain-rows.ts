@@ -7,9 +7,9 @@ import { eventIdText } from "../../analysis/narration/why.ts";
 import { isScripted } from "../../analysis/run/input-note.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { type VariableNames, variableNames } from "../../analysis/tuning/variable-wording.ts";
-import { nodeName } from "../../engine/base/index.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import type { Action } from "../../engine/world/input.ts";
+import { nodeName } from "../../beam/base/index.ts";
+import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import type { Action } from "../../beam/world/input.ts";
 import type { EventRow } from "../assigns/events.ts";
 import { namesOf } from "./names.ts";
 

@@ -2,7 +2,7 @@
 
 import { formatDuration, formatNumber } from "../../analysis/figures/numbers.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { nodeName } from "../../engine/base/index.ts";
+import { nodeName } from "../../beam/base/index.ts";
 import type { InspectorAssigns } from "../assigns/views.ts";
 
 export function inspectLink(run: Run, [a, b]: readonly [number, number]): InspectorAssigns {

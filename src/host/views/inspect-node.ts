@@ -2,8 +2,8 @@
 
 import { formatDuration } from "../../analysis/figures/numbers.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { labelNode, nodeName, pluralize } from "../../engine/base/index.ts";
-import type { Node } from "../../engine/kernel/index.ts";
+import { labelNode, nodeName, pluralize } from "../../beam/base/index.ts";
+import type { Node } from "../../beam/kernel/index.ts";
 import { readServer } from "../../platform/foundation/consensus/index.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
 import { type ProcessFacts, processFacts, statusOf } from "./process-facts.ts";

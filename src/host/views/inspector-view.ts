@@ -4,7 +4,7 @@
  */
 
 import { parseEventId } from "../../analysis/narration/why.ts";
-import { nodeIndexOf, parseLink, parsePid } from "../../engine/world/input.ts";
+import { nodeIndexOf, parseLink, parsePid } from "../../beam/world/input.ts";
 import type { InspectorAssigns } from "../assigns/views.ts";
 import { type LiveView, textParam } from "../live-view.ts";
 import { inspectEvent } from "./inspect-event.ts";

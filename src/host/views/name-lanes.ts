@@ -3,16 +3,16 @@
 import { eventIdText } from "../../analysis/narration/why.ts";
 import { type Holding, isVoluntary, type Moment, type NameRecord } from "../../analysis/run/ownership-log.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { groupBy, nodeName } from "../../engine/base/index.ts";
+import { groupBy, nodeName } from "../../beam/base/index.ts";
 import {
   formatElixir,
   formatTerm,
   type Node,
   type Pid,
   type ProcessName,
-} from "../../engine/kernel/index.ts";
-import { PARTITION_SUFFIX, termKey } from "../../engine/otp/index.ts";
-import type { World } from "../../engine/world/world.ts";
+} from "../../beam/kernel/index.ts";
+import { PARTITION_SUFFIX, termKey } from "../../beam/otp/index.ts";
+import type { World } from "../../beam/world/world.ts";
 import { backendsIn } from "../../platform/foundation/registry/process/index.ts";
 import { AGENT_NAMES } from "../../platform/mabeam/agents/index.ts";
 import type { NameLane, NamePeriod } from "../assigns/registry.ts";

@@ -4,7 +4,7 @@ import { LEVELS, type Level } from "../../analysis/narration/level.ts";
 import { ProcessNames } from "../../analysis/narration/process-names.ts";
 import type { NameOf } from "../../analysis/narration/template.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { parsePid } from "../../engine/world/faults/targets.ts";
+import { parsePid } from "../../beam/world/faults/targets.ts";
 import { factsOf } from "./process-facts.ts";
 
 /** The level a page asks for; anything else is the operator's. */

@@ -4,7 +4,7 @@ import { formatCount, formatNumber } from "../../analysis/figures/numbers.ts";
 import { eventsOfNames } from "../../analysis/run/event-index.ts";
 import { resultsIn } from "../../analysis/run/results.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
+import type { DomainEvent } from "../../beam/world/domain-log.ts";
 import { readPrinted } from "../../platform/cluster/index.ts";
 import type { AssignsByView } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";

@@ -3,10 +3,10 @@
  * a million, so per-frame reads must not allocate per process.
  */
 
-import type { Node, Process } from "../../engine/kernel/index.ts";
-import { isSupervisor, serverModuleOf, serverStateOf } from "../../engine/otp/index.ts";
-import { processName } from "../../engine/world/process-name.ts";
-import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
+import type { Node, Process } from "../../beam/kernel/index.ts";
+import { isSupervisor, serverModuleOf, serverStateOf } from "../../beam/otp/index.ts";
+import { processName } from "../../beam/world/process-name.ts";
+import { readTree, type TreeRow } from "../../beam/world/read-tree.ts";
 import type { AgentState } from "../../platform/cluster/index.ts";
 import type { ProcessStatus } from "../assigns/views.ts";
 import { createNodeReading } from "./moment.ts";

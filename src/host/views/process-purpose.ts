@@ -1,8 +1,8 @@
 /** What a process does, in one sentence. A scenario or feature describes its own modules in `purposes`. */
 
-import { formatTerm, type Process } from "../../engine/kernel/index.ts";
-import { callbackStateOf, isSupervisor } from "../../engine/otp/index.ts";
-import type { World } from "../../engine/world/world.ts";
+import { formatTerm, type Process } from "../../beam/kernel/index.ts";
+import { callbackStateOf, isSupervisor } from "../../beam/otp/index.ts";
+import type { World } from "../../beam/world/world.ts";
 import { isAboutOwnSystem } from "../../platform/cluster/index.ts";
 import { FOUNDATION_PURPOSES } from "../../platform/foundation/purposes.ts";
 import { AGENT_LAYER_PURPOSES } from "../../platform/mabeam/purposes.ts";

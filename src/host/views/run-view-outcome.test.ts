@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
 import { createRunView } from "./run-view.ts";
 
 test("a scripted command leaves the description, and the user's own is confirmed without naming the leader", () => {

@@ -2,8 +2,8 @@
 
 import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
-import { labelOf } from "../../engine/world/messages.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
+import { labelOf } from "../../beam/world/messages.ts";
 import type { MetricSeries } from "../assigns/views.ts";
 
 /** Points of a curve; the samples are thinned evenly beyond that. */

@@ -10,8 +10,8 @@ import { eventsOfNames } from "../../analysis/run/event-index.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
 import { metricDescription } from "../../analysis/tuning/wording.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
-import { labelOf } from "../../engine/world/messages.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
+import { labelOf } from "../../beam/world/messages.ts";
 import { shownMetrics } from "../../platform/cluster/index.ts";
 import { type AlertsReading, readAlertServers } from "../../platform/foundation/alerts/index.ts";
 import {

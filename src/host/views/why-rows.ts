@@ -16,7 +16,7 @@ import type { Run } from "../../analysis/run/run.ts";
 import { CauseFinder, type FoundChain } from "../../analysis/timeline/cause-finder.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
 import { withTitles } from "../../analysis/tuning/variable-wording.ts";
-import type { EventId, TraceRecord } from "../../engine/kernel/index.ts";
+import type { EventId, TraceRecord } from "../../beam/kernel/index.ts";
 import type { WhyStory } from "../assigns/events.ts";
 import type { EventRow, WhyAssigns } from "../assigns/views.ts";
 import type { Driving, ViewParams } from "../live-view.ts";

@@ -4,7 +4,7 @@ import { textOf } from "../../analysis/narration/facts.ts";
 import { isNotable } from "../../analysis/narration/narrate.ts";
 import { eventsWhere } from "../../analysis/run/event-index.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import type { AnyEvent, DomainEvent, EventWith } from "../../engine/world/domain-log.ts";
+import type { AnyEvent, DomainEvent, EventWith } from "../../beam/world/domain-log.ts";
 
 /** The kept events that are more than routine, oldest first. */
 export function notableEvents({ domain, world }: Run): DomainEvent[] {

@@ -14,8 +14,8 @@ import {
   isByInterest,
   tallyText,
 } from "../../analysis/tuning/vote-wording.ts";
-import { listed, nodeName, pluralize } from "../../engine/base/index.ts";
-import type { World } from "../../engine/world/world.ts";
+import { listed, nodeName, pluralize } from "../../beam/base/index.ts";
+import type { World } from "../../beam/world/world.ts";
 import {
   NO_REASON,
   ownTeamOf,

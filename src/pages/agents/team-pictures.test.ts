@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";
 import { briefLines } from "../../cli/summary-brief.ts";
 import { teamLines } from "../../cli/summary-team.ts";
-import { ensure } from "../../engine/base/index.ts";
+import { ensure } from "../../beam/base/index.ts";
 import type { ViewParams } from "../../host/live-view.ts";
 import { createRunView } from "../../host/views/run-view.ts";
 import { readMessageHistory } from "../../platform/cluster/index.ts";

@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import { openTuned } from "../../dev/testkit/sim/tuned-platform.ts";
-import { DAMAGED } from "../../engine/kernel/damaged.ts";
-import { sendFromOutside } from "../../engine/kernel/index.ts";
+import { DAMAGED } from "../../beam/kernel/damaged.ts";
+import { sendFromOutside } from "../../beam/kernel/index.ts";
 import { AGENT_STATES, savedAgentKey } from "../mabeam/agents/index.ts";
 
 const FAULTS = ["at 3 s: force learning_rate = 0.02", "at 5 s: crash n2", "at 6 s: restart n2"];

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { searchSerially } from "../../analysis/experiments/seed-search-alone.ts";
 import { scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
-import { sumBy } from "../../engine/numeric/index.ts";
+import { sumBy } from "../../beam/numeric/index.ts";
 import { gradeAnswer } from "../questions/model/grade.ts";
 import { blocksOf } from "./model/contents.ts";
 import { BUILT_IN } from "./testkit/chapters.ts";

@@ -10,14 +10,14 @@ import {
   TELEMETRY_EVENT,
   telemetryOn,
 } from "../../elixir/index.ts";
-import { formatElixir, formatTerm, isTagged, type Node, type Term } from "../../engine/kernel/index.ts";
-import { sum } from "../../engine/numeric/index.ts";
-import { callbackStateOf } from "../../engine/otp/index.ts";
-import { CONSOLE_EVENT, type ConsoleFact } from "../../engine/world/console.ts";
-import type { DomainEvent } from "../../engine/world/domain-log.ts";
-import type { DeclaredMessages, Messages } from "../../engine/world/messages.ts";
-import { readTree, type TreeRow } from "../../engine/world/read-tree.ts";
-import type { ScenarioChart } from "../../engine/world/scenario.ts";
+import { formatElixir, formatTerm, isTagged, type Node, type Term } from "../../beam/kernel/index.ts";
+import { sum } from "../../beam/numeric/index.ts";
+import { callbackStateOf } from "../../beam/otp/index.ts";
+import { CONSOLE_EVENT, type ConsoleFact } from "../../beam/world/console.ts";
+import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import type { DeclaredMessages, Messages } from "../../beam/world/messages.ts";
+import { readTree, type TreeRow } from "../../beam/world/read-tree.ts";
+import type { ScenarioChart } from "../../beam/world/scenario.ts";
 
 const LINES_MAX = 8;
 const STATE_LENGTH_MAX = 200;

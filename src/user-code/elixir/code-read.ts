@@ -2,7 +2,7 @@
 
 import type { CompiledProject } from "../../elixir/index.ts";
 import { bundleOf } from "../../elixir/project/bundle.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
+import type { Scenario } from "../../beam/world/scenario.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 
 /** What earlier scenarios of the project have read at run time no longer counts. */

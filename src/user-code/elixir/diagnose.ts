@@ -13,8 +13,8 @@ import {
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
 import { manifestOf } from "../../elixir/project/checkout.ts";
 import { inPathOrder, isSource, isTestBundle, isTestFile, TESTS_MARK } from "../../elixir/project/files.ts";
-import type { Code, Node } from "../../engine/kernel/index.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
+import type { Code, Node } from "../../beam/kernel/index.ts";
+import type { Scenario } from "../../beam/world/scenario.ts";
 import { applicationScenario } from "./application-scenario.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 

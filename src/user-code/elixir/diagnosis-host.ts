@@ -1,7 +1,7 @@
 /** Diagnoses a project for the page: its progress, and then its result or what went wrong. */
 
 import type { Progress } from "../../elixir/diagnosis/report.ts";
-import { describeError, err, ok } from "../../engine/base/index.ts";
+import { describeError, err, ok } from "../../beam/base/index.ts";
 import type { DiagnosisApi } from "../../host/diagnosis/protocol.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { diagnoseProject } from "./diagnose.ts";

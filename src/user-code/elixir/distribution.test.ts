@@ -6,9 +6,9 @@ import { runSeed } from "../../analysis/campaign/seed-run.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { testSeeds } from "../../dev/testkit/seeds.ts";
 import { OUTPUT_EVENT, outputTextOf } from "../../elixir/index.ts";
-import { scriptOf } from "../../engine/world/fault-script.ts";
-import { readTraffic } from "../../engine/world/traffic.ts";
-import { World } from "../../engine/world/world.ts";
+import { scriptOf } from "../../beam/world/fault-script.ts";
+import { readTraffic } from "../../beam/world/traffic.ts";
+import { World } from "../../beam/world/world.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const UNTIL_US = 15_000_000;

@@ -49,7 +49,7 @@ import {
   TESTS_MARK,
   whyTooMuch,
 } from "../../elixir/project/files.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
+import type { Scenario } from "../../beam/world/scenario.ts";
 import { describeLeftOutFiles } from "../../host/attachments/left-out-files.ts";
 import { loadConsole } from "../../host/load-console.ts";
 import {

@@ -42,9 +42,9 @@ import {
   serveRequest,
 } from "../../elixir/index.ts";
 import { PLATFORM_MODULES } from "../../elixir/platform/index.ts";
-import { become, type Context, type Module, REX, type Term } from "../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, started } from "../../engine/otp/index.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
+import { become, type Context, type Module, REX, type Term } from "../../beam/kernel/index.ts";
+import { type ChildSpec, defineServer, started } from "../../beam/otp/index.ts";
+import type { Scenario } from "../../beam/world/scenario.ts";
 import { adaptScenario, isExtraNode } from "../../platform/cluster/index.ts";
 import {
   keepOnNode,

@@ -1,7 +1,7 @@
 /** The sandbox's role "program": runs a block of Elixir from a teacher's chapter. */
 
 import { loadElixir } from "../../elixir/index.ts";
-import { ok } from "../../engine/base/index.ts";
+import { ok } from "../../beam/base/index.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { type ProgramApi, type ProgramResult, runAndDraw } from "../../teaching/course/host/run-program.ts";
 

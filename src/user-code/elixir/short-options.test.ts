@@ -8,7 +8,7 @@ import { resultCard } from "../../analysis/incident/result-card.ts";
 import { findCommonMistakes } from "../../analysis/run/mistakes.ts";
 import { briefLines } from "../../cli/summary-brief.ts";
 import { runCommand } from "../../dev/testkit/released.ts";
-import { sumBy } from "../../engine/numeric/index.ts";
+import { sumBy } from "../../beam/numeric/index.ts";
 import { readStatus } from "../../platform/cluster/index.ts";
 import { readOutcomeTotals } from "../../platform/cluster/slo/totals.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { OUTPUT_EVENT, outputTextOf } from "../../elixir/index.ts";
-import { describeElixirCrash } from "../../engine/kernel/index.ts";
+import { describeElixirCrash } from "../../beam/kernel/index.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const START = "Supervisor.start_link([{Agent, fn -> 1 end}, {Agent, fn -> 2 end}], strategy: :one_for_one)";

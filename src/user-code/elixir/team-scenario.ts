@@ -41,9 +41,9 @@ import {
   teamCode,
   voteOf,
 } from "../../elixir/platform/index.ts";
-import type { Context, Node, Term } from "../../engine/kernel/index.ts";
-import type { Violation } from "../../engine/world/checkers/checker.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
+import type { Context, Node, Term } from "../../beam/kernel/index.ts";
+import type { Violation } from "../../beam/world/checkers/checker.ts";
+import type { Scenario } from "../../beam/world/scenario.ts";
 import {
   adaptScenario,
   agentName,

@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { testSeeds } from "../../dev/testkit/seeds.ts";
 import { DEADLOCK, loadElixir, TEST_EVENTS } from "../../elixir/index.ts";
-import { World } from "../../engine/world/world.ts";
+import { World } from "../../beam/world/world.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 
 const elixir = await loadElixir();

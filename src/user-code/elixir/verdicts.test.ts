@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { replaySeed } from "../../analysis/campaign/seed-run.ts";
 import { Run } from "../../analysis/run/run.ts";
-import { scriptOf } from "../../engine/world/fault-script.ts";
+import { scriptOf } from "../../beam/world/fault-script.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const fixture = (name: string): string => readFileSync(`src/user-code/elixir/fixtures/${name}.ex`, "utf8");

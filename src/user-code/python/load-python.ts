@@ -40,8 +40,8 @@ import {
   type UserFunction,
   withFileName,
 } from "../../catalog/builders/user-function.ts";
-import { createPrng } from "../../engine/base/index.ts";
-import type { Scenario } from "../../engine/world/scenario.ts";
+import { createPrng } from "../../beam/base/index.ts";
+import type { Scenario } from "../../beam/world/scenario.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import type { Point } from "../../platform/mabeam/samplers/index.ts";
 import { CodeError, FatalCodeError } from "../code-error.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, type MockInstance, vi } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { sharedInterpreter } from "../../dev/testkit/python.ts";
-import { resolveParameters } from "../../engine/world/scenario.ts";
+import { resolveParameters } from "../../beam/world/scenario.ts";
 import { readResources } from "../../host/node/resources.ts";
 import { loadPython } from "./load-python.ts";
 import type { Interpreter } from "./protocol.ts";

@@ -6,7 +6,7 @@
 
 import { Component, type ReactNode, startTransition } from "react";
 import { createRoot } from "react-dom/client";
-import { ensure } from "../../engine/base/index.ts";
+import { ensure } from "../../beam/base/index.ts";
 import { type Client, createClient } from "../../host/client.ts";
 import { loadCode, prefetchCode, tryLoadCode } from "../../host/load-code.ts";
 import { startSimWorker } from "../../host/start-worker.ts";

@@ -7,7 +7,7 @@
  * - A ghost is never folded into a band and never counts as one of the chart's own lines.
  */
 import { useMemo } from "react";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import type { RunCurves } from "../../host/compare-protocol.ts";
 import { useCompare } from "../state/compare-store.ts";
 import type { ChartData, ChartLine, ChartMark, Ghost } from "./chart-types.ts";

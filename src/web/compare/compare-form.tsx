@@ -2,7 +2,7 @@
 import { type FormEvent, useEffect, useId, useState } from "react";
 import { isSameInput, type Variation } from "../../analysis/variants/variation.ts";
 import { hasOwnTeam } from "../../catalog/folders.ts";
-import { defaultsOf } from "../../engine/world/parameter-defaults.ts";
+import { defaultsOf } from "../../beam/world/parameter-defaults.ts";
 import type { ActiveFeature, TimelineAssigns } from "../../host/assigns/views.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
 import { inputTitle } from "../state/compare-messages.ts";

@@ -8,7 +8,7 @@
  */
 import { useEffect, useMemo } from "react";
 import { formatCount, formatSeconds } from "../../analysis/figures/numbers.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import type { EventRow, MetricSeries } from "../../host/assigns/views.ts";
 import type { CompareFacts, DifferenceRow, DivergenceFacts } from "../../host/compare-protocol.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";

@@ -1,8 +1,8 @@
 /** The session's comparison. It is created when Compare is first opened, and keeps running after the panel closes. */
 
 import type { Variation } from "../../analysis/variants/variation.ts";
-import { isReference } from "../../engine/world/attachments.ts";
-import type { InputRecord } from "../../engine/world/input.ts";
+import { isReference } from "../../beam/world/attachments.ts";
+import type { InputRecord } from "../../beam/world/input.ts";
 import type { RunSpec } from "../../host/compare-protocol.ts";
 import { loadCompare } from "../../host/load-compare.ts";
 import type { Item } from "../saved/items.ts";

@@ -17,7 +17,7 @@ import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { isIncomplete } from "../../analysis/console/incomplete.ts";
 import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
-import type { Completions } from "../../engine/world/console.ts";
+import type { Completions } from "../../beam/world/console.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";

@@ -7,8 +7,8 @@
 
 import { type ReactNode, useEffect, useLayoutEffect, useState } from "react";
 import { useStore } from "zustand";
-import { decodeBytes } from "../../engine/base/index.ts";
-import { fileNameOf } from "../../engine/world/attachments.ts";
+import { decodeBytes } from "../../beam/base/index.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { keepParts } from "../../host/keep-offline.ts";
 import type { MenuGroup } from "../aria/menu.tsx";

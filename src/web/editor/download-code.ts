@@ -1,6 +1,6 @@
 /** Downloads a draft. A project's git-ignored files are left out unless the user asks for them. */
 
-import { leaveOutIgnoredFiles } from "../../engine/world/private-files.ts";
+import { leaveOutIgnoredFiles } from "../../beam/world/private-files.ts";
 import { describeLeftOutFiles } from "../../host/attachments/left-out-files.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { saveFile } from "../shell/save-file.ts";

@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
-import { contentHashOf, fileNameOf } from "../../engine/world/attachments.ts";
+import { contentHashOf, fileNameOf } from "../../beam/world/attachments.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import { MenuButton } from "../aria/menu-button.tsx";

@@ -2,7 +2,7 @@
 
 import type { ProjectFile } from "../../elixir/project/bundle.ts";
 import { type Entry, readCheckout } from "../../elixir/project/read-checkout.ts";
-import { err, ok, type Result } from "../../engine/base/index.ts";
+import { err, ok, type Result } from "../../beam/base/index.ts";
 import type { Item } from "../state/project-files.ts";
 
 /** The bundle is shown in the editor and kept in the browser, so it gets less data than on the command line. */

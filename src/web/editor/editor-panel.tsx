@@ -2,8 +2,8 @@
 
 import { type ReactNode, useEffect, useLayoutEffect } from "react";
 import { useStore } from "zustand";
-import { decodeBytes } from "../../engine/base/index.ts";
-import { fileNameOf } from "../../engine/world/attachments.ts";
+import { decodeBytes } from "../../beam/base/index.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { keepParts } from "../../host/keep-offline.ts";
 import { prefetchCode } from "../../host/load-code.ts";

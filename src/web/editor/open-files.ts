@@ -3,7 +3,7 @@
 import type { Place } from "../../elixir/diagnosis/report.ts";
 import { bundleOf, fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { isElixirFile, isErlangFile } from "../../elixir/project/files.ts";
-import { decodeFile, err, INPUT_LIMITS, ok, type Result } from "../../engine/base/index.ts";
+import { decodeFile, err, INPUT_LIMITS, ok, type Result } from "../../beam/base/index.ts";
 import { projectIn } from "../../host/diagnosis/projects.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import type { UserCode } from "../../host/user-code.ts";

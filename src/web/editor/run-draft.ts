@@ -4,9 +4,9 @@ import { loadLabLibrary } from "../../catalog/course/tools.ts";
 import { featureOf, findCatalogId, hasOwnTeam } from "../../catalog/folders.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { definesAgents, isElixirFile, runsOnPlatform } from "../../elixir/project/files.ts";
-import { ok, type Result } from "../../engine/base/index.ts";
-import { fileNameOf } from "../../engine/world/attachments.ts";
-import { belongsToFile, type Parameters } from "../../engine/world/scenario.ts";
+import { ok, type Result } from "../../beam/base/index.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
+import { belongsToFile, type Parameters } from "../../beam/world/scenario.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import {
   APPLICATION_PARAMETERS,

@@ -5,8 +5,8 @@
  */
 
 import { readPastedTranscript } from "../../analysis/console/pasted-transcript.ts";
-import { decodeBytes } from "../../engine/base/index.ts";
-import { fileNameOf } from "../../engine/world/attachments.ts";
+import { decodeBytes } from "../../beam/base/index.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import {
   NOTEBOOK_HEADING,

@@ -9,7 +9,7 @@ import type { Extension } from "@codemirror/state";
 import { hoverTooltip } from "@codemirror/view";
 import type { Remote } from "comlink";
 import { useMemo, useState } from "react";
-import { pluralize } from "../../engine/base/index.ts";
+import { pluralize } from "../../beam/base/index.ts";
 import { connect, type RemoteWorker, threadOf } from "../../host/remote-worker.ts";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
 import { FILE_LINE_NUMBERS } from "./file-line-numbers.ts";

@@ -1,6 +1,6 @@
 /** The dashboard's open run in the terms of a figure. */
 
-import { overridesIn } from "../../engine/world/parameter-defaults.ts";
+import { overridesIn } from "../../beam/world/parameter-defaults.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import type { InputRecord } from "../../host/protocol.ts";
 import type { TopicCommands, TopicParts } from "../picture/contract.ts";

@@ -13,7 +13,7 @@ import {
   useState,
 } from "react";
 import { useStore } from "zustand";
-import { fileNameOf } from "../../engine/world/attachments.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
 import { isLoadFailure, naming } from "../../host/load-code.ts";
 import { startFigureWorker } from "../../host/start-figure-worker.ts";
 import { codeIn } from "../../host/user-code.ts";

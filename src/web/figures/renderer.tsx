@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import { ensure } from "../../engine/base/index.ts";
+import { ensure } from "../../beam/base/index.ts";
 import { startFigureWorker } from "../../host/start-figure-worker.ts";
 import { IsOffScreen } from "../picture/motion.ts";
 import { PictureWidth } from "../picture/picture.tsx";

@@ -8,7 +8,7 @@
 
 import { type ReactNode, useEffect, useId } from "react";
 import { useStore } from "zustand";
-import { pluralize } from "../../engine/base/index.ts";
+import { pluralize } from "../../beam/base/index.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
 import { compareStore } from "../state/compare-store.ts";
 import { type ExperimentTab, experimentStore } from "../state/experiment-store.ts";

@@ -1,6 +1,6 @@
 /** Saves the results of the Measure panel when they end, and brings the newest back. The panel shows them beside any run. */
 
-import { pluralize } from "../../engine/base/index.ts";
+import { pluralize } from "../../beam/base/index.ts";
 import type { Item } from "../saved/items.ts";
 import { findMeasurements, followChosen, openMeasurement, saveMeasurement } from "../saved/measurements.ts";
 import { askBeforeLeaving, recall } from "../saved/tab.ts";

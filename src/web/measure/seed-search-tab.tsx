@@ -3,7 +3,7 @@ import { type FormEvent, type ReactNode, useId, useState } from "react";
 import { useStore } from "zustand";
 import type { FaultRate, SeedResult } from "../../analysis/experiments/order.ts";
 import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { pluralize } from "../../engine/base/index.ts";
+import { pluralize } from "../../beam/base/index.ts";
 import { experimentStore, type SeedSearchRun, type ShrinkRun } from "../state/experiment-store.ts";
 import { useRun } from "../state/hooks.ts";
 import { parseSeed } from "../state/url-state.ts";

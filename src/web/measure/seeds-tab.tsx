@@ -5,7 +5,7 @@ import { useStore } from "zustand";
 import { summarise } from "../../analysis/experiments/summary.ts";
 import { marksOf, markText } from "../../analysis/experiments/sweep-runs.ts";
 import { resultText } from "../../analysis/experiments/sweep-text.ts";
-import { pluralize } from "../../engine/base/index.ts";
+import { pluralize } from "../../beam/base/index.ts";
 import { PlainTable } from "../parts/plain-table.tsx";
 import { experimentStore, type MeasureRun } from "../state/experiment-store.ts";
 import { runStore, useRun, useRunState } from "../state/hooks.ts";

@@ -1,7 +1,7 @@
 /** The tree of branches, with controls to open, rename and create one, and the checkpoint memory use. */
 
 import { type FormEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
-import { pluralize } from "../../engine/base/index.ts";
+import { pluralize } from "../../beam/base/index.ts";
 import type { BranchAssigns, RecordingFacts, TimelineAssigns } from "../../host/assigns/views.ts";
 import { SavedNote } from "../saved/saved-note.tsx";
 import { useSession } from "../shell/session-context.tsx";

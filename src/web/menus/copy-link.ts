@@ -1,6 +1,6 @@
 /** Copies a link to the current moment of the run. */
 import { loadChapterLink } from "../../catalog/course/tools.ts";
-import { givenNameOf } from "../../engine/world/attachments.ts";
+import { givenNameOf } from "../../beam/world/attachments.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn } from "../../host/user-code.ts";

@@ -1,6 +1,6 @@
 /** The run details popover: seed, stop time, hash and rates, and branches. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { parseTime } from "../../engine/world/faults/quantities.ts";
+import { parseTime } from "../../beam/world/faults/quantities.ts";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { partsOff } from "../state/display.ts";

@@ -2,14 +2,14 @@
 
 import { type ReactNode, useId, useState } from "react";
 import { SUMMARIES } from "../../catalog/summaries.ts";
-import { defaultsOf, overridesIn } from "../../engine/world/parameter-defaults.ts";
+import { defaultsOf, overridesIn } from "../../beam/world/parameter-defaults.ts";
 import {
   belongsToFile,
   type ParameterSpec,
   type Parameters,
   type ParameterValue,
   problemWith,
-} from "../../engine/world/scenario.ts";
+} from "../../beam/world/scenario.ts";
 import type { ActiveFeature } from "../../host/assigns/views.ts";
 import { codeIn } from "../../host/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../../platform/cluster/index.ts";

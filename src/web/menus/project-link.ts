@@ -2,9 +2,9 @@
 
 import { bundleOf, filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
 import { withManifest } from "../../elixir/project/checkout.ts";
-import { decodeBytes } from "../../engine/base/index.ts";
-import { contentHashOf, fileNameOf } from "../../engine/world/attachments.ts";
-import { leaveOutIgnoredFiles } from "../../engine/world/private-files.ts";
+import { decodeBytes } from "../../beam/base/index.ts";
+import { contentHashOf, fileNameOf } from "../../beam/world/attachments.ts";
+import { leaveOutIgnoredFiles } from "../../beam/world/private-files.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { describeLeftOutFiles } from "../../host/attachments/left-out-files.ts";
 import { storedBytes } from "../../host/attachments/store.ts";

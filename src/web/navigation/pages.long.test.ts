@@ -3,7 +3,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../engine/world/give-input.ts";
+import { giveInput } from "../../beam/world/give-input.ts";
 import type { AssignsByView } from "../../host/assigns/views.ts";
 import { createView, loadView, loadViewExtensions } from "../../host/views/index.ts";
 import { firstPageOf, PAGE_IDS, type PageId, pagesOf } from "./index.ts";

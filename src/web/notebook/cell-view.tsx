@@ -1,7 +1,7 @@
 /** A notebook's cell: its editor, its button, and the console's answer to it. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
-import type { ConsoleFigure, FigureProcess } from "../../engine/world/console.ts";
+import type { ConsoleFigure, FigureProcess } from "../../beam/world/console.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../host/assigns/supervision.ts";
 import { CodeView } from "../editor/code-view.tsx";
 import { ELIXIR_LANGUAGE } from "../editor/elixir-language.ts";

@@ -3,7 +3,7 @@
  * stays the same.
  */
 
-import { contentHashOf } from "../../engine/world/attachments.ts";
+import { contentHashOf } from "../../beam/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { CODE_PARAMETER } from "../../host/user-code.ts";
 import { draftOfSession, editedNotebookCode } from "../editor/session-code.ts";

@@ -4,7 +4,7 @@ import { formatSeconds } from "../../analysis/figures/numbers.ts";
 import type { IncidentCard } from "../../analysis/incident/card.ts";
 import { incidentCards, nameSetting } from "../../analysis/incident/cards.ts";
 import { findResponse, type Incident } from "../../analysis/incident/incident.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { uiStore, useRun, useUi } from "../state/hooks.ts";
 import { select, setPage, setParams } from "../state/ui-store.ts";

@@ -10,7 +10,7 @@ import {
 } from "../../analysis/incident/incident.ts";
 import { resultCard } from "../../analysis/incident/result-card.ts";
 import { describeBar, describeMark, listTimeline } from "../../analysis/incident/timeline-text.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import { useComparison } from "../compare/use-comparison.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { compareStore } from "../state/compare-store.ts";

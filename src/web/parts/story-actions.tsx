@@ -1,7 +1,7 @@
 /** The controls of a page that tells a story of its own: buttons that play the run, and "Why?" on the result. */
 
 import { type ReactNode, use } from "react";
-import { ensure } from "../../engine/base/index.ts";
+import { ensure } from "../../beam/base/index.ts";
 import { commandsOnDashboard } from "../figures/dashboard-run.ts";
 import type { TopicCommands } from "../picture/contract.ts";
 import { ReadOnlyRun } from "../picture/page-topic.tsx";

@@ -1,6 +1,6 @@
 /** A model's score in words: accuracy, or R² for regression. */
 
-import { percentText } from "../../engine/base/index.ts";
+import { percentText } from "../../beam/base/index.ts";
 import type { Estimate, TableBaselines } from "../../platform/mabeam/scoring/index.ts";
 
 export function scoreText(score: number, isRegression: boolean): string {

@@ -1,6 +1,6 @@
 /** The Playground's examples, from a bare process to a supervised system. Each opens with its entries already run. */
 
-import { ensure } from "../../engine/base/index.ts";
+import { ensure } from "../../beam/base/index.ts";
 import type { UserCode } from "../../host/user-code.ts";
 
 export interface Example extends UserCode {

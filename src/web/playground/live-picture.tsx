@@ -7,8 +7,8 @@ import {
   type Storage,
 } from "../../analysis/console/entry-outcome.ts";
 import { formatRoundedDuration } from "../../analysis/figures/numbers.ts";
-import { pluralize } from "../../engine/base/index.ts";
-import { EVALUATOR_LABEL } from "../../engine/world/console.ts";
+import { pluralize } from "../../beam/base/index.ts";
+import { EVALUATOR_LABEL } from "../../beam/world/console.ts";
 import type { CrashStory, SupervisionAssigns, SupervisionRow } from "../../host/assigns/supervision.ts";
 import type { PageProps } from "../page.ts";
 import { ProcessTree } from "../picture/supervision/process-tree.tsx";

@@ -7,7 +7,7 @@
  * Both fetch their code when they are called, so a page that imports this file loads only the texts.
  */
 
-import { ensure } from "../../engine/base/index.ts";
+import { ensure } from "../../beam/base/index.ts";
 import { loadCode } from "../../host/load-code.ts";
 import type { UserCode } from "../../host/user-code.ts";
 import type { Session } from "../state/session.ts";

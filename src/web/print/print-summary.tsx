@@ -7,7 +7,7 @@ import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { formatSeconds } from "../../analysis/figures/numbers.ts";
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import { QrCode } from "../../teaching/class/ui/teach/qr-code.tsx";
 import { countOf } from "../shell/invariant-state.ts";

@@ -1,7 +1,7 @@
 /** The report on a model: its scores beside the baselines, where it errs, and which columns it depends on. */
 
 import { type ReactNode, useState } from "react";
-import { percentText } from "../../engine/base/index.ts";
+import { percentText } from "../../beam/base/index.ts";
 import {
   amountText,
   baselinesOf,

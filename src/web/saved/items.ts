@@ -8,8 +8,8 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
-import { err, ok, type Result } from "../../engine/base/index.ts";
-import { isReference } from "../../engine/world/attachments.ts";
+import { err, ok, type Result } from "../../beam/base/index.ts";
+import { isReference } from "../../beam/world/attachments.ts";
 import type { BranchesRequest } from "../../host/protocol.ts";
 
 const VERSION = 1;

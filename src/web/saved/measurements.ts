@@ -5,9 +5,9 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { isReference } from "../../engine/world/attachments.ts";
-import { ENGINE_VERSION } from "../../engine/world/engine.ts";
-import type { Parameters } from "../../engine/world/scenario.ts";
+import { isReference } from "../../beam/world/attachments.ts";
+import { ENGINE_VERSION } from "../../beam/world/engine.ts";
+import type { Parameters } from "../../beam/world/scenario.ts";
 import type { RunSpec } from "../../host/compare-protocol.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useCallback, useEffect, useId, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { fileNameOf } from "../../engine/world/attachments.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { openDataDialog } from "../shell/open-data-dialog.ts";
 import { saveFile } from "../shell/save-file.ts";

@@ -7,8 +7,8 @@
  * - A restored run opens like a link, so its code and console lines need the same approval.
  */
 
-import { ENGINE_VERSION } from "../../engine/world/engine.ts";
-import { migrateInputs } from "../../engine/world/migration.ts";
+import { ENGINE_VERSION } from "../../beam/world/engine.ts";
+import { migrateInputs } from "../../beam/world/migration.ts";
 import type { RunAssigns, TimelineAssigns } from "../../host/assigns/views.ts";
 import { removeFilesOnLeaving } from "../../host/checkpoint-cache/slots.ts";
 import { branchesOf } from "../../host/known-branches.ts";

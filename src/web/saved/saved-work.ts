@@ -6,7 +6,7 @@
  * - Work that is not in the database stays in memory, is listed as unsaved, and makes the browser warn before leaving.
  */
 
-import { err, ok, type Result } from "../../engine/base/index.ts";
+import { err, ok, type Result } from "../../beam/base/index.ts";
 import type { Attachment } from "../../host/attachments/reference.ts";
 import { storeAttachment, storedBytes } from "../../host/attachments/store.ts";
 import { freeCheckpointFiles } from "../../host/checkpoint-cache/slots.ts";

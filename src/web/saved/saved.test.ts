@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ENGINE_VERSION } from "../../engine/world/engine.ts";
+import { ENGINE_VERSION } from "../../beam/world/engine.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 import { defaultAddress } from "../state/session-address.ts";
 import { hashOfBytes, type Item, itemOf, type RunData, readItem } from "./items.ts";

@@ -10,7 +10,7 @@ import {
   TeachSlot,
 } from "../../catalog/course/screens.ts";
 import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
-import { isEventId } from "../../engine/base/index.ts";
+import { isEventId } from "../../beam/base/index.ts";
 import { isLabRun } from "../../host/user-code.ts";
 import { CompareSlot } from "../compare/compare-slot.tsx";
 import { BreakSlot } from "../faults/break-slot.tsx";

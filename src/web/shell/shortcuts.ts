@@ -7,7 +7,7 @@
  * - K, P, X and C carry no knowledge of the domain: they press the inspector's action with that key.
  */
 
-import { isEventId } from "../../engine/base/index.ts";
+import { isEventId } from "../../beam/base/index.ts";
 import type { Transport } from "../../host/protocol.ts";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { PAGE_ENTRIES, PAGE_IDS, type PageId, pathOf } from "../navigation/index.ts";

@@ -8,7 +8,7 @@
  * - `timeAt(axis, xOf(axis, us))` is `us` up to half a pixel.
  */
 
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import type { EventDensity } from "../../host/assigns/views.ts";
 import { listMultiples, roundAbove } from "../charts/ticks.ts";
 

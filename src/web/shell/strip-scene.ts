@@ -9,7 +9,7 @@
  * - Playback does not make the focused slider speak: its value text changes only on pause or when the user moves it.
  */
 
-import { SECOND_US } from "../../engine/base/index.ts";
+import { SECOND_US } from "../../beam/base/index.ts";
 import type { TimelineAssigns } from "../../host/assigns/views.ts";
 import { prefetchCode } from "../../host/load-code.ts";
 import type { RunStore } from "../state/run-store.ts";

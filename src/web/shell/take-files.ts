@@ -1,7 +1,7 @@
 /** Sends dropped files where they belong: a journal to a run, chapters to the course, code to the Playground, the editor or the tree import, and a table or a model to the data dialog. */
 
 import { loadChapterFiles, loadLabFiles, loadProgressFiles } from "../../catalog/course/files.ts";
-import { decodeFile, INPUT_LIMITS, type Result } from "../../engine/base/index.ts";
+import { decodeFile, INPUT_LIMITS, type Result } from "../../beam/base/index.ts";
 import { tryLoadCode } from "../../host/load-code.ts";
 import { CHAPTER_ENDING, LIST_FILE } from "../../teaching/course/model/chapter-file.ts";
 import { withCode } from "../loading/retry.ts";

@@ -1,7 +1,7 @@
 /** The console lines that the user has typed or agreed to run, by content. They are remembered for this tab, so a reload does not ask again. */
 
-import { INPUT_LIMITS } from "../../engine/base/index.ts";
-import { contentHashOf } from "../../engine/world/attachments.ts";
+import { INPUT_LIMITS } from "../../beam/base/index.ts";
+import { contentHashOf } from "../../beam/world/attachments.ts";
 import { attachmentOf } from "../../host/attachments/reference.ts";
 
 const KEY = "mabeam.console.approved";

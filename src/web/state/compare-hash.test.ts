@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { openLivePage } from "../../dev/testkit/live-page.tsx";
-import { journalOf } from "../../engine/world/journal.ts";
+import { journalOf } from "../../beam/world/journal.ts";
 import { compareHash } from "./compare-hash.ts";
 import { uiStore } from "./hooks.ts";
 import { countOpenRequest, createRunStore } from "./run-store.ts";

@@ -1,6 +1,6 @@
 /** Compares the state hash after a journal's replay with the recorded one, if there is one, and reports the result either way. */
 
-import { describeOtherVersion, isEarlierEngine } from "../../engine/world/engine.ts";
+import { describeOtherVersion, isEarlierEngine } from "../../beam/world/engine.ts";
 import type { Client } from "../../host/client.ts";
 import type { JournalRun } from "./journal-file.ts";
 import type { RunStore } from "./run-store.ts";

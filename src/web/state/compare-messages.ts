@@ -1,9 +1,9 @@
 /** Describes the differences between two runs: one line for the seed, each parameter, intervention and seeded bug. */
 
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { ActionSet } from "../../engine/world/faults/action-set.ts";
-import { describeAction } from "../../engine/world/input.ts";
-import { defaultsOf } from "../../engine/world/parameter-defaults.ts";
+import { ActionSet } from "../../beam/world/faults/action-set.ts";
+import { describeAction } from "../../beam/world/input.ts";
+import { defaultsOf } from "../../beam/world/parameter-defaults.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
 import type { InputRecord } from "../../host/protocol.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";

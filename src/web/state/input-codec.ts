@@ -26,7 +26,7 @@
  * @format Link actions
  */
 
-import { INPUT_LIMITS } from "../../engine/base/index.ts";
+import { INPUT_LIMITS } from "../../beam/base/index.ts";
 import type { Action } from "../../host/protocol.ts";
 import { fromBase64Url, toBase64Url } from "./base64url.ts";
 import {

@@ -1,7 +1,7 @@
 /** Opens a journal file in the page, with the decoder, limits and parser of the command line. */
 
-import { decodeFile, INPUT_LIMITS, tooManyBytes } from "../../engine/base/index.ts";
-import { fileNameOf } from "../../engine/world/attachments.ts";
+import { decodeFile, INPUT_LIMITS, tooManyBytes } from "../../beam/base/index.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { isMixProject, projectIn } from "../../host/diagnosis/projects.ts";
 import * as format from "../../host/journal-format.ts";

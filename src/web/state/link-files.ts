@@ -1,7 +1,7 @@
 /** Users' files in a link: `file=` holds their texts in base64url, separated by dots. An unchanged example needs only its reference. */
 
-import { givenNameOf, isReference } from "../../engine/world/attachments.ts";
-import { hasIgnoredFiles, isTable } from "../../engine/world/private-files.ts";
+import { givenNameOf, isReference } from "../../beam/world/attachments.ts";
+import { hasIgnoredFiles, isTable } from "../../beam/world/private-files.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { EXAMPLE_REFERENCES } from "../../host/examples/references.ts";
 import type { Parameters } from "../../host/protocol.ts";

@@ -1,7 +1,7 @@
 /** Gets the users' files that a link or journal names and this tab lacks: from the link itself, from the examples, from saved work, or from the user. */
 
-import { ATTACHMENT_BYTES_MAX } from "../../engine/base/index.ts";
-import { givenNameOf, referencesIn } from "../../engine/world/attachments.ts";
+import { ATTACHMENT_BYTES_MAX } from "../../beam/base/index.ts";
+import { givenNameOf, referencesIn } from "../../beam/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { storedBytes } from "../../host/attachments/store.ts";
 import { attachExample } from "../../host/examples/texts.ts";

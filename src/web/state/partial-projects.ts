@@ -1,8 +1,8 @@
 /** Projects that came in a link or journal without their git-ignored files, and the ways to complete them. */
 
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
-import { decodeBytes } from "../../engine/base/index.ts";
-import { fileNameOf } from "../../engine/world/attachments.ts";
+import { decodeBytes } from "../../beam/base/index.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import {
   completeProject,

@@ -10,7 +10,7 @@ import {
   PROJECT_LIMITS,
   whyTooLarge,
 } from "../../elixir/project/files.ts";
-import { decodeFile, err, ok, type Result } from "../../engine/base/index.ts";
+import { decodeFile, err, ok, type Result } from "../../beam/base/index.ts";
 
 export type Item =
   | { readonly name: string; readonly file: () => Promise<File> }

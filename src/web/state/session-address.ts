@@ -13,8 +13,8 @@
 
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { fileNameOf } from "../../engine/world/attachments.ts";
-import { defaultsOf } from "../../engine/world/parameter-defaults.ts";
+import { fileNameOf } from "../../beam/world/attachments.ts";
+import { defaultsOf } from "../../beam/world/parameter-defaults.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, programsIn } from "../../host/user-code.ts";
 import type { PlatformParameters } from "../../platform/cluster/index.ts";

@@ -6,7 +6,7 @@ import { FIXTURE_SCENARIOS } from "../../dev/testkit/assigns/facts.ts";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingClient } from "../../dev/testkit/session-fixture.ts";
-import { ENGINE_VERSION } from "../../engine/world/engine.ts";
+import { ENGINE_VERSION } from "../../beam/world/engine.ts";
 import type { RunAssigns } from "../../host/assigns/views.ts";
 import { attach } from "../../host/attachments/attach.ts";
 import { WHOLE_PAGE } from "./display.ts";

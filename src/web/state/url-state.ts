@@ -14,9 +14,9 @@
  */
 
 import { migratePageId } from "../../analysis/retired-pages.ts";
-import { INPUT_LIMITS } from "../../engine/base/index.ts";
-import { ENGINE_VERSION, isEarlierEngine } from "../../engine/world/engine.ts";
-import { migrateInputs, migrateSelection } from "../../engine/world/migration.ts";
+import { INPUT_LIMITS } from "../../beam/base/index.ts";
+import { ENGINE_VERSION, isEarlierEngine } from "../../beam/world/engine.ts";
+import { migrateInputs, migrateSelection } from "../../beam/world/migration.ts";
 import type { Parameters } from "../../host/protocol.ts";
 import { isExampleProject } from "../../host/user-code.ts";
 import { PAGE_IDS, type PageId } from "../navigation/index.ts";

@@ -6,7 +6,7 @@ import { readLossSeconds } from "../../analysis/cluster/losses.ts";
 import { readBand } from "../../analysis/variants/band.ts";
 import type { RunSpec } from "../../analysis/variants/variation.ts";
 import { provideScenario } from "../../catalog/load-scenario.ts";
-import { sumBy } from "../../engine/numeric/index.ts";
+import { sumBy } from "../../beam/numeric/index.ts";
 import { CompareHost } from "../../host/compare-host.ts";
 import { readResource } from "../../host/node/resources.ts";
 import { openSpec } from "../../host/open-spec.ts";

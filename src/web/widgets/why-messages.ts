@@ -3,7 +3,7 @@
  * chain ends. Screen, screen reader and clipboard get the same words.
  */
 
-import { isEventId } from "../../engine/base/index.ts";
+import { isEventId } from "../../beam/base/index.ts";
 import type { EventRow, WhyAssigns, WhyFold, WhyStep } from "../../host/assigns/views.ts";
 import { formatCount, formatDuration, formatTime } from "./format.ts";
 

@@ -12,10 +12,10 @@ import { findScenario, withFeaturesOf } from "../../../src/catalog/scenarios.ts"
 import { SEEDED_BUGS } from "../../../src/catalog/seeded-bugs.ts";
 import { SUMMARIES } from "../../../src/catalog/summaries.ts";
 import { FEATURES, meaningOf } from "../../../src/cli/list-features.ts";
-import { ensure } from "../../../src/engine/base/index.ts";
-import type { ActionSpec, FieldSpec } from "../../../src/engine/world/faults/action-spec.ts";
-import { CORE_ACTIONS } from "../../../src/engine/world/faults/core-actions.ts";
-import type { ParameterSpec, Scenario } from "../../../src/engine/world/scenario.ts";
+import { ensure } from "../../../src/beam/base/index.ts";
+import type { ActionSpec, FieldSpec } from "../../../src/beam/world/faults/action-spec.ts";
+import { CORE_ACTIONS } from "../../../src/beam/world/faults/core-actions.ts";
+import type { ParameterSpec, Scenario } from "../../../src/beam/world/scenario.ts";
 import { WITH_PARAMETER } from "../../../src/platform/cluster/index.ts";
 import { blocks, code, groupsOf, table } from "./markdown.ts";
 

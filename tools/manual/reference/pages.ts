@@ -7,7 +7,7 @@ import { asMarkdown } from "../../../src/cli/list.ts";
 import { ALL_GROUPS, SUBCOMMANDS } from "../../../src/cli/subcommands.ts";
 import { loadElixir } from "../../../src/elixir/index.ts";
 import { moduleText } from "../../../src/elixir/terms/kinds.ts";
-import { ensure } from "../../../src/engine/base/index.ts";
+import { ensure } from "../../../src/beam/base/index.ts";
 import { root } from "../../project.mjs";
 import { apiPage } from "./api.ts";
 import {

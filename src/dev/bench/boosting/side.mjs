@@ -30,7 +30,7 @@ const parameters = {
 
 /**
  * @template Value
- * @param {import("../../../engine/base/index.ts").Result<Value>} result
+ * @param {import("../../../beam/base/index.ts").Result<Value>} result
  */
 function orThrow(result) {
   if (!result.ok) throw new Error(result.error);

@@ -7,7 +7,7 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const RING = 1_000;

@@ -7,7 +7,7 @@ import {
   type Pid,
   receive,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 /** Spawns per turn, limited because the BEAM also lets other processes run in between. */

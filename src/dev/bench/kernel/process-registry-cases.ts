@@ -8,8 +8,8 @@ import {
   type Pid,
   receive,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineSupervisor, supervisor } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineSupervisor, supervisor } from "../../../beam/otp/index.ts";
 import {
   lookupNow,
   REGISTRY_MODULES,

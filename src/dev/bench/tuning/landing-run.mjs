@@ -1,7 +1,7 @@
 // The landing page's run under the conditions that the serving rows put it through.
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { openPlan, planOf } from "../../../cli/run-plan.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { readClients } from "../../../features/serving/read-clients.ts";
 import { loadSimd } from "../../../host/load-simd.ts";
 import { memberNodes } from "../../../platform/cluster/index.ts";

@@ -1,7 +1,7 @@
 /** `engines`: the same runs in Node, Chromium, Firefox and WebKit; their hashes must be the same. */
 
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
 import { withElapsedTime } from "../../../host/node/progress.ts";
 import {
   type CommandBody,

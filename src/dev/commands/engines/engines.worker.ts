@@ -1,6 +1,6 @@
 /** In a browser: performs the runs it is told, with the data files of their scenarios fetched from the server. */
 
-import type { Resources } from "../../../engine/world/scenario.ts";
+import type { Resources } from "../../../beam/world/scenario.ts";
 import { loadSimd } from "../../../host/load-simd.ts";
 import { perform, type RunAnswer } from "./perform.ts";
 import { type EngineRun, scenarioNamed } from "./run-list.ts";

@@ -12,10 +12,10 @@ import { Run } from "../../../analysis/run/run.ts";
 import type { Target } from "../../../analysis/timeline/target.ts";
 import { Timeline } from "../../../analysis/timeline/timeline.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { createPrng } from "../../../engine/base/index.ts";
-import { type Action, describeAction } from "../../../engine/world/input.ts";
-import type { Resources, Scenario } from "../../../engine/world/scenario.ts";
-import type { World } from "../../../engine/world/world.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import { type Action, describeAction } from "../../../beam/world/input.ts";
+import type { Resources, Scenario } from "../../../beam/world/scenario.ts";
+import type { World } from "../../../beam/world/world.ts";
 import { type EngineRun, scenarioNamed } from "./run-list.ts";
 
 export interface RunAnswer {

@@ -6,8 +6,8 @@
  */
 
 import { findScenario, SCENARIOS } from "../../../catalog/scenarios.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../../../engine/world/scenario.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../../../beam/world/scenario.ts";
 
 /**
  * - `plain`: the scenario as a visitor sees it, with every checker.

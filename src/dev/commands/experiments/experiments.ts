@@ -8,8 +8,8 @@ import { findSeededBug, SEEDED_BUGS } from "../../../catalog/seeded-bugs.ts";
 import { askInPage } from "../../../cli/browser/workers-in-page.ts";
 import { startExperimentThread } from "../../../cli/experiments/threads.ts";
 import { configure, impliedScenario } from "../../../cli/settings.ts";
-import { err, ok, type Result } from "../../../engine/base/index.ts";
-import { overridesIn } from "../../../engine/world/parameter-defaults.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { overridesIn } from "../../../beam/world/parameter-defaults.ts";
 import { withElapsedTime } from "../../../host/node/progress.ts";
 import {
   type CommandBody,

@@ -4,7 +4,7 @@
  */
 
 import { planSeeds } from "../../../analysis/experiments/sweep.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import {
   createExperimentPool,
   type ExperimentPool,

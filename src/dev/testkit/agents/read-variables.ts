@@ -1,7 +1,7 @@
 /** Reads a variables server's state without messaging it: its proposals, with each agent's stage. */
 
-import type { Process } from "../../../engine/kernel/index.ts";
-import { serverStateOf } from "../../../engine/otp/index.ts";
+import type { Process } from "../../../beam/kernel/index.ts";
+import { serverStateOf } from "../../../beam/otp/index.ts";
 import type { CoordinatorState } from "../../../platform/mabeam/coordination/coordinator-state.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/server-name.ts";
 import {

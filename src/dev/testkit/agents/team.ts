@@ -4,7 +4,7 @@
  */
 
 import { readFileSync } from "node:fs";
-import { createLanes, createPrng, ensure, lanesToHex, type Prng } from "../../../engine/base/index.ts";
+import { createLanes, createPrng, ensure, lanesToHex, type Prng } from "../../../beam/base/index.ts";
 import {
   type Code,
   crashNode,
@@ -24,8 +24,8 @@ import {
   sendFromOutside,
   type Term,
   takeSnapshot,
-} from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, OTP_MODULES, supervisor } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, OTP_MODULES, supervisor } from "../../../beam/otp/index.ts";
 import {
   AGENT_MODULES,
   type AgentNodeConfig,

@@ -1,7 +1,7 @@
 /**
  * The vocabulary of the architecture checker: layers, modules and violations.
  *
- * Paths are relative to the repository and use slashes: `src/engine/kernel/clock.ts`.
+ * Paths are relative to the repository and use slashes: `src/beam/kernel/clock.ts`.
  */
 
 export interface Layer {

@@ -1,6 +1,6 @@
 /** Generated frames for the tests of gradient boosting. */
 
-import { createPrng } from "../../../engine/base/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
 import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "../../../platform/mabeam/boosting/index.ts";
 import type { Frame, FrameColumn } from "../../../platform/mabeam/learning/index.ts";
 

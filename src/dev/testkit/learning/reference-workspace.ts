@@ -1,6 +1,6 @@
 /** Checks that a workspace is bit-identical to the plain reference, for any network shape and batch size, and when training diverges. */
 
-import { createPrng } from "../../../engine/base/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
 import { adamStepOf } from "../../../platform/mabeam/learning/adam.ts";
 import {
   type Dataset,

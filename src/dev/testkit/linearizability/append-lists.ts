@@ -19,7 +19,7 @@ import {
   sameJson,
 } from "../../../analysis/linearizability/operation.ts";
 import type { SequentialModel } from "../../../analysis/linearizability/sequential-model.ts";
-import type { Json } from "../../../engine/world/client-events.ts";
+import type { Json } from "../../../beam/world/client-events.ts";
 import { createContents } from "./contents.ts";
 
 /** Interned contents by list name, sorted by name. Empty lists are omitted. */

@@ -5,7 +5,7 @@
  */
 
 import { canonical, sameJson } from "../../../analysis/linearizability/operation.ts";
-import type { Json } from "../../../engine/world/client-events.ts";
+import type { Json } from "../../../beam/world/client-events.ts";
 
 export interface Contents {
   longer(content: number, item: Json): number;

@@ -3,8 +3,8 @@
 import { decide } from "../../../analysis/linearizability/decide.ts";
 import { createRegisterModel } from "../../../analysis/linearizability/models/register.ts";
 import type { Operation } from "../../../analysis/linearizability/operation.ts";
-import { assert, createPrng, type Prng } from "../../../engine/base/index.ts";
-import type { Json } from "../../../engine/world/client-events.ts";
+import { assert, createPrng, type Prng } from "../../../beam/base/index.ts";
+import type { Json } from "../../../beam/world/client-events.ts";
 import {
   applyToRegisters,
   type Registers,

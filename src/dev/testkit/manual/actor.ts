@@ -10,7 +10,7 @@ import {
   type Pid,
   raiseThrow,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   defineServer,
   type From,
@@ -20,7 +20,7 @@ import {
   start,
   started,
   startLink,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { type Played, pause, play, role, tell } from "./play.ts";
 
 function act(message: Term): unknown {

@@ -5,7 +5,7 @@
  * A function of its options: the same seed gives the same run.
  */
 
-import { createLanes, createPrng, lanesToHex, type Prng } from "../../../engine/base/index.ts";
+import { createLanes, createPrng, lanesToHex, type Prng } from "../../../beam/base/index.ts";
 import {
   become,
   crashNode,
@@ -19,8 +19,8 @@ import {
   receiveWithin,
   SIGNAL,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { OTP_MODULES, startLink } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { OTP_MODULES, startLink } from "../../../beam/otp/index.ts";
 import {
   CONSENSUS,
   type ConsensusArgs,

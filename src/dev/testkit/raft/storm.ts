@@ -3,8 +3,8 @@
  * anew for each seed (swarm testing: a mix of everything hides what one thing alone would show).
  */
 
-import { createPrng, type Prng } from "../../../engine/base/index.ts";
-import { type Node, resumeFromOutside, suspendFromOutside } from "../../../engine/kernel/index.ts";
+import { createPrng, type Prng } from "../../../beam/base/index.ts";
+import { type Node, resumeFromOutside, suspendFromOutside } from "../../../beam/kernel/index.ts";
 import {
   CONSENSUS,
   META_KEY,

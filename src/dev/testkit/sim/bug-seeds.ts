@@ -6,7 +6,7 @@
 import { runSeed, type SeedOptions, type SeedOutcome } from "../../../analysis/campaign/seed-run.ts";
 import { bugParameters, campaignSetup } from "../../../catalog/seeded-bug-setup.ts";
 import { findSeededBug } from "../../../catalog/seeded-bugs.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
 const TRIES_MAX = 60;

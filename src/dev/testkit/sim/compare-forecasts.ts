@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import { type Exit, exitsOf, liveProcess } from "../../../analysis/crash/crash.ts";
 import { forecastExit } from "../../../analysis/crash/forecast.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import { processFacts } from "../../../host/views/process-facts.ts";
 
 /** Tries every process of the first node, and returns the forecast exits by the name of the killed process. */

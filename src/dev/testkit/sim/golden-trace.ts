@@ -2,8 +2,8 @@
 
 import { createHash } from "node:crypto";
 import type { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { formatTerm } from "../../../engine/kernel/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import { formatTerm } from "../../../beam/kernel/index.ts";
 
 export function goldenTrace(run: Run, settings: string, seconds: number): string {
   const { scenario, seed } = run.world;

@@ -2,7 +2,7 @@
 
 import type { TrialOrder, TrialOutcome } from "../../../analysis/experiments/order.ts";
 import { openTrial } from "../../../analysis/experiments/trial.ts";
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import type { Scenario } from "../../../beam/world/scenario.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
 /** Calls a function with the catalog's scenario that its order names. */

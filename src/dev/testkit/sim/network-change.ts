@@ -1,8 +1,8 @@
 /** Takes a platform run through a change of width and optimiser and back, for tests of everything that uses agents' models. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
-import type { Action } from "../../../engine/world/input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
+import type { Action } from "../../../beam/world/input.ts";
 import { readAgentStates } from "../../../platform/cluster/index.ts";
 
 /** So narrow and slow a start that a wider network with Adam wins every vote. */

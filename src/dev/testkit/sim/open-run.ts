@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { withSharedCode } from "../../../analysis/campaign/shared-code.ts";
 import { Run, type RunOptions } from "../../../analysis/run/run.ts";
 import { findScenario, withFeaturesOf } from "../../../catalog/scenarios.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../../../engine/world/scenario.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../../../beam/world/scenario.ts";
 
 const DIGITS = new URL("../../../platform/mabeam/learning/data/digits.bin", import.meta.url);
 

@@ -2,11 +2,11 @@
 
 import { expect } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { createPrng, nodeName, type Prng, SECOND_US } from "../../../engine/base/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
-import type { Action } from "../../../engine/world/input.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import { createPrng, nodeName, type Prng, SECOND_US } from "../../../beam/base/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
+import type { Action } from "../../../beam/world/input.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { createView, loadView } from "../../../host/views/index.ts";
 import { type AgentReading, type ProposalReading, readProposals } from "../../../platform/cluster/index.ts";

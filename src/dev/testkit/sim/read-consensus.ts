@@ -1,6 +1,6 @@
 /** What the consensus server of each node believes, and whether that node runs at all. */
 
-import type { World } from "../../../engine/world/world.ts";
+import type { World } from "../../../beam/world/world.ts";
 import { CONSENSUS, type RaftView, readRaft } from "../../../platform/foundation/consensus/index.ts";
 
 export interface NodeBelief extends RaftView {

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { Run } from "../../../analysis/run/run.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import { provideTableScorer } from "../../../platform/cluster/index.ts";
 import { provideTableReader } from "../../../platform/mabeam/learning/index.ts";
 import { TABLE_SCORER } from "../../../platform/mabeam/scoring/index.ts";

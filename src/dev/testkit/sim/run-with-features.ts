@@ -1,8 +1,8 @@
 /** A run of the platform with features and a plan, advanced to a given time. */
 
 import { Run, type RunOptions } from "../../../analysis/run/run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import type { PlatformFeature } from "../../../platform/cluster/index.ts";
 import { optionsFor } from "./open-run.ts";
 

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { Run } from "../../../analysis/run/run.ts";
 import { openScenario, settingsOf } from "../../../api/options.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import {
   EMPTY_HISTOGRAM,
   type Histogram,
@@ -11,8 +11,8 @@ import {
   quantileOfHistogram,
   subtractHistogram,
   sumBy,
-} from "../../../engine/numeric/index.ts";
-import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+} from "../../../beam/numeric/index.ts";
+import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
 import { readTuning, summarizePlatform } from "../../../platform/cluster/index.ts";
 import { type MetricReading, readMetrics } from "../../../platform/foundation/telemetry/index.ts";
 import type { Trial, Values } from "../../../platform/tuning/model/index.ts";

@@ -19,13 +19,13 @@ import {
   receive,
   receiveWithin,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   defineStatem,
   type EventHandler,
   genStatem,
   type StateFunctions,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 
 export interface Conversation {
   readonly name: string;

@@ -3,7 +3,7 @@
  * of the state. Agents are `agent-0`, `agent-1` …, variables `rate` (from 0.01) and `depth` (from 2).
  */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import {
   applyEntry,
   type Decision,

@@ -5,7 +5,7 @@
  * Only trials of the training hyperparameters are stored. An agent that is unreachable when a trial is shared never gets it.
  */
 
-import { type Context, type EventsOf, emit, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, type EventsOf, emit, isTagged, type Term } from "../../../beam/kernel/index.ts";
 import type { AgentRole, AgentState } from "../../../platform/cluster/index.ts";
 import { optionsOf, optionsWith, saveAgent } from "../../../platform/mabeam/agents/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
@@ -43,7 +43,7 @@ export const MEMORY_EVENTS = {
   },
 } as const;
 
-declare module "../../../engine/kernel/events.ts" {
+declare module "../../../beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof MEMORY_EVENTS, { value: Term }> {}
 }
 

@@ -1,6 +1,6 @@
 /** Trials as vectors, and exact nearest-neighbour search over them. */
 
-import { ln } from "../../../engine/numeric/index.ts";
+import { ln } from "../../../beam/numeric/index.ts";
 import { DIGITS_SHAPE, type Optimiser } from "../../../platform/mabeam/learning/index.ts";
 
 export type Setting = {

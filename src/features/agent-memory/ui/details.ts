@@ -1,7 +1,7 @@
 /** Below the Memory picture: the newest retrievals, what one of them found and changed, and the memory as a file. */
 
 import { useState } from "react";
-import { decodeBytes } from "../../../engine/base/index.ts";
+import { decodeBytes } from "../../../beam/base/index.ts";
 import { attach } from "../../../host/attachments/attach.ts";
 import type { Parameters } from "../../../host/protocol.ts";
 import { type CardPanel, defineTable, formatCell, type Sections } from "../../../web/parts/panel-types.ts";

@@ -1,7 +1,7 @@
 /** The team's memory, the decision that one lookup led to, and what memory saves against two baselines. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import { Bars } from "../../../web/picture/bars.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
 import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";

@@ -1,6 +1,6 @@
 /** The lookup that the picture shows, and in one sentence what memory did: to that trial, or to the whole search. */
 
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import { scoreText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { RADIUS } from "../model/vector-store.ts";

@@ -1,7 +1,7 @@
 /** The Memory page: the team's remembered trials, its counters, and the newest retrievals. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { fileNameOf } from "../../../engine/world/attachments.ts";
+import { fileNameOf } from "../../../beam/world/attachments.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { readMetric } from "../../../platform/cluster/index.ts";
 import type { AgentMemoryParameters } from "../feature.ts";

@@ -1,8 +1,8 @@
 /** The jobs: their kinds, their sizes, when they arrive, and the computation behind each. */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
-import { cos, nextIndex } from "../../../engine/numeric/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
+import { cos, nextIndex } from "../../../beam/numeric/index.ts";
 import type { AgentState } from "../../../platform/cluster/index.ts";
 import { currentRows, getDataset, optionsOf } from "../../../platform/mabeam/agents/index.ts";
 import { type Dataset, evaluate, takeRows, trainOnRows } from "../../../platform/mabeam/learning/index.ts";

@@ -9,9 +9,9 @@ import {
   getDoubleWritten,
   type Module,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { ln, sum } from "../../../engine/numeric/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { ln, sum } from "../../../beam/numeric/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { connectedMembers } from "../../../platform/cluster/index.ts";
 import { asService, HEALTHY, tryPersist } from "../../../platform/foundation/service/index.ts";
 import type { Balancer, Batches, Demand } from "./balancer-state.ts";

@@ -7,7 +7,7 @@ import {
   type Ref,
   type RemoteName,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { connectedMembers } from "../../../platform/cluster/index.ts";
 import type { Report } from "./directory.ts";
 import type { Job } from "./jobs.ts";

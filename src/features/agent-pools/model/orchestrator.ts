@@ -6,7 +6,7 @@
  * in the handler, and every other caller waits.
  */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -15,7 +15,7 @@ import {
   isTagged,
   type Module,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   defineServer,
   noreply,
@@ -24,7 +24,7 @@ import {
   started,
   type Task,
   taskSupervisor,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { traceEnd } from "../../../platform/foundation/call-trace/index.ts";
 import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
 import type { OrchestrationError } from "./coordination.ts";

@@ -11,8 +11,8 @@ import {
   type Module,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { ROSTER, recordHotCall, statusOf, type TeamState } from "../../../platform/cluster/index.ts";
 import { traceBegin } from "../../../platform/foundation/call-trace/index.ts";
 import {

@@ -3,7 +3,7 @@
  * tasks and votes, and reports its load.
  */
 
-import { type Context, exit } from "../../../engine/kernel/index.ts";
+import { type Context, exit } from "../../../beam/kernel/index.ts";
 import {
   type AgentRole,
   type AgentState,

@@ -1,7 +1,7 @@
 /** What the cluster agrees on through Raft, and the copy of it that every process of a node can read. */
 
-import { pluralize } from "../../../engine/base/index.ts";
-import type { Context, Node } from "../../../engine/kernel/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
+import type { Context, Node } from "../../../beam/kernel/index.ts";
 import type { AgentStatus } from "../../../platform/mabeam/agents/index.ts";
 import type { AgentType } from "./agent-types.ts";
 import {

@@ -1,6 +1,6 @@
 /** Below the Pools picture: the agents' variables, the comparison of strategies, and each agent with its quota. */
 
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName } from "../../../beam/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import {
   type CardPanel,

@@ -1,6 +1,6 @@
 /** What the Pools page says about the load, and which step it offers next. */
 
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";

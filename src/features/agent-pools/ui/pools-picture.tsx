@@ -1,7 +1,7 @@
 /** Jobs flow through the load balancer into the queues of the agents in three pools. A click crashes or starts an agent. */
 
 import { memo, type ReactNode } from "react";
-import { labelAgent, nodeName, pluralize } from "../../../engine/base/index.ts";
+import { labelAgent, nodeName, pluralize } from "../../../beam/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { TimeAxis, ValueAxis } from "../../../web/picture/axes.tsx";
 import { Control } from "../../../web/picture/control.tsx";

@@ -1,7 +1,7 @@
 /** A pipeline: a scaler, a dimensionality reduction and a model; and how one is fitted and scored. */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
 import type { Dataset, Layer } from "../../../platform/mabeam/learning/index.ts";
 import { extraTrees } from "./families/extra-trees.ts";
 import type { Family, Prediction } from "./families/family.ts";

@@ -1,7 +1,7 @@
 /** Preprocessing steps. Each is fitted on the rows it is given, and returns a function that transforms any rows. */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import { dot, euclideanNorm, nextOpenUnit } from "../../../engine/numeric/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import { dot, euclideanNorm, nextOpenUnit } from "../../../beam/numeric/index.ts";
 import { type Dataset, type Layer, linearLayer } from "../../../platform/mabeam/learning/index.ts";
 import { columnMeans, columnVariances, crossProducts, scatterMatrix } from "./matrix.ts";
 

@@ -1,8 +1,8 @@
 /** What an agent does for the search: propose and bid, rank the shortlist, or train the winner on all rows. */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import { type Context, isTagged } from "../../../engine/kernel/index.ts";
-import { nextIndex, nextOpenUnit, type UniformSource } from "../../../engine/numeric/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import { type Context, isTagged } from "../../../beam/kernel/index.ts";
+import { nextIndex, nextOpenUnit, type UniformSource } from "../../../beam/numeric/index.ts";
 import {
   type AgentRole,
   type AgentState,

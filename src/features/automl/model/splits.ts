@@ -4,9 +4,9 @@
  * The test rows come out of the platform's held-out rows, because a table's encoding is fitted on the training rows.
  */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
-import { shuffledIndices, sum, type UniformSource } from "../../../engine/numeric/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
+import { shuffledIndices, sum, type UniformSource } from "../../../beam/numeric/index.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { getOriginalDataset } from "../../../platform/mabeam/agents/index.ts";
 import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";

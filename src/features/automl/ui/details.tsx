@@ -1,6 +1,6 @@
 /** Below the family tree: the report, what each round proposed, and the best error beside that of the previous search. */
 
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText } from "../../../beam/base/index.ts";
 import type { Metric } from "../../../platform/mabeam/learning/index.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";

@@ -1,7 +1,7 @@
 /** The family tree of the selected pipelines, coloured by score, above the comparison with random search. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import { Bars } from "../../../web/picture/bars.tsx";
 import { Control } from "../../../web/picture/control.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";

@@ -5,12 +5,12 @@
  * The time starts again with every input, and whenever the premise is seen not to hold. When in doubt, it does not hold.
  */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import type { Checker, WorldView } from "../../../engine/world/checkers/checker.ts";
-import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
-import type { ChangeDetector } from "../../../engine/world/checkers/subscriptions.ts";
-import { watch } from "../../../engine/world/checkers/watch.ts";
-import { processAt } from "../../../engine/world/process-at.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import type { Checker, WorldView } from "../../../beam/world/checkers/checker.ts";
+import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
+import type { ChangeDetector } from "../../../beam/world/checkers/subscriptions.ts";
+import { watch } from "../../../beam/world/checkers/watch.ts";
+import { processAt } from "../../../beam/world/process-at.ts";
 import { type AgentState, readServerState } from "../../../platform/cluster/index.ts";
 import { CONSENSUS, readLeader } from "../../../platform/foundation/consensus/index.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";

@@ -6,9 +6,9 @@
  * later every 32nd and each in which a shard has moved.
  */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import type { Checker } from "../../../engine/world/checkers/checker.ts";
-import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
 import {
   beginRound,
   chooseSplits,

@@ -16,7 +16,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vites
 import { main } from "../../../cli/main.ts";
 import { captureOutput } from "../../../dev/testkit/capture-output.ts";
 import { canMakeSymlinks } from "../../../dev/testkit/symlinks.ts";
-import { createPrng, NOT_TEXT } from "../../../engine/base/index.ts";
+import { createPrng, NOT_TEXT } from "../../../beam/base/index.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-train-"));
 const FIXED = "--set tuningTrials=0,treeDepth=3,treeLearningRate=0.3,boostingRounds=12";

@@ -1,6 +1,6 @@
 /** `predict MODEL FILE`: the rows of a CSV file with a model's predictions. */
 
-import { err, ok, pluralize, type Result } from "../../../engine/base/index.ts";
+import { err, ok, pluralize, type Result } from "../../../beam/base/index.ts";
 import type { FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { outputPath } from "../../../host/node/files.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";

@@ -13,7 +13,7 @@ import { dirname, join } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
-import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../engine/base/index.ts";
+import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../beam/base/index.ts";
 import {
   fileTextOf,
   isWorkbook,

@@ -11,7 +11,7 @@ import {
   pluralize,
   type Result,
   SECOND_US,
-} from "../../../engine/base/index.ts";
+} from "../../../beam/base/index.ts";
 import { tableTextOf } from "../../../host/attachments/table-file.ts";
 import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { outputPath } from "../../../host/node/files.ts";

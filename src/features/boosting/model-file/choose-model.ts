@@ -14,7 +14,7 @@
  * @reference parameters Training: choice of model
  */
 
-import { sum } from "../../../engine/numeric/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
 import type { Frame, FrameTask } from "../../../platform/mabeam/learning/index.ts";
 import { sampleOf } from "../model/training-data.ts";
 import { type Predictor, predictBatch, widthOf } from "./predictor.ts";

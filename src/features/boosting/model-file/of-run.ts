@@ -1,7 +1,7 @@
 /** What a run has trained: the chosen model, its report and its file. Reading never changes a run. */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { type BoostedModel, fitBoosting } from "../../../platform/mabeam/boosting/index.ts";
 import type { Frame, FrameTask, Metric } from "../../../platform/mabeam/learning/index.ts";
 import {

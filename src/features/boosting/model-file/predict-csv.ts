@@ -28,7 +28,7 @@
  */
 
 import { escapeFormulas, quoteField } from "../../../analysis/exports/csv.ts";
-import { ok, type Result } from "../../../engine/base/index.ts";
+import { ok, type Result } from "../../../beam/base/index.ts";
 import { LEAF } from "../../../platform/mabeam/boosting/index.ts";
 import type { Metric, ReaderVersion } from "../../../platform/mabeam/learning/index.ts";
 import {

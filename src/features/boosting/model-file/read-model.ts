@@ -1,7 +1,7 @@
 /** Reads a model file. Prediction checks nothing, so every index that it follows is checked here. */
 
 import * as v from "valibot";
-import { decodeFile, err, ok, parseJson, pluralize, type Result } from "../../../engine/base/index.ts";
+import { decodeFile, err, ok, parseJson, pluralize, type Result } from "../../../beam/base/index.ts";
 import { type BoostedModel, LEAF, type Tree } from "../../../platform/mabeam/boosting/index.ts";
 import type { ColumnRule } from "../../../platform/mabeam/learning/index.ts";
 import type { LinearModel } from "../../../platform/mabeam/scoring/index.ts";

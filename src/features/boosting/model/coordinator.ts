@@ -3,8 +3,8 @@
  * leader drives the training. It keeps nothing of value: after a crash or a failover the open round is grown again.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { type Context, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import {
   handleLogMessage,
   type LogStep,

@@ -1,7 +1,7 @@
 /** The domain events of a training. */
 
-import { createLanes, lanesToHex } from "../../../engine/base/index.ts";
-import { type Context, type EventsOf, emit, mixTerm } from "../../../engine/kernel/index.ts";
+import { createLanes, lanesToHex } from "../../../beam/base/index.ts";
+import { type Context, type EventsOf, emit, mixTerm } from "../../../beam/kernel/index.ts";
 import { agentName } from "../../../platform/cluster/index.ts";
 import { type BoostedModel, bestRounds } from "../../../platform/mabeam/boosting/index.ts";
 import { type Agreed, type Fit, openFit, roundsOf } from "./machine.ts";
@@ -55,7 +55,7 @@ export const BOOSTING_EVENTS = {
   },
 } as const;
 
-declare module "../../../engine/kernel/events.ts" {
+declare module "../../../beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof BOOSTING_EVENTS, { agent: string; from: string }> {}
 }
 

@@ -7,7 +7,7 @@
  * - All trees of a fit have the same hyperparameters.
  */
 
-import { isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { isTagged, type Term } from "../../../beam/kernel/index.ts";
 import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import { type BoostedModel, shouldStop, type Tree } from "../../../platform/mabeam/boosting/index.ts";
 import { BOOSTING } from "./names.ts";

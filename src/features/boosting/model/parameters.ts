@@ -1,6 +1,6 @@
 /** The feature's parameters, and the learner's hyperparameters that follow from them. */
 
-import type { ParameterSpec, Parameters, ParametersOf } from "../../../engine/world/scenario.ts";
+import type { ParameterSpec, Parameters, ParametersOf } from "../../../beam/world/scenario.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "../../../platform/mabeam/boosting/index.ts";
 import type { Target } from "../../../platform/mabeam/learning/index.ts";

@@ -1,6 +1,6 @@
 /** What an agent does for the training: it answers for the shards that it is asked about, runs trials, and proposes their values. */
 
-import { type Context, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, isTagged, type Pid, type Term } from "../../../beam/kernel/index.ts";
 import {
   type AgentRole,
   type AgentState,

@@ -1,7 +1,7 @@
 /** The rows that the agents learn from: the user's table, or the digits. */
 
-import { err, mistake, ok, type Result } from "../../../engine/base/index.ts";
-import type { Resources } from "../../../engine/world/scenario.ts";
+import { err, mistake, ok, type Result } from "../../../beam/base/index.ts";
+import type { Resources } from "../../../beam/world/scenario.ts";
 import { type PlatformParameters, tableSettingsOf } from "../../../platform/cluster/index.ts";
 import {
   type Dataset,

@@ -3,8 +3,8 @@
  * enters a process's state, a hash or a checkpoint. Every method is a pure function of its arguments.
  */
 
-import { mistake } from "../../../engine/base/index.ts";
-import type { Context, Module } from "../../../engine/kernel/index.ts";
+import { mistake } from "../../../beam/base/index.ts";
+import type { Context, Module } from "../../../beam/kernel/index.ts";
 import {
   type Hyperparameters,
   prepareTraining,

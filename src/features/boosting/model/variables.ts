@@ -1,6 +1,6 @@
 /** Tree depth, learning rate and regularisation as platform variables. */
 
-import { sum } from "../../../engine/numeric/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
 import type {
   TuningContext,
   VariableDefinition,

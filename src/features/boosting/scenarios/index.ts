@@ -1,7 +1,7 @@
 /** boosting: the platform's agents grow gradient-boosted trees from their shards' histograms. */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import type { Scenario } from "../../../beam/world/scenario.ts";
 import { adaptScenario } from "../../../platform/cluster/index.ts";
 import { platformPreset } from "../../dashboard/index.ts";
 import { FEATURE } from "../feature.ts";

@@ -1,7 +1,7 @@
 /** The Boosting page: watch a tree grow from the shards' histograms, lose an agent, and read the report. */
 
 import { type ReactNode, useEffect, useState } from "react";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import type { XyData } from "../../../web/charts/chart-types.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page, Section } from "../../../web/parts/page.tsx";

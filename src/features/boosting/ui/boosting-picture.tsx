@@ -1,7 +1,7 @@
 /** The mechanism in three steps: the shards' histograms, their sum, and the tree that grows from it. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../engine/base/index.ts";
+import { labelAgent } from "../../../beam/base/index.ts";
 import {
   LINEAR_BASELINE,
   METRIC_TITLES,

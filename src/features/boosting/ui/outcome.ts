@@ -1,6 +1,6 @@
 /** What the training has come to, in one sentence, and what to try next. */
 
-import { listed } from "../../../engine/base/index.ts";
+import { listed } from "../../../beam/base/index.ts";
 import type { InvariantLight } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { metricText } from "../../../platform/mabeam/scoring/index.ts";

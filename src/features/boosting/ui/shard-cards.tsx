@@ -1,7 +1,7 @@
 /** The shards, each with the agent that holds it and the histogram that the agent sent. Pressing one kills its holder. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../engine/base/index.ts";
+import { labelAgent } from "../../../beam/base/index.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { translate } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";

@@ -1,7 +1,7 @@
 /** A decision tree with its conditions and leaf values. A row that meets a condition goes left. */
 
 import type { ReactNode } from "react";
-import { sum } from "../../../engine/numeric/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
 import { type Point, translate } from "../../../web/picture/geometry.ts";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
 import { counted } from "../../../web/widgets/words.ts";

@@ -1,7 +1,7 @@
 /** The Boosting page: the tree that is growing, the shards with their holders, the committed rounds, and the report. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { type LiveView, numberParam } from "../../../host/live-view.ts";
 import { memberNodes } from "../../../platform/cluster/index.ts";
 import type { ModelReport } from "../../../platform/mabeam/scoring/index.ts";

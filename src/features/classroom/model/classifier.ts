@@ -7,9 +7,9 @@ import {
   type ObservationLog,
   type Pid,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { type AgentState, computeNow } from "../../../platform/cluster/index.ts";
 import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";

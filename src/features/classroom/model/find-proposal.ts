@@ -1,6 +1,6 @@
 /** Looks a proposal up for observers. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { type Proposal, readVariables } from "../../../platform/mabeam/variables/index.ts";
 
 export function findProposalNumbered(nodes: readonly Node[], number: number): Proposal | undefined {

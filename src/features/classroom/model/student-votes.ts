@@ -3,7 +3,7 @@
  * otherwise, and on a tie, its own decision. Who plays which agent is the presenter's business, and unknown here.
  */
 
-import { type Context, isTagged, type ObservationLog, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, isTagged, type ObservationLog, type Term } from "../../../beam/kernel/index.ts";
 import {
   type AgentRole,
   type AgentState,

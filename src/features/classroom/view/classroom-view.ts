@@ -2,7 +2,7 @@
 
 import { describeOutcome } from "../../../analysis/faults/outcome.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { type Node, readObservations } from "../../../engine/kernel/index.ts";
+import { type Node, readObservations } from "../../../beam/kernel/index.ts";
 import type {
   BallotAssigns,
   ClassroomAssigns,

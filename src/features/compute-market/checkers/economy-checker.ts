@@ -1,9 +1,9 @@
 /** Base for the economy's checkers: each inspects a consensus server's economy whenever that has changed. */
 
-import type { Node, Pid, Process } from "../../../engine/kernel/index.ts";
-import type { Checker } from "../../../engine/world/checkers/checker.ts";
-import { type Seen, sharedReaders } from "../../../engine/world/checkers/shared-reader.ts";
-import { watchChanges } from "../../../engine/world/checkers/watch.ts";
+import type { Node, Pid, Process } from "../../../beam/kernel/index.ts";
+import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import { type Seen, sharedReaders } from "../../../beam/world/checkers/shared-reader.ts";
+import { watchChanges } from "../../../beam/world/checkers/watch.ts";
 import { CONSENSUS, consensusStateOf } from "../../../platform/foundation/consensus/index.ts";
 import { economyIn } from "../rules/machine.ts";
 import type { Economy } from "../rules/state.ts";

@@ -1,11 +1,11 @@
 /** Invariants of the markets for training slots. */
 
-import { pluralize } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
-import type { Checker } from "../../../engine/world/checkers/checker.ts";
-import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
-import { watch } from "../../../engine/world/checkers/watch.ts";
+import { pluralize } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
+import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
+import { watch } from "../../../beam/world/checkers/watch.ts";
 import { type AgentState, readServerState } from "../../../platform/cluster/index.ts";
 import { worthOf } from "../../../scenarios/ml/auctions/index.ts";
 import { readEconomy } from "../readings/economy.ts";

@@ -8,8 +8,8 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started, stop } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started, stop } from "../../../beam/otp/index.ts";
 import type { CommandId } from "../../../platform/foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import {

@@ -1,8 +1,8 @@
 /** Turns an agent's valuation into its submission and sends it. That may wait for servers, so a helper of Comms runs it. */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
-import type { Blocking, Context, Module, Term } from "../../../engine/kernel/index.ts";
-import { cast, tryCall } from "../../../engine/otp/index.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
+import type { Blocking, Context, Module, Term } from "../../../beam/kernel/index.ts";
+import { cast, tryCall } from "../../../beam/otp/index.ts";
 import { hotCall, recordHotCall } from "../../../platform/cluster/index.ts";
 import { traceBegin } from "../../../platform/foundation/call-trace/index.ts";
 import type { Requests } from "../incentives/state.ts";

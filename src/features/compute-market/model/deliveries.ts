@@ -1,6 +1,6 @@
 /** How a model gets from its seller to a buyer, an auditor or a reviewer, who measures it before trusting it. */
 
-import type { Context, Pid, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Pid, Term } from "../../../beam/kernel/index.ts";
 import {
   type AgentState,
   computeNow,

@@ -1,6 +1,6 @@
 /** How the economy's servers follow the replicated state, and submit commands to it. */
 
-import type { Context, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Term } from "../../../beam/kernel/index.ts";
 import {
   type CommandId,
   type LogClient,

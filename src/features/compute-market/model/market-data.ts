@@ -1,7 +1,7 @@
 /** The market data server of a node: keeps the newest state in a read table, and publishes each round to the node's agents. */
 
-import type { Context, Module } from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import type { Context, Module } from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import type { Operation } from "../../../platform/cluster/index.ts";
 import { traceEnd } from "../../../platform/foundation/call-trace/index.ts";
 import { handleLogMessage, type LogClient } from "../../../platform/foundation/consensus/index.ts";

@@ -3,7 +3,7 @@
  * results by the hash of their input. Otherwise it computes in its handler, and every other caller waits.
  */
 
-import { createLanes, lanesToHex } from "../../../engine/base/index.ts";
+import { createLanes, lanesToHex } from "../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -12,7 +12,7 @@ import {
   mixTerm,
   type Term,
   work,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   cast,
   defineServer,
@@ -23,7 +23,7 @@ import {
   started,
   stop,
   tryCall,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { waitUnlessCured } from "../../../platform/cluster/index.ts";
 import { traceCall } from "../../../platform/foundation/call-trace/index.ts";
 import type { Demand } from "../../../scenarios/ml/auctions/index.ts";

@@ -1,8 +1,8 @@
 /** The reputation server of a node: maintains a table of scores from the replicated ratings and penalties. */
 
-import type { Blocking, Context, Module } from "../../../engine/kernel/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import type { Blocking, Context, Module } from "../../../beam/kernel/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { hotCall, type Operation } from "../../../platform/cluster/index.ts";
 import { handleLogMessage, type LogClient } from "../../../platform/foundation/consensus/index.ts";
 import { REPUTATION } from "../names.ts";

@@ -5,8 +5,8 @@
  * A task that a crash has lost is repeated for free.
  */
 
-import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
-import { normalCdf } from "../../../engine/numeric/index.ts";
+import { type Context, isTagged, type Term } from "../../../beam/kernel/index.ts";
+import { normalCdf } from "../../../beam/numeric/index.ts";
 import {
   type AgentRole,
   type AgentState,

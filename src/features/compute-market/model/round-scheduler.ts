@@ -10,9 +10,9 @@ import {
   type Module,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
-import { defineServer, type NoreplyResult, noreply, reply, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
+import { defineServer, type NoreplyResult, noreply, reply, started } from "../../../beam/otp/index.ts";
 import { handleLogMessage, type LogClient, reserveId } from "../../../platform/foundation/consensus/index.ts";
 import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";

@@ -1,6 +1,6 @@
 /** What an agent keeps for trading while its process lives. After a restart, the next statement restores what matters. */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import { type AgentState, roleState } from "../../../platform/cluster/index.ts";
 import type { CommsClient } from "../../../platform/mabeam/comms/index.ts";
 import type { ReviewReport } from "../incentives/state.ts";

@@ -1,7 +1,7 @@
 /** What training is worth to an agent: measured on a copy of its model that is then discarded, or paid by customers. */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import type { AgentState } from "../../../platform/cluster/index.ts";
 import { getDataset, optionsOf } from "../../../platform/mabeam/agents/index.ts";
 import {

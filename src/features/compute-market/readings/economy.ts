@@ -1,7 +1,7 @@
 /** The economy of a running cluster, and each agent's place in it. Reading never changes a run. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
 import { readAgents, readTeam } from "../../../platform/cluster/index.ts";
 import { efficiency } from "../../../scenarios/ml/auctions/index.ts";
 import type { Conduct } from "../names.ts";

@@ -5,7 +5,7 @@
  * after the last settled one is applied, so a retry, or the same round from two leaders, moves nothing twice.
  */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import { countRound, withDeviation, withSettings } from "../incentives/scoreboard.ts";
 import { beginRound, settleMechanisms } from "../incentives/settle.ts";

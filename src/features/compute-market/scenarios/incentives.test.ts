@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { readServerState } from "../../../platform/cluster/index.ts";
 import { readEconomy } from "../readings/economy.ts";
 import { summarizeEconomy } from "../readings/summary.ts";

@@ -1,7 +1,7 @@
 /** The Auctions page: what each agent bids for training slots, what it gets, and what that does to its accuracy. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { PanelSections } from "../../../web/parts/panels.tsx";

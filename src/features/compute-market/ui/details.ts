@@ -1,6 +1,6 @@
 /** Below the pictures of the Auctions and Incentives pages: the bidders, the resale market, and the mechanisms' rules. */
 
-import { percentText, pluralize } from "../../../engine/base/index.ts";
+import { percentText, pluralize } from "../../../beam/base/index.ts";
 import {
   type CardPanel,
   defineTable,

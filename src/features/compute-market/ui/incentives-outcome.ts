@@ -1,7 +1,7 @@
 /** What the Incentives page says and offers: whether cheating pays, and the next step of the comparison. */
 
-import { pluralize } from "../../../engine/base/index.ts";
-import type { Action } from "../../../engine/world/faults/action.ts";
+import { pluralize } from "../../../beam/base/index.ts";
+import type { Action } from "../../../beam/world/faults/action.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { isAhead } from "../incentives/scoreboard.ts";
 import { suggestedDeviator } from "../incentives/suggested-deviators.ts";

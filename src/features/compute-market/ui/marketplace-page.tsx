@@ -1,7 +1,7 @@
 /** The Marketplace page: models for sale, the sellers' reputations, the auction of audits, and the prediction markets. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText } from "../../../beam/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import {

@@ -3,7 +3,7 @@
 import { csvTable } from "../../../analysis/exports/csv.ts";
 import type { FormatWriters } from "../../../analysis/exports/export-format.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { ensure, SECOND_US } from "../../../engine/base/index.ts";
+import { ensure, SECOND_US } from "../../../beam/base/index.ts";
 import {
   indexOfAgent,
   kindAt,

@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { defineServer, defineSupervisor, namedServer, started } from "../../../engine/otp/index.ts";
-import { resolveParameters, settled } from "../../../engine/world/scenario.ts";
+import { defineServer, defineSupervisor, namedServer, started } from "../../../beam/otp/index.ts";
+import { resolveParameters, settled } from "../../../beam/world/scenario.ts";
 import { ADDED_ALERT_RULES, conditionRule, readStatus } from "../../../platform/cluster/index.ts";
 import { defineHook } from "../../../platform/foundation/hooks/index.ts";
 import { asService, HEALTHY } from "../../../platform/foundation/service/index.ts";

@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { sendFromOutside } from "../../../engine/kernel/index.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { sendFromOutside } from "../../../beam/kernel/index.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { inspectError, readErrorRows } from "../../../pages/shared/view/errors.ts";
 import { ERROR_CODES, readErrors } from "../../../platform/foundation/errors/index.ts";
 import { platform } from "./platform.ts";

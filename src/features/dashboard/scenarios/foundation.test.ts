@@ -3,14 +3,14 @@
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import {
   type Context,
   messageFromOutside,
   type Node,
   type Pid,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   CORE_MODULES,
   defineServer,
@@ -18,12 +18,12 @@ import {
   noreply,
   serverStateOf,
   started,
-} from "../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
-import type { Action } from "../../../engine/world/input.ts";
-import { ROOT } from "../../../engine/world/root.ts";
-import type { Scenario } from "../../../engine/world/scenario.ts";
+} from "../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
+import type { Action } from "../../../beam/world/input.ts";
+import { ROOT } from "../../../beam/world/root.ts";
+import type { Scenario } from "../../../beam/world/scenario.ts";
 import {
   FOUNDATION_CHECKERS,
   FOUNDATION_SERVICES,

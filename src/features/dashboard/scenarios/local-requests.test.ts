@@ -3,7 +3,7 @@
 import { expect, it } from "vitest";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { openRun, scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { CONFIG_SERVER } from "../../../platform/foundation/service/index.ts";
 
 function play(untilS: number, ...plan: string[]) {

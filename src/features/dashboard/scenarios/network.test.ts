@@ -5,7 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { NARROW_START, play, WIDEN, widthsIn } from "../../../dev/testkit/sim/network-change.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
-import { variablesIn } from "../../../engine/world/scenario.ts";
+import { variablesIn } from "../../../beam/world/scenario.ts";
 import { readAccuracy, readAgentStates, readBestModel } from "../../../platform/cluster/index.ts";
 import { platformPreset } from "../index.ts";
 

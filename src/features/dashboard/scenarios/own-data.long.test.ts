@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { type Parameters, resolveParameters } from "../../../engine/world/scenario.ts";
+import { type Parameters, resolveParameters } from "../../../beam/world/scenario.ts";
 import { readPredictions, summarizePlatform } from "../../../platform/cluster/index.ts";
 import { provideTableReader } from "../../../platform/mabeam/learning/index.ts";
 import { readTableTask } from "../../../platform/mabeam/tables/index.ts";

@@ -5,9 +5,9 @@ import { Run } from "../../../analysis/run/run.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { drawFaults } from "../../../dev/testkit/sim/random-faults.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
-import type { Action } from "../../../engine/world/input.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
+import type { Action } from "../../../beam/world/input.ts";
 import { readAlertHistory, readHealth, readServices } from "../../../platform/cluster/index.ts";
 
 /** Runs with these actions, each at its second. `tasks` counts the training tasks from second 3 on. */

@@ -6,8 +6,8 @@ import { Run } from "../../../analysis/run/run.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { PHASES } from "../../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { readServices, summarizePlatform, takePlatformSample } from "../../../platform/cluster/index.ts";
 import { missesAmong } from "../testkit/team-accuracy.ts";
 

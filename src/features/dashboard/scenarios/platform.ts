@@ -5,9 +5,9 @@ import { readLosses } from "../../../analysis/cluster/losses.ts";
 import { inBaseUnit } from "../../../analysis/exports/prometheus-names.ts";
 import { scrape } from "../../../analysis/exports/scrape.ts";
 import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
-import { NETWORK_CHECKERS } from "../../../engine/world/checkers/network/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../engine/world/checkers/supervision/index.ts";
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import { NETWORK_CHECKERS } from "../../../beam/world/checkers/network/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
+import type { Scenario } from "../../../beam/world/scenario.ts";
 import {
   agentName,
   CALL_CHECKERS,

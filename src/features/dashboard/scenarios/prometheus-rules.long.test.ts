@@ -8,7 +8,7 @@ import { formatLabels } from "../../../analysis/promql/labels.ts";
 import { readRules } from "../../../analysis/promql/rules-file.ts";
 import { promtoolVersion, testRules } from "../../../dev/testkit/promql/answers.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { PROMETHEUS_RULES, readAlertHistory } from "../../../platform/cluster/index.ts";
 import { platform } from "./platform.ts";
 

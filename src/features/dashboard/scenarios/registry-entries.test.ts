@@ -3,8 +3,8 @@
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import { readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
 import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";
 import { platform } from "../index.ts";

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { readStoredHistory, summarizePlatform } from "../../../platform/cluster/index.ts";
 
 function open(plan: string) {

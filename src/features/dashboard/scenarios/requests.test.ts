@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import type { ManagerState } from "../../../platform/cluster/index.ts";
 import { memberOf, readServerState, readTeam } from "../../../platform/cluster/index.ts";
 import { variableOf } from "../../../platform/mabeam/variables/index.ts";

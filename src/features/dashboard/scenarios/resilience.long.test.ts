@@ -4,9 +4,9 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { FEATURE_SUMMARIES } from "../../../catalog/summaries.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import type { Node, Process } from "../../../engine/kernel/index.ts";
-import { readSupervisor } from "../../../engine/otp/index.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Node, Process } from "../../../beam/kernel/index.ts";
+import { readSupervisor } from "../../../beam/otp/index.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import { PARAMETERS, readAlertHistory, stateOn } from "../../../platform/cluster/index.ts";
 import { HEALTH_MONITOR, healthStateOf } from "../../../platform/foundation/health/index.ts";
 

@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { readTests } from "../../../platform/cluster/index.ts";
 
 const BENCHMARK = "at 2 s: run the benchmark tests on n1";

@@ -13,12 +13,12 @@ import { Run } from "../../../analysis/run/run.ts";
 import type { RunCapture } from "../../../analysis/run/run-capture.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
-import { type DomainEvent, eventsNamed } from "../../../engine/world/domain-log.ts";
-import { findProcess } from "../../../engine/world/find-process.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
-import type { Action, InputRecord } from "../../../engine/world/input.ts";
+import { nodeName, SECOND_US } from "../../../beam/base/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
+import { type DomainEvent, eventsNamed } from "../../../beam/world/domain-log.ts";
+import { findProcess } from "../../../beam/world/find-process.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
+import type { Action, InputRecord } from "../../../beam/world/input.ts";
 import { readOffers } from "../../../pages/shared/view/offers.ts";
 import { readClientFigures } from "../../../platform/cluster/index.ts";
 

@@ -4,8 +4,8 @@
  */
 
 import { expect } from "vitest";
-import { memoizeByObject } from "../../../engine/base/index.ts";
-import { barsOf, type Histogram, subtractHistogram, sumBy } from "../../../engine/numeric/index.ts";
+import { memoizeByObject } from "../../../beam/base/index.ts";
+import { barsOf, type Histogram, subtractHistogram, sumBy } from "../../../beam/numeric/index.ts";
 import { readAgentStates, readTuning, VALIDATION_SET } from "../../../platform/cluster/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
 import { type PackedModel, validationOf } from "../../../platform/mabeam/learning/index.ts";

@@ -3,9 +3,9 @@
 import { expect } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
-import type { World } from "../../../engine/world/world.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
+import type { World } from "../../../beam/world/world.ts";
 import {
   type ClusterStatus,
   type PlatformSample,

@@ -1,6 +1,6 @@
 /** English sentences for the events of this feature. */
 
-import type { MessagesFor } from "../../../engine/world/messages.ts";
+import type { MessagesFor } from "../../../beam/world/messages.ts";
 import type { CALL_EVENTS, PLATFORM_EVENTS } from "../../../platform/cluster/index.ts";
 import type { COMMS_EVENTS } from "../../../platform/mabeam/comms/index.ts";
 import type { PROTOCOL_EVENTS } from "../../../platform/mabeam/protocols/index.ts";

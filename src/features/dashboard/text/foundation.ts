@@ -1,7 +1,7 @@
 /** Sentences for the events of the Foundation's services. */
 
 import { field } from "../../../analysis/narration/facts.ts";
-import type { DeclaredMessages, EventMessages, MessagesFor } from "../../../engine/world/messages.ts";
+import type { DeclaredMessages, EventMessages, MessagesFor } from "../../../beam/world/messages.ts";
 import { REGISTRY_MESSAGES } from "../../../platform/cluster/index.ts";
 import type { CONFIG_EVENTS } from "../../../platform/foundation/config/index.ts";
 import type { HEALTH_EVENTS } from "../../../platform/foundation/health/index.ts";

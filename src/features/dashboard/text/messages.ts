@@ -1,6 +1,6 @@
 /** The sentences for all events of the platform. */
 
-import type { EventMessages } from "../../../engine/world/messages.ts";
+import type { EventMessages } from "../../../beam/world/messages.ts";
 import { TEST_MESSAGES, TUNING_MESSAGES } from "../../../platform/cluster/index.ts";
 import { en } from "./en.ts";
 import { FOUNDATION_MESSAGES } from "./foundation.ts";

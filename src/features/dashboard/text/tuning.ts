@@ -6,8 +6,8 @@ import { RETURN_NOTE } from "../../../analysis/tuning/returns.ts";
 import { variableNames, withCapitalArticle, withTitles } from "../../../analysis/tuning/variable-wording.ts";
 import { countedBallots, decidingRule } from "../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../analysis/tuning/wording.ts";
-import type { DomainEvent } from "../../../engine/world/domain-log.ts";
-import type { World } from "../../../engine/world/world.ts";
+import type { DomainEvent } from "../../../beam/world/domain-log.ts";
+import type { World } from "../../../beam/world/world.ts";
 import {
   isReturn,
   readEvidence,

@@ -7,9 +7,9 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { runVariant } from "../../../analysis/variants/run-variant.ts";
 import { type Variation, varyRun } from "../../../analysis/variants/variation.ts";
-import { assert, pluralize } from "../../../engine/base/index.ts";
-import { SEED_MAX } from "../../../engine/world/journal.ts";
-import { resolveParameters } from "../../../engine/world/scenario.ts";
+import { assert, pluralize } from "../../../beam/base/index.ts";
+import { SEED_MAX } from "../../../beam/world/journal.ts";
+import { resolveParameters } from "../../../beam/world/scenario.ts";
 import type { FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { startProgress } from "../../../host/node/progress.ts";
 import { readResources } from "../../../host/node/resources.ts";

@@ -2,8 +2,8 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import { inviteToCutMinority, inviteToKillLeader } from "../../../analysis/run/invitations.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
+import type { Scenario } from "../../../beam/world/scenario.ts";
 import type { PlatformFeature } from "../../../platform/cluster/index.ts";
 import { platform } from "../../dashboard/index.ts";
 import { manifest } from "../manifest.ts";

@@ -1,6 +1,6 @@
 /** The settings that the training presets have in common. */
 
-import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
 import { type PlatformFeature, type Preset, VARIABLES_SETTINGS } from "../../../platform/cluster/index.ts";
 import { platformPreset } from "../../dashboard/index.ts";
 

@@ -3,10 +3,10 @@
 import { expect, it } from "vitest";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { findProcess } from "../../../engine/world/find-process.ts";
-import { whyImpossible } from "../../../engine/world/impossible-action.ts";
-import { parseJournal } from "../../../engine/world/journal.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import { findProcess } from "../../../beam/world/find-process.ts";
+import { whyImpossible } from "../../../beam/world/impossible-action.ts";
+import { parseJournal } from "../../../beam/world/journal.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 
 function readTargets(
   scenario: string,

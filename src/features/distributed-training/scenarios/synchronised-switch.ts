@@ -1,6 +1,6 @@
 /** What `variable-rollback` adds to the platform: agents that switch at one moment, and clients that check the reads of a variable. */
 
-import type { ParameterSpec, ParametersOf } from "../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf } from "../../../beam/world/scenario.ts";
 import { type PlatformFeature, VARIABLES_SETTINGS } from "../../../platform/cluster/index.ts";
 import { readsAreCurrent } from "../../../platform/mabeam/checkers/index.ts";
 import {

@@ -3,9 +3,9 @@
 import { expect, it } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import type { InputRecord } from "../../../engine/world/input.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import type { InputRecord } from "../../../beam/world/input.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import { readAgent } from "../../../platform/mabeam/agents/index.ts";
 import { readVariables } from "../../../platform/mabeam/variables/read-cluster-variables.ts";
 

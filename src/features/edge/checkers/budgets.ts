@@ -1,7 +1,7 @@
 /** An agent on a device stays within its three budgets. */
 
-import { isTagged, type Node, type Term } from "../../../engine/kernel/index.ts";
-import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import { isTagged, type Node, type Term } from "../../../beam/kernel/index.ts";
+import type { Checker } from "../../../beam/world/checkers/checker.ts";
 import { MEASURED, readTuning } from "../../../platform/cluster/index.ts";
 import { isProbation, type Report } from "../../../platform/tuning/model/index.ts";
 import { memoryBytesOf, SYNC_SHARE, syncBytesOf } from "../model/budgets.ts";

@@ -1,7 +1,7 @@
 /** A catch-up brings the agent up to date, and it ends. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import type { Checker, WorldView } from "../../../engine/world/checkers/checker.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import type { Checker, WorldView } from "../../../beam/world/checkers/checker.ts";
 import { readLeader } from "../../../platform/foundation/consensus/index.ts";
 import { agentsUp, readVariables, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { syncUsOf } from "../model/budgets.ts";

@@ -1,11 +1,11 @@
 /** Base for the checkers of this feature: a rule that sees each turn of an agent on a device, and its state before. */
 
-import type { Node, Pid } from "../../../engine/kernel/index.ts";
-import { serverStateOf } from "../../../engine/otp/index.ts";
-import type { Checker, WorldView } from "../../../engine/world/checkers/checker.ts";
-import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
-import type { ChangeDetector } from "../../../engine/world/checkers/subscriptions.ts";
-import { watch } from "../../../engine/world/checkers/watch.ts";
+import type { Node, Pid } from "../../../beam/kernel/index.ts";
+import { serverStateOf } from "../../../beam/otp/index.ts";
+import type { Checker, WorldView } from "../../../beam/world/checkers/checker.ts";
+import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
+import type { ChangeDetector } from "../../../beam/world/checkers/subscriptions.ts";
+import { watch } from "../../../beam/world/checkers/watch.ts";
 import type { AgentState } from "../../../platform/cluster/index.ts";
 import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
 import { type Device, deviceOf } from "../model/device.ts";

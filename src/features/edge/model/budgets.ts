@@ -1,7 +1,7 @@
 /** A device's budgets, and what each kind of work costs of them. The costs follow from the agent's real network and batch size. */
 
-import type { Term } from "../../../engine/kernel/index.ts";
-import { QUEUE_MAX_US, wireBytes } from "../../../engine/world/link-bandwidth.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
+import { QUEUE_MAX_US, wireBytes } from "../../../beam/world/link-bandwidth.ts";
 import type { AgentState, RoleWork } from "../../../platform/cluster/index.ts";
 import { optionsOf, optionsWith } from "../../../platform/mabeam/agents/index.ts";
 import { flopsOfForward, type StepOptions, weightCount } from "../../../platform/mabeam/learning/index.ts";

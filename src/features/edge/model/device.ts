@@ -1,6 +1,6 @@
 /** What an agent on a device keeps beside its models, and whether it can afford a piece of work. */
 
-import type { Context, Ref } from "../../../engine/kernel/index.ts";
+import type { Context, Ref } from "../../../beam/kernel/index.ts";
 import { type AgentState, roleState } from "../../../platform/cluster/index.ts";
 import { saveAgent } from "../../../platform/mabeam/agents/index.ts";
 import {

@@ -1,6 +1,6 @@
 /** A device's votes and its messages in protocol sessions. They pass through its role, which pays for each by its size, or drops it. */
 
-import type { Context, Pid, RemoteName, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Pid, RemoteName, Term } from "../../../beam/kernel/index.ts";
 import type { AgentState } from "../../../platform/cluster/index.ts";
 import type { HookValue } from "../../../platform/foundation/hooks/index.ts";
 import { deliverVote, VOTE_TRANSPORTS } from "../../../platform/mabeam/agents/index.ts";

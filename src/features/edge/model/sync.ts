@@ -6,7 +6,7 @@
  * Where another feature forbids sharing models, a device syncs only to catch up, and sends no weights.
  */
 
-import { type Context, emit, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, emit, isTagged, type Pid, type Term } from "../../../beam/kernel/index.ts";
 import { type AgentState, mayShareModel, observeAgentStep } from "../../../platform/cluster/index.ts";
 import { type CurrentRead, readCurrentAsync } from "../../../platform/foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { percentText } from "../../../engine/base/index.ts";
-import { QUEUE_MAX_US } from "../../../engine/world/link-bandwidth.ts";
+import { percentText } from "../../../beam/base/index.ts";
+import { QUEUE_MAX_US } from "../../../beam/world/link-bandwidth.ts";
 import { Gauge } from "../../../web/picture/gauges.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
 import { Box, Label } from "../../../web/picture/shapes.tsx";

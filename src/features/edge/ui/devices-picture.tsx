@@ -1,7 +1,7 @@
 /** The cloud, and the devices that hang on it. A click on a link cuts or restores it; one on a device drains or charges it. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText } from "../../../beam/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { translate } from "../../../web/picture/geometry.ts";

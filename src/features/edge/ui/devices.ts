@@ -1,6 +1,6 @@
 /** Sums up the agents of each device, and says what its link and its budgets have done to it. */
 
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName } from "../../../beam/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";

@@ -1,7 +1,7 @@
 /** Reads the devices into what the Devices page shows. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import type { DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { DomainEvent } from "../../../beam/world/domain-log.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { memberNodes, readTeam } from "../../../platform/cluster/index.ts";
 import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";

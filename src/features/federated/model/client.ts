@@ -4,8 +4,8 @@
  * Invariant: the agent's own model is always a committed global model, so the platform's pages show the federation's result.
  */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import { type Context, isTagged } from "../../../engine/kernel/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import { type Context, isTagged } from "../../../beam/kernel/index.ts";
 import {
   type AgentRole,
   type AgentState,

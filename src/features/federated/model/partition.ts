@@ -1,6 +1,6 @@
 /** Non-IID shards: the rows of each class are divided in proportions drawn from Dirichlet(α) (Hsu et al. 2019). */
 
-import { createPrng } from "../../../engine/base/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
 import {
   exp,
   ln,
@@ -9,7 +9,7 @@ import {
   shuffledIndices,
   sum,
   type UniformSource,
-} from "../../../engine/numeric/index.ts";
+} from "../../../beam/numeric/index.ts";
 import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
 
 /** For regression, the quantiles of the target take the place of classes. */

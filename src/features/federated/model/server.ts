@@ -1,6 +1,6 @@
 /** The server's side of FedAvg: one step of the round coordinator aggregates the updates and validates the result. */
 
-import { type Context, type EventsOf, emit } from "../../../engine/kernel/index.ts";
+import { type Context, type EventsOf, emit } from "../../../beam/kernel/index.ts";
 import { MODEL_NAME, shapeFor } from "../../../platform/cluster/index.ts";
 import { currentRows, initialModelOf } from "../../../platform/mabeam/agents/index.ts";
 import {
@@ -40,7 +40,7 @@ export const FEDERATED_EVENTS = {
   },
 } as const;
 
-declare module "../../../engine/kernel/events.ts" {
+declare module "../../../beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof FEDERATED_EVENTS> {}
 }
 

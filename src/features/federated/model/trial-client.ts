@@ -1,8 +1,8 @@
 /** An agent's side of trial federations: it asks for them, and judges their results. */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import { isTagged, type Term } from "../../../engine/kernel/index.ts";
-import { shuffledIndices } from "../../../engine/numeric/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import { isTagged, type Term } from "../../../beam/kernel/index.ts";
+import { shuffledIndices } from "../../../beam/numeric/index.ts";
 import { type AgentState, roleState } from "../../../platform/cluster/index.ts";
 import { optionsOf, type TrainingComparison } from "../../../platform/mabeam/agents/index.ts";
 import { compareLosses, PENDING, SAMPLE_ROWS } from "../../../platform/mabeam/learning/index.ts";

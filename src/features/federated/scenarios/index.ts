@@ -1,7 +1,7 @@
 /** federated: the platform's agents train one global model by FedAvg, each on its own skewed shard. */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import type { Scenario } from "../../../beam/world/scenario.ts";
 import { platformPreset } from "../../dashboard/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";

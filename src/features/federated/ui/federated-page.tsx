@@ -1,7 +1,7 @@
 /** The Federation page: attack the global model, and compare aggregation rules. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText } from "../../../beam/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";

@@ -1,7 +1,7 @@
 /** The clients with their class histograms, the server with their updates, and the model's accuracy. */
 
 import type { ReactNode } from "react";
-import { labelAgent, pluralize } from "../../../engine/base/index.ts";
+import { labelAgent, pluralize } from "../../../beam/base/index.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import type { Path, Point } from "../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";

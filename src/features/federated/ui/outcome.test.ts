@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
 import { manifest } from "../manifest.ts";
 import { createFederatedView } from "../view/federated-view.ts";
 import { isPulledBackwards, isSkewed, nextStepOf, outcomeOf, tallyOf } from "./outcome.ts";

@@ -1,6 +1,6 @@
 /** What the last round did to the global model, in one sentence, and what to try next. */
 
-import { sum } from "../../../engine/numeric/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
 import { scoreText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { counted } from "../../../web/widgets/words.ts";

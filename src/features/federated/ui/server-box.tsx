@@ -1,7 +1,7 @@
 /** The server: the updates of the last round as arrows from the global model, and the step that the rule made of them. */
 
 import type { ReactNode } from "react";
-import { lowerMedian } from "../../../engine/numeric/index.ts";
+import { lowerMedian } from "../../../beam/numeric/index.ts";
 import type { Path, Point } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";

@@ -1,8 +1,8 @@
 /** The Federation page: the global model over time, and each agent's shard and last update. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { percentText } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
+import { percentText } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import {

@@ -1,6 +1,6 @@
 /** `manifests`: prints the Kubernetes objects for the settings of the `kubernetes` scenario. */
 
-import { resolveParameters } from "../../../engine/world/scenario.ts";
+import { resolveParameters } from "../../../beam/world/scenario.ts";
 import type { FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { parseSettings } from "../../../host/node/run-options.ts";
 import { fail, parseOptions } from "../../../host/node/subcommand.ts";

@@ -9,8 +9,8 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../../engine/kernel/index.ts";
-import { defineSupervisor, namedServer, supervisor } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineSupervisor, namedServer, supervisor } from "../../../beam/otp/index.ts";
 import { outsideClientsOn, PRE_STOP } from "../../../platform/cluster/index.ts";
 import { type KubeletArgs, SIGTERM } from "./kubelet.ts";
 import { KUBELET } from "./names.ts";

@@ -13,9 +13,9 @@ import {
   putDoubleWritten,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { reportDone } from "../../../engine/world/outcomes.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
+import { reportDone } from "../../../beam/world/outcomes.ts";
 import { ENDPOINTS, OUTSIDE_CLIENTS, outsideNode } from "../../../platform/cluster/index.ts";
 import { autoscale } from "./autoscaler.ts";
 import {

@@ -9,8 +9,8 @@ import {
   type Pid,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started, tryCall } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started, tryCall } from "../../../beam/otp/index.ts";
 import { extraNodeIndex, GEOGRAPHY, READINESS_CHECKS } from "../../../platform/cluster/index.ts";
 import {
   CONSENSUS,

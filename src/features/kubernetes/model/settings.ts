@@ -1,6 +1,6 @@
 /** The scenario's parameters, and Kubernetes' own constants. Durations are in Kubernetes' seconds unless they end in `Us`. */
 
-import type { ParameterSpec, ParametersOf } from "../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf } from "../../../beam/world/scenario.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { PODS_MAX, PROBES, type Probe } from "./names.ts";
 

@@ -5,8 +5,8 @@
  * baseline "alone". It costs no virtual time.
  */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { type AgentRole, type AgentState, roleState } from "../../../platform/cluster/index.ts";
 import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { getDataset, initialModelOf, optionsOf, type Plain } from "../../../platform/mabeam/agents/index.ts";

@@ -4,7 +4,7 @@
  * decile of the target.
  */
 
-import { memoizeByObject } from "../../../engine/base/index.ts";
+import { memoizeByObject } from "../../../beam/base/index.ts";
 import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
 
 const GROUPS_MAX = 10;

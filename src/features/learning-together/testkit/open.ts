@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { manifest } from "../manifest.ts";
 
 export function openTogether(seed: number, plan: readonly string[]): Run {

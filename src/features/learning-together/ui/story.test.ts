@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
 import { manifest } from "../manifest.ts";
 import { createAgentsExtension } from "../view/agents-extension.ts";
 import { answersText, cardsOf } from "./story.ts";

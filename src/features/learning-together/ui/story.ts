@@ -1,7 +1,7 @@
 /** What the Agents page says in this feature: its question, its button, and the three cards. */
 
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import type { TeamData } from "../../../host/assigns/agents.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
 import type { AgentsSlots } from "../../../web/slots/agents-slots.ts";

@@ -1,8 +1,8 @@
 /** Adds to the Agents view what each agent trains on, the baseline of learning alone, and the answers to a drawing. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import { featureSample, readAgentSteps, readAgents, readMetric } from "../../../platform/cluster/index.ts";

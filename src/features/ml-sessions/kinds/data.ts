@@ -1,7 +1,7 @@
 /** The rows that sessions work on, and a model's outputs and scores on them. */
 
-import { createPrng, percentText } from "../../../engine/base/index.ts";
-import { nextIndex, sum } from "../../../engine/numeric/index.ts";
+import { createPrng, percentText } from "../../../beam/base/index.ts";
+import { nextIndex, sum } from "../../../beam/numeric/index.ts";
 import { type LearningTask, shapeFor } from "../../../platform/cluster/index.ts";
 import {
   applyLayers,

@@ -1,7 +1,7 @@
 /** Late fusion: each agent trains a new model on one view of the data, a range of its features, and the predictions are averaged. */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import { nextIndex } from "../../../engine/numeric/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import { nextIndex } from "../../../beam/numeric/index.ts";
 import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
 import { flopsOfScoring, formatScore, predict, scoreOf, trainNewModel } from "./data.ts";
 import { combine } from "./ensemble.ts";

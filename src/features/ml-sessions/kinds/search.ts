@@ -1,7 +1,7 @@
 /** Random search over learning rate and momentum. The trials run on all agents at once, from the same initial weights. */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import { nextIndex, nextOpenUnit, power } from "../../../engine/numeric/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import { nextIndex, nextOpenUnit, power } from "../../../beam/numeric/index.ts";
 import { roundTo2Digits } from "../../../platform/mabeam/agents/index.ts";
 import { evaluate } from "../../../platform/mabeam/learning/index.ts";
 import { flopsOfScoring, trainNewModel } from "./data.ts";

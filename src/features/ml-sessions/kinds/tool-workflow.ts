@@ -3,7 +3,7 @@
  * sum. The plan is fixed; no language model chooses the tools. The check computes the answer directly, in one place.
  */
 
-import { deviationOf, EMPTY_MOMENTS, mergeMoments, momentsOf, sum } from "../../../engine/numeric/index.ts";
+import { deviationOf, EMPTY_MOMENTS, mergeMoments, momentsOf, sum } from "../../../beam/numeric/index.ts";
 import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
 import type { Task, Workflow } from "./workflow.ts";
 

@@ -3,8 +3,8 @@
  * match, the model with the lower loss on a random half of the selection rows wins.
  */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import { shuffledIndices } from "../../../engine/numeric/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import { shuffledIndices } from "../../../beam/numeric/index.ts";
 import { evaluate, type PackedModel, takeRows } from "../../../platform/mabeam/learning/index.ts";
 import { ENTRANTS_MAX } from "../model/names.ts";
 import type { Step } from "../model/session.ts";

@@ -3,8 +3,8 @@
  * sends their steps to agents, commits the results, and ends a session when it has its result or its deadline has passed.
  */
 
-import type { Blocking, Context, Module, Term } from "../../../engine/kernel/index.ts";
-import { defineServer, type NoreplyResult, noreply, started } from "../../../engine/otp/index.ts";
+import type { Blocking, Context, Module, Term } from "../../../beam/kernel/index.ts";
+import { defineServer, type NoreplyResult, noreply, started } from "../../../beam/otp/index.ts";
 import { statusOf, type TeamState } from "../../../platform/cluster/index.ts";
 import {
   handleLogMessage,

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { labelAgent } from "../../../engine/base/index.ts";
+import { labelAgent } from "../../../beam/base/index.ts";
 import { type Bar, Bars } from "../../../web/picture/bars.tsx";
 import type { Point } from "../../../web/picture/geometry.ts";
 import { Picture, type PictureProps } from "../../../web/picture/picture.tsx";

@@ -1,7 +1,7 @@
 /** One row of the data, each agent's guess and the ensemble's answer, above the other rows that can be chosen. */
 
 import { type ReactNode, useState } from "react";
-import { labelAgent, percentText } from "../../../engine/base/index.ts";
+import { labelAgent, percentText } from "../../../beam/base/index.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { type Point, translate } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";

@@ -1,6 +1,6 @@
 /** How the ensemble compares with single agents, in figures and in one sentence. */
 
-import { sum } from "../../../engine/numeric/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
 import { scoreText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { SessionReading } from "../readings.ts";

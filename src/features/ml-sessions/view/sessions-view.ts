@@ -1,6 +1,6 @@
 /** Reads the sessions into what the page shows. */
 
-import type { World } from "../../../engine/world/world.ts";
+import type { World } from "../../../beam/world/world.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { readTeam } from "../../../platform/cluster/index.ts";
 import type { MlSessionsParameters } from "../feature.ts";

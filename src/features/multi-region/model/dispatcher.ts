@@ -10,9 +10,9 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { EMPTY_HISTOGRAM, type Histogram, recordValue, sum } from "../../../engine/numeric/index.ts";
-import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
+} from "../../../beam/kernel/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram, recordValue, sum } from "../../../beam/numeric/index.ts";
+import { reportDone, reportRefused } from "../../../beam/world/outcomes.ts";
 import { connectedMembers } from "../../../platform/cluster/index.ts";
 import { SET_RUNNING, UNAVAILABLE } from "./gateway.ts";
 import { BILLS_STOPPED_AGENTS, DISPATCHER, REGION_GATEWAY, REQUEST_TASKS } from "./names.ts";

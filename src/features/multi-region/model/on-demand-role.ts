@@ -1,6 +1,6 @@
 /** An on-demand agent: it warms up after every start, trains only for a request, and reports how long it has run. */
 
-import { type Context, isTagged, type Pid, type Ref } from "../../../engine/kernel/index.ts";
+import { type Context, isTagged, type Pid, type Ref } from "../../../beam/kernel/index.ts";
 import { type AgentRole, type AgentState, computeThen, roleState } from "../../../platform/cluster/index.ts";
 import { DISPATCHER } from "./names.ts";
 

@@ -10,8 +10,8 @@ import {
   putDoubleWritten,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { readServerState } from "../../../platform/cluster/index.ts";
 import { mayWrite } from "../../../platform/foundation/service/index.ts";
 

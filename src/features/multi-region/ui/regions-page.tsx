@@ -2,8 +2,8 @@
 
 import { type ReactNode, useState } from "react";
 import { useStore } from "zustand";
-import { pluralize } from "../../../engine/base/index.ts";
-import type { InputRecord } from "../../../engine/world/input.ts";
+import { pluralize } from "../../../beam/base/index.ts";
+import type { InputRecord } from "../../../beam/world/input.ts";
 import type { Parameters } from "../../../host/protocol.ts";
 import type { PageProps } from "../../../web/page.ts";
 import type { Field } from "../../../web/parts/form-fields.ts";

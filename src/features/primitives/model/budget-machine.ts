@@ -10,7 +10,7 @@
  * | refill, period | raises the limit, if `period` is the current one |
  */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import { BUDGET } from "./names.ts";
 import { ALL_ON, type Switches, withSwitches } from "./switches.ts";

@@ -10,8 +10,8 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { cast, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { cast, defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import {
   handleLogMessage,
   type LogClient,

@@ -8,7 +8,7 @@
  * | write, model | the outcome |
  */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import { type Fence, OPEN_FENCE, pass } from "../../../platform/foundation/election/index.ts";
 import { MODEL_STORE } from "./names.ts";

@@ -1,7 +1,7 @@
 /** The agents' side: a permit for each task, and in each round their weights out and the average in, with a vector clock. */
 
-import { type Context, isTagged, type Term } from "../../../engine/kernel/index.ts";
-import { taskStart } from "../../../engine/otp/index.ts";
+import { type Context, isTagged, type Term } from "../../../beam/kernel/index.ts";
+import { taskStart } from "../../../beam/otp/index.ts";
 import {
   type AgentRole,
   type AgentState,

@@ -5,8 +5,8 @@
  * A round's members are the agents that were heard from in the round before, so a silent agent costs the others one round.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
-import { type CallResult, defineServer, noreply, reply, started } from "../../../engine/otp/index.ts";
+import { type Context, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
+import { type CallResult, defineServer, noreply, reply, started } from "../../../beam/otp/index.ts";
 import { shapeFor, taskOf } from "../../../platform/cluster/index.ts";
 import {
   handleLogMessage,

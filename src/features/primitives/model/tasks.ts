@@ -7,8 +7,8 @@ import {
   type Pid,
   receiveWithin,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { cast, tryCall } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { cast, tryCall } from "../../../beam/otp/index.ts";
 import { submit } from "../../../platform/foundation/consensus/index.ts";
 import { acquireLock, awaitBarrier, releaseLock } from "../../../platform/foundation/primitives/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";

@@ -1,7 +1,7 @@
 /** Puts the causal order of the agents' stored events on the Event store tab. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import type { ExtensionProps } from "../../../web/page.ts";
 import { type CardPanel, defineTable, flagCell, listActionForms } from "../../../web/parts/panel-types.ts";
 import { Panels } from "../../../web/parts/panels.tsx";

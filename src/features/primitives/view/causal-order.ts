@@ -1,6 +1,6 @@
 /** The stored events of the last rounds, each compared with a selected one by its stored clock and by the messages. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
 import { readStoredEvents } from "../../../platform/cluster/index.ts";
 import { type Causality, countOf } from "../../../platform/foundation/shared-data/index.ts";

@@ -1,8 +1,8 @@
 /** Four configurations of the platform, each with a script that shows why its protocol matters. */
 
 import { summaryIn } from "../../../analysis/catalog.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
-import type { Parameters, Scenario } from "../../../engine/world/scenario.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
+import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
 import type { PlatformParameters, Preset } from "../../../platform/cluster/index.ts";
 import { platform, platformPreset } from "../../dashboard/index.ts";
 import { SERVING } from "../../serving/index.ts";

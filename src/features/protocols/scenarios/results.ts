@@ -3,8 +3,8 @@
  * medians.
  */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import type { RunResult } from "../../../engine/world/run-result.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import type { RunResult } from "../../../beam/world/run-result.ts";
 import { costsOf, readSessions } from "../../../platform/cluster/index.ts";
 
 export function voteResults(nodes: readonly Node[]): readonly RunResult[] {

@@ -2,7 +2,7 @@
 
 import { availableParallelism } from "node:os";
 import type { JobOutcome } from "../../../analysis/experiments/order.ts";
-import { ensure } from "../../../engine/base/index.ts";
+import { ensure } from "../../../beam/base/index.ts";
 import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf, natsUsage } from "../../../host/node/nats-options.ts";
 import { startProgress } from "../../../host/node/progress.ts";

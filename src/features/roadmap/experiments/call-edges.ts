@@ -1,7 +1,7 @@
 /** Counts blocking calls in the kernel, by caller and callee. The platform's own metrics play no part. */
 
-import type { Process } from "../../../engine/kernel/index.ts";
-import { serverModuleOf } from "../../../engine/otp/index.ts";
+import type { Process } from "../../../beam/kernel/index.ts";
+import { serverModuleOf } from "../../../beam/otp/index.ts";
 import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
 

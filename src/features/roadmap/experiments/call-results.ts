@@ -1,7 +1,7 @@
 /** Judges traced operations: how long each took until its correct result was there. */
 
-import type { Node, Term } from "../../../engine/kernel/index.ts";
-import { sameTerm } from "../../../engine/otp/index.ts";
+import type { Node, Term } from "../../../beam/kernel/index.ts";
+import { sameTerm } from "../../../beam/otp/index.ts";
 import { readCallTrace, type TracedCall } from "../../../platform/foundation/call-trace/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import type { ObservedRun, Readings } from "../criteria/criterion.ts";

@@ -1,10 +1,10 @@
 /** The experiments on blocking calls and Comms. */
 
-import type { Node, Process, Term } from "../../../engine/kernel/index.ts";
-import { quantiles, sum } from "../../../engine/numeric/index.ts";
-import { sameTerm, serverModuleOf, serverStateOf } from "../../../engine/otp/index.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
-import { readTree } from "../../../engine/world/read-tree.ts";
+import type { Node, Process, Term } from "../../../beam/kernel/index.ts";
+import { quantiles, sum } from "../../../beam/numeric/index.ts";
+import { sameTerm, serverModuleOf, serverStateOf } from "../../../beam/otp/index.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
+import { readTree } from "../../../beam/world/read-tree.ts";
 import { readBacklog, readCalls, type TeamState } from "../../../platform/cluster/index.ts";
 import { readEvents } from "../../../platform/foundation/event-store/index.ts";
 import type { WatchedAgent } from "../../../platform/foundation/health/index.ts";

@@ -1,7 +1,7 @@
 /** Kills the servers of the lock, the barrier and the counter on every node, while the agents use them. */
 
-import { ensure } from "../../../engine/base/index.ts";
-import type { DeclaredEvents, EventName } from "../../../engine/kernel/index.ts";
+import { ensure } from "../../../beam/base/index.ts";
+import type { DeclaredEvents, EventName } from "../../../beam/kernel/index.ts";
 import { readAgents } from "../../../platform/cluster/index.ts";
 import { SCENARIOS } from "../../primitives/index.ts";
 import type { Lab, Readings } from "../criteria/criterion.ts";

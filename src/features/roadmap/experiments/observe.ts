@@ -1,9 +1,9 @@
 /** What the experiments on supervision and operations have in common. */
 
-import type { DeclaredEvents, EventName, Node } from "../../../engine/kernel/index.ts";
-import { readSupervisor, serverStateOf } from "../../../engine/otp/index.ts";
-import { type AnyEvent, type DomainEvent, eventsNamed } from "../../../engine/world/domain-log.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import type { DeclaredEvents, EventName, Node } from "../../../beam/kernel/index.ts";
+import { readSupervisor, serverStateOf } from "../../../beam/otp/index.ts";
+import { type AnyEvent, type DomainEvent, eventsNamed } from "../../../beam/world/domain-log.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
 

@@ -1,6 +1,6 @@
 /** The experiments on the process registry. Each node has its own, so one node is enough. */
 
-import type { DeclaredEvents, EventName, Node } from "../../../engine/kernel/index.ts";
+import type { DeclaredEvents, EventName, Node } from "../../../beam/kernel/index.ts";
 import { LEGACY_FAULTS, SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
 import { readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
 import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";

@@ -5,7 +5,7 @@
  * times as long, and an outage of many is harder than that of one.
  */
 
-import type { EventName } from "../../../engine/kernel/index.ts";
+import type { EventName } from "../../../beam/kernel/index.ts";
 import { readAccuracy, SEARCH_STALLED } from "../../../platform/cluster/index.ts";
 import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
 import { HEALTH_MONITOR } from "../../../platform/foundation/health/index.ts";

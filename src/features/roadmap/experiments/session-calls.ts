@@ -1,8 +1,8 @@
 /** The experiments on the hot calls of the economics, protocol and orchestration servers. */
 
-import { ensure } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
-import { sameTerm } from "../../../engine/otp/index.ts";
+import { ensure } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { sameTerm } from "../../../beam/otp/index.ts";
 import { readCalls } from "../../../platform/cluster/index.ts";
 import { readVariables } from "../../../platform/mabeam/variables/index.ts";
 import { SCENARIOS as WORKLOAD } from "../../agent-pools/index.ts";

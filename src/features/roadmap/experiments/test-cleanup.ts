@@ -1,8 +1,8 @@
 /** Counts what is alive in the whole cluster before and after the suites that start processes. */
 
-import { type Node, takeSnapshot } from "../../../engine/kernel/index.ts";
-import { sumBy } from "../../../engine/numeric/index.ts";
-import { serverStateOf } from "../../../engine/otp/index.ts";
+import { type Node, takeSnapshot } from "../../../beam/kernel/index.ts";
+import { sumBy } from "../../../beam/numeric/index.ts";
+import { serverStateOf } from "../../../beam/otp/index.ts";
 import { CLEAN_CYCLES, LEAKY_CYCLES } from "../../../platform/cluster/index.ts";
 import { CONSENSUS, type ConsensusState } from "../../../platform/foundation/consensus/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";

@@ -1,7 +1,7 @@
 /** What the experiments on the platform's test suites share. */
 
-import { sum } from "../../../engine/numeric/index.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import { sum } from "../../../beam/numeric/index.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import { readTests, type Suite, type TestResult } from "../../../platform/cluster/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
 

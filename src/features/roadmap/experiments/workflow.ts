@@ -1,7 +1,7 @@
 /** Proposals as an operator sees them: in the event store, in the metrics, and in the coordination monitor. */
 
-import { readObservations } from "../../../engine/kernel/index.ts";
-import { sumBy } from "../../../engine/numeric/index.ts";
+import { readObservations } from "../../../beam/kernel/index.ts";
+import { sumBy } from "../../../beam/numeric/index.ts";
 import {
   CAST_VOTES,
   type CastVote,

@@ -1,6 +1,6 @@
 /** A configuration as the parameters of the `platform` scenario. */
 
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import { FLAGS } from "../../../platform/cluster/index.ts";
 import type { Configuration } from "../criteria/criterion.ts";
 

@@ -3,10 +3,10 @@
 import type { JobHost } from "../../../analysis/experiments/feature-job.ts";
 import { runOptionsOf } from "../../../analysis/experiments/open-order.ts";
 import { Run } from "../../../analysis/run/run.ts";
-import { assert, ensure, SECOND_US } from "../../../engine/base/index.ts";
-import type { DomainEvent } from "../../../engine/world/domain-log.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
-import type { Resources } from "../../../engine/world/scenario.ts";
+import { assert, ensure, SECOND_US } from "../../../beam/base/index.ts";
+import type { DomainEvent } from "../../../beam/world/domain-log.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
+import type { Resources } from "../../../beam/world/scenario.ts";
 import { platform } from "../../dashboard/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Configuration, ObservedRun, OpenOptions, Readings, RunSetup } from "../criteria/criterion.ts";

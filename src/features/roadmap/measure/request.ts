@@ -1,6 +1,6 @@
 /** Checks what a user asks to be measured. */
 
-import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
+import { err, nearestName, ok, type Result } from "../../../beam/base/index.ts";
 import { FLAGS } from "../../../platform/cluster/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import { CRITERION_BUGS } from "../criteria/bugs.ts";

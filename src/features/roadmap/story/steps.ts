@@ -1,9 +1,9 @@
 /** The fault of each step of the Roadmap page, and how its outcome is read from a run. */
 
-import { ensure, SECOND_US } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
-import type { InputRecord } from "../../../engine/world/input.ts";
+import { ensure, SECOND_US } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
+import type { InputRecord } from "../../../beam/world/input.ts";
 import { readAgents, readCensus, readStage } from "../../../platform/cluster/index.ts";
 import { HEALTH_MONITOR } from "../../../platform/foundation/health/index.ts";
 import { countLegacyNames, readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";

@@ -3,7 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { err, ok, type Result, SECOND_US } from "../../../engine/base/index.ts";
+import { err, ok, type Result, SECOND_US } from "../../../beam/base/index.ts";
 import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { outputPath, readText } from "../../../host/node/files.ts";
 import { startProgress } from "../../../host/node/progress.ts";

@@ -1,6 +1,6 @@
 /** Finds the audit log in a cluster's replicated state. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { readVariables } from "../../../platform/mabeam/variables/index.ts";
 import type { AuditEntry } from "../../../platform/security/audit/index.ts";
 

@@ -1,6 +1,6 @@
 /** The access decision: authentication by signature, then authorisation by role. */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import type { AuditRecord } from "../../../platform/security/audit/index.ts";
 import { isSignedBy, publicKeyOf } from "../../../platform/security/signatures/index.ts";
 import { BUGS, type SecurityBug } from "./names.ts";

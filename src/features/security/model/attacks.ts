@@ -3,7 +3,7 @@
  * messages, but it has no key except its own.
  */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import type { CommandRule } from "../../../platform/foundation/consensus/index.ts";
 import type { BallotRule } from "../../../platform/mabeam/protocols/index.ts";
 import type { AnswerRule } from "../../../platform/mabeam/rounds/index.ts";

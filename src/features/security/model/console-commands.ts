@@ -1,6 +1,6 @@
 /** The commands that the console submits for a user, each signed with that user's key. */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import { ROSTER } from "../../../platform/cluster/index.ts";
 import {
   agentsUp,

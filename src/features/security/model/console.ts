@@ -4,8 +4,8 @@
  * It enforces nothing. If it dies, access control goes on, and its successor is given the open requests.
  */
 
-import { type Context, emit, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { type Context, emit, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import {
   type Answered,
   CONSENSUS,

@@ -3,7 +3,7 @@
  * Raft log still cannot get past the check, and the audit log is as durable as the variables.
  */
 
-import { isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { isTagged, type Term } from "../../../beam/kernel/index.ts";
 import type { TeamState } from "../../../platform/cluster/index.ts";
 import {
   type Applied,

@@ -3,7 +3,7 @@
  * can still count. The receiver hands its decision to its node's console, which brings it into the audit log.
  */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import type { BallotRule } from "../../../platform/mabeam/protocols/index.ts";
 import type { AnswerRule } from "../../../platform/mabeam/rounds/index.ts";

@@ -1,6 +1,6 @@
 /** Reads the commands of the Raft log as requests for access, and attaches credentials to them. */
 
-import { isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { isTagged, type Term } from "../../../beam/kernel/index.ts";
 import { ROSTER } from "../../../platform/cluster/index.ts";
 import { findProposal, parseCommand, type VariablesState } from "../../../platform/mabeam/variables/index.ts";
 import { publicKeyOf, signAs } from "../../../platform/security/signatures/index.ts";

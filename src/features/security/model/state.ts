@@ -1,6 +1,6 @@
 /** The replicated state with this feature: the platform's, with the policy and the audit log beside it. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { readTeam, type TeamState } from "../../../platform/cluster/index.ts";
 import type { AuditEntry } from "../../../platform/security/audit/index.ts";
 import type { Role } from "./names.ts";

@@ -3,7 +3,7 @@
  * in a round. A signature also covers what was asked, so that it is of no use for another proposal, value or step.
  */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import type { BallotTopic } from "../../../platform/mabeam/protocols/index.ts";
 import type { Answer } from "../../../platform/mabeam/rounds/index.ts";
 import { type AccessRequest, type Body, credentialsFor, credentialsOf } from "./requests.ts";

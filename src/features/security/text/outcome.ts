@@ -1,9 +1,9 @@
 /** What came of a request through the security console, for the status line. */
 
 import { final, waiting } from "../../../analysis/faults/aftermath.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
-import { describeAction } from "../../../engine/world/input.ts";
-import type { Messages } from "../../../engine/world/messages.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { describeAction } from "../../../beam/world/input.ts";
+import type { Messages } from "../../../beam/world/messages.ts";
 import { readServerState, readTeam } from "../../../platform/cluster/index.ts";
 import { findProposal } from "../../../platform/mabeam/variables/index.ts";
 import { ACTIONS } from "../actions.ts";

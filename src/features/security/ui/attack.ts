@@ -1,6 +1,6 @@
 /** The forger's attack, the page's sentence about it, and the next thing to try. */
 
-import { percentText, pluralize } from "../../../engine/base/index.ts";
+import { percentText, pluralize } from "../../../beam/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { FORGER } from "../model/names.ts";

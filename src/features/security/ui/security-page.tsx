@@ -1,7 +1,7 @@
 /** The Security page: forged votes with and without signatures, the audit log, and the roles. */
 
 import { type ReactNode, useState } from "react";
-import { decodeFile, tooManyBytes } from "../../../engine/base/index.ts";
+import { decodeFile, tooManyBytes } from "../../../beam/base/index.ts";
 import {
   AUDIT_FILE_BYTES_MAX,
   type AuditEntry,

@@ -1,7 +1,7 @@
 /** The guard and the ballots that it lets through, with their text alternative. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
 import type { SecurityData } from "../view/security-view.ts";

@@ -13,8 +13,8 @@ import {
   type Pid,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, type From, noreply, replyTo, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, type From, noreply, replyTo, started } from "../../../beam/otp/index.ts";
 import {
   connectedMembers,
   ENDPOINTS,

@@ -5,7 +5,7 @@
  * Invariant: a batch leaves its node only after a replica there has failed. A long queue is no reason.
  */
 
-import type { Context, Ref } from "../../../engine/kernel/index.ts";
+import type { Context, Ref } from "../../../beam/kernel/index.ts";
 import { connectedMembers } from "../../../platform/cluster/index.ts";
 import {
   admitCall,

@@ -14,9 +14,9 @@ import {
   type Pid,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { ln } from "../../../engine/numeric/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { ln } from "../../../beam/numeric/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { tryPersist } from "../../../platform/foundation/service/index.ts";
 import { CLIENT_DEADLINE_US, type Exchange, handleExchange } from "./exchanges.ts";
 import { WINDOW_US } from "./gateway-counts.ts";

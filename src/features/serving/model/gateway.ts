@@ -14,8 +14,8 @@ import {
   type Module,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, noreply, sameTerm, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { type ChildSpec, defineServer, noreply, sameTerm, started } from "../../../beam/otp/index.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { recordMetrics } from "../../../platform/foundation/telemetry/index.ts";
 import { type Attempt, HANDLER_DEADLINE_US, type Route } from "./attempts.ts";

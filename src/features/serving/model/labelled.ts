@@ -7,9 +7,9 @@
  * Invariant: the control trains on the same batch, and the batch counts towards the agent's budget of examples.
  */
 
-import { createPrng, err, ok, type Result } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
-import { quoted } from "../../../engine/world/faults/tokens.ts";
+import { createPrng, err, ok, type Result } from "../../../beam/base/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
+import { quoted } from "../../../beam/world/faults/tokens.ts";
 import {
   type AgentState,
   computeNow,

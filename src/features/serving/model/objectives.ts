@@ -1,6 +1,6 @@
 /** Serving's service-level objectives. The clients feed two with what they saw, and the nodes one with the served model's score. */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import {
   attributeOutcomes,
   type Outcomes,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
 import { learningTaskOf } from "../../../platform/cluster/index.ts";
 import { summarizeServing } from "../readings.ts";
 import { parseRequest, requestBody } from "./protocol.ts";

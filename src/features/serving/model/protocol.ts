@@ -15,8 +15,8 @@
  */
 
 import * as v from "valibot";
-import { err, ok, type Result } from "../../../engine/base/index.ts";
-import { quoted } from "../../../engine/world/faults/tokens.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { quoted } from "../../../beam/world/faults/tokens.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { PIXEL_MAX, type Preprocessing } from "../../../platform/mabeam/learning/index.ts";
 import { largestOf, probabilitiesOf } from "./measurement.ts";

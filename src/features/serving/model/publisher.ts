@@ -3,7 +3,7 @@
  * that the user has labelled.
  */
 
-import { isTagged } from "../../../engine/kernel/index.ts";
+import { isTagged } from "../../../beam/kernel/index.ts";
 import { type AgentRole, computeThen } from "../../../platform/cluster/index.ts";
 import { currentRows } from "../../../platform/mabeam/agents/index.ts";
 import {

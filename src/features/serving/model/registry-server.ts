@@ -9,9 +9,9 @@ import {
   type Module,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
-import { userRequestIn } from "../../../engine/world/requests.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
+import { userRequestIn } from "../../../beam/world/requests.ts";
 import { currentTaskOf } from "../../../platform/cluster/index.ts";
 import {
   type Answered,

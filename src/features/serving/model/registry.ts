@@ -3,8 +3,8 @@
  * reaches the same verdict on a canary, and a change of leader loses none.
  */
 
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { type DeclaredEvents, type EventName, isTagged, type Term } from "../../../engine/kernel/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import { type DeclaredEvents, type EventName, isTagged, type Term } from "../../../beam/kernel/index.ts";
 import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
 import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
 import {

@@ -3,9 +3,9 @@
  * a canary that crashes or hangs leaves the stable version running.
  */
 
-import { memoizeByObject } from "../../../engine/base/index.ts";
-import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
-import { defineServer, type From, noreply, reply, replyTo, started } from "../../../engine/otp/index.ts";
+import { memoizeByObject } from "../../../beam/base/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Term } from "../../../beam/kernel/index.ts";
+import { defineServer, type From, noreply, reply, replyTo, started } from "../../../beam/otp/index.ts";
 import { taskOf } from "../../../platform/cluster/index.ts";
 import { type ClassScores, flopsOfLayers } from "../../../platform/mabeam/learning/index.ts";
 import { batchCostUs } from "./batch-cost.ts";

@@ -1,7 +1,7 @@
 /** The messages between a gateway and its callers. */
 
-import { memoizeByObject, nodeName } from "../../../engine/base/index.ts";
-import { type Context, isTagged, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import { memoizeByObject, nodeName } from "../../../beam/base/index.ts";
+import { type Context, isTagged, type Pid, type Term } from "../../../beam/kernel/index.ts";
 import { currentTaskOf, type LearningTask, taskOf } from "../../../platform/cluster/index.ts";
 import type { Attempt } from "./attempts.ts";
 import { type Asked, errorResponse, parseRequest, type Response } from "./protocol.ts";

@@ -3,8 +3,8 @@
  * takes: the network's inputs, followed for a table by the frame's values.
  */
 
-import { ensure, ok } from "../../../engine/base/index.ts";
-import { quoted } from "../../../engine/world/faults/tokens.ts";
+import { ensure, ok } from "../../../beam/base/index.ts";
+import { quoted } from "../../../beam/world/faults/tokens.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
 import {
   applyLayers,

@@ -12,8 +12,8 @@
  * @reference parameters Serving: settings
  */
 
-import { memoizeByObject } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
+import { memoizeByObject } from "../../../beam/base/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { type ConfigSchema, SETTINGS_ROW } from "../../../platform/foundation/config/index.ts";
 import { CONFIG_SERVER, type Settings } from "../../../platform/foundation/service/index.ts";
 

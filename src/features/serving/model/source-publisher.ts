@@ -3,8 +3,8 @@
  * nothing: offers and registry are both on the log, so after a failover the next one comes to the same decision.
  */
 
-import type { Context, Module, Term } from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import type { Context, Module, Term } from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import type { ModelSource } from "../../../platform/cluster/index.ts";
 import {
   handleLogMessage,

@@ -1,7 +1,7 @@
 /** A model as the registry keeps it, and how a replica turns it into something that predicts. */
 
-import { mistake } from "../../../engine/base/index.ts";
-import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { mistake } from "../../../beam/base/index.ts";
+import type { Context, Term } from "../../../beam/kernel/index.ts";
 import { MODEL_SOURCES, shapeFor, taskOf } from "../../../platform/cluster/index.ts";
 import {
   areWeightsOf,

@@ -5,7 +5,7 @@
 
 import { type CSSProperties, memo, type ReactNode, useCallback, useState } from "react";
 import { create } from "zustand";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText } from "../../../beam/base/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { pixelsOf, SIDE, type Stroke } from "../../../platform/drawing.ts";
 import { Card } from "../../../web/parts/page.tsx";

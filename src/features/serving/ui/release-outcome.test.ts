@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
 import { createServingView } from "../view/serving-view.ts";
 import { nextStep, releaseOutcome } from "./release-outcome.ts";
 import { ReleaseScene } from "./release-topic.tsx";

@@ -3,7 +3,7 @@
 import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText } from "../../../beam/base/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import type { Release, ReleasedVersion } from "../view/release.ts";
 

@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { sumBy } from "../../../engine/numeric/index.ts";
+import { sumBy } from "../../../beam/numeric/index.ts";
 import { featureSample } from "../../../platform/cluster/index.ts";
 import { manifest } from "../manifest.ts";
 import { readRegistry } from "../readings.ts";

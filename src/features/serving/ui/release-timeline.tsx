@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText } from "../../../beam/base/index.ts";
 import { type Point, translate } from "../../../web/picture/geometry.ts";
 import { Box, Label } from "../../../web/picture/shapes.tsx";
 import { SECONDS_SHOWN } from "../model/names.ts";

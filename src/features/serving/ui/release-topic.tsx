@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText } from "../../../beam/base/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 import { Control } from "../../../web/picture/control.tsx";

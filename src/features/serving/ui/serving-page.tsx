@@ -1,7 +1,7 @@
 /** The Serving page: the traffic split, and under it the model, its versions and its replicas. */
 
 import type { ReactNode } from "react";
-import { percentText, pluralize } from "../../../engine/base/index.ts";
+import { percentText, pluralize } from "../../../beam/base/index.ts";
 import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";

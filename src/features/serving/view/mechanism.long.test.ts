@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { SUMMARIES } from "../../../catalog/summaries.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
 import { domainRow } from "../../../host/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../../../host/views/index.ts";
 import { featureSample, readAgents, readClientFigures } from "../../../platform/cluster/index.ts";

@@ -1,8 +1,8 @@
 /** Adds the prediction card's data and the cluster picture's requests to the platform's overview. */
 
 import type { PictureClients, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
-import type { World } from "../../../engine/world/world.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import type { World } from "../../../beam/world/world.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
 import { readOwnService, readServerState } from "../../../platform/cluster/index.ts";
 import type { ServingParameters } from "../feature.ts";

@@ -1,8 +1,8 @@
 /** What the prediction card shows: the model's inputs, and the answers to the request that the clients repeat. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { nodeName } from "../../../engine/base/index.ts";
-import { givenNameOf } from "../../../engine/world/attachments.ts";
+import { nodeName } from "../../../beam/base/index.ts";
+import { givenNameOf } from "../../../beam/world/attachments.ts";
 import {
   currentTaskOf,
   type LearningTask,

@@ -2,9 +2,9 @@
 
 import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import type { EventName } from "../../../engine/kernel/index.ts";
-import { sumBy } from "../../../engine/numeric/index.ts";
-import { isNamed } from "../../../engine/world/domain-log.ts";
+import type { EventName } from "../../../beam/kernel/index.ts";
+import { sumBy } from "../../../beam/numeric/index.ts";
+import { isNamed } from "../../../beam/world/domain-log.ts";
 import {
   featureSample,
   memberNodes,

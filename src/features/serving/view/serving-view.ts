@@ -1,8 +1,8 @@
 /** Reads the registry, the traffic, the replicas and the user's last request into what the page shows. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { nodeName } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
+import { nodeName } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import {

@@ -1,4 +1,4 @@
-/** Softmax and cross-entropy. `exp` and `ln` are those of `src/engine/numeric`, operation by operation, so that every bit agrees. */
+/** Softmax and cross-entropy. `exp` and `ln` are those of `src/beam/numeric`, operation by operation, so that every bit agrees. */
 
 import { DOUBLE, output, outputs } from "./places";
 

@@ -1,8 +1,8 @@
 /** The selected agent on the Agents page: its last steps in sentences, and what can be done with it. */
 
 import { type ReactNode, useRef, useState } from "react";
-import { labelAgent, nodeName } from "../../../engine/base/index.ts";
-import { sumBy } from "../../../engine/numeric/index.ts";
+import { labelAgent, nodeName } from "../../../beam/base/index.ts";
+import { sumBy } from "../../../beam/numeric/index.ts";
 import type { MenuEntry } from "../../../web/aria/menu.tsx";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";

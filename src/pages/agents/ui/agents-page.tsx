@@ -1,7 +1,7 @@
 /** The Agents page: one picture of the team, its learning curve, and the last steps of one agent. */
 
 import { type ReactNode, use, useCallback, useState } from "react";
-import { percentText, SECOND_US } from "../../../engine/base/index.ts";
+import { percentText, SECOND_US } from "../../../beam/base/index.ts";
 import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";

@@ -5,8 +5,8 @@
  */
 
 import { create } from "zustand";
-import type { Result } from "../../../engine/base/index.ts";
-import { givenNameOf } from "../../../engine/world/attachments.ts";
+import type { Result } from "../../../beam/base/index.ts";
+import { givenNameOf } from "../../../beam/world/attachments.ts";
 import { type OpenTable, openTable } from "../../../host/attachments/open-table.ts";
 import { storeAttachment } from "../../../host/attachments/store.ts";
 import type { WorkbookFacts } from "../../../host/attachments/table-file.ts";

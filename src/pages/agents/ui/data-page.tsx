@@ -2,9 +2,9 @@
 
 import { type DragEvent, type ReactNode, use, useEffect, useRef } from "react";
 import { useStore } from "zustand";
-import { givenNameOf } from "../../../engine/world/attachments.ts";
-import { defaultsOf } from "../../../engine/world/parameter-defaults.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import { givenNameOf } from "../../../beam/world/attachments.ts";
+import { defaultsOf } from "../../../beam/world/parameter-defaults.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { UNRECORDED_READER } from "../../../platform/mabeam/learning/index.ts";
 import { TabList, TabPanel, Tabs } from "../../../web/aria/tabs.tsx";

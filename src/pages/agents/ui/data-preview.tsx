@@ -1,7 +1,7 @@
 /** The chosen table: its target, and each column with its type and first rows. */
 
 import type { ReactNode } from "react";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import type { TaskDescription } from "../../../platform/mabeam/learning/index.ts";
 import type { ColumnPreview, TablePreview } from "../../../platform/mabeam/tables/index.ts";
 import { Choice } from "../../../web/parts/choice.tsx";

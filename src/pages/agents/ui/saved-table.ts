@@ -1,7 +1,7 @@
 /** Saves the table of the data dialog with its settings, and opens it again after a reload or from the list of saved work. */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
-import { contentHashOf, isReference } from "../../../engine/world/attachments.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { contentHashOf, isReference } from "../../../beam/world/attachments.ts";
 import { type DataRequest, useDataRequest } from "../../../web/saved/data-requests.ts";
 import { findItem, loadSavedFile, saveItem } from "../../../web/saved/saved-work.ts";
 import { remember } from "../../../web/saved/tab.ts";

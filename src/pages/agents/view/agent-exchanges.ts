@@ -4,7 +4,7 @@
  * Invariant: only steps before the last whole second count, so the sample changes once a second however fast the agents work.
  */
 
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import type { TeamArrow } from "../../../host/assigns/agents.ts";
 import type { TimedStep } from "../../../platform/cluster/index.ts";
 

@@ -4,7 +4,7 @@ import { formatVariableValue } from "../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { isBackground, isTrainingBesideService } from "../../../analysis/tuning/in-play.ts";
 import { variableNames } from "../../../analysis/tuning/variable-wording.ts";
-import { listed, nodeName, pluralize } from "../../../engine/base/index.ts";
+import { listed, nodeName, pluralize } from "../../../beam/base/index.ts";
 import type { RowNote } from "../../../host/assigns/agents.ts";
 import {
   type AgentReading,

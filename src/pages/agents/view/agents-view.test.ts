@@ -3,7 +3,7 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
 import { tracedMessages } from "../../../host/views/process-messages.ts";
 import { readAgents } from "../../../platform/cluster/index.ts";
 import { createAgentsView } from "./agents-view.ts";

@@ -3,8 +3,8 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { isBackground } from "../../../analysis/tuning/in-play.ts";
 import { labelVariable, variableWords, withTitles } from "../../../analysis/tuning/variable-wording.ts";
-import { labelAgent, nodeName, SECOND_US } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
+import { labelAgent, nodeName, SECOND_US } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import type { TeamData } from "../../../host/assigns/agents.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import {

@@ -7,7 +7,7 @@ import { unwrap } from "../../../analysis/console/sequence.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { isTrainingBesideService } from "../../../analysis/tuning/in-play.ts";
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName } from "../../../beam/base/index.ts";
 import {
   EVENT_KIND,
   isTagged,
@@ -15,9 +15,9 @@ import {
   type Pid,
   type Term,
   type TraceRecord,
-} from "../../../engine/kernel/index.ts";
-import type { ActionSet } from "../../../engine/world/faults/action-set.ts";
-import { valueText } from "../../../engine/world/messages.ts";
+} from "../../../beam/kernel/index.ts";
+import type { ActionSet } from "../../../beam/world/faults/action-set.ts";
+import { valueText } from "../../../beam/world/messages.ts";
 import type { Sequence, SequenceArrow } from "../../../host/assigns/sequence.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../host/assigns/views.ts";
 import { textParam, type ViewExtension } from "../../../host/live-view.ts";

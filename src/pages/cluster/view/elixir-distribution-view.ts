@@ -17,9 +17,9 @@ import {
 } from "../../../analysis/cluster/connection-history.ts";
 import { readOutageWindow } from "../../../analysis/faults/fault.ts";
 import { isVoluntary } from "../../../analysis/run/ownership-log.ts";
-import { memoizeByObject, nodeName } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
-import type { World } from "../../../engine/world/world.ts";
+import { memoizeByObject, nodeName } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import type { World } from "../../../beam/world/world.ts";
 import type { NameLink, NameNode, NodeRole, Period } from "../../../host/assigns/distribution.ts";
 import { type LiveView, textParam } from "../../../host/live-view.ts";
 import { TESTS_SCENARIO } from "../../../host/user-code.ts";

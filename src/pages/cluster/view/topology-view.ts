@@ -1,10 +1,10 @@
 /** Stage: nodes with their processes, links, islands, and the messages between them. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { labelNode } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
-import { eventsNamed } from "../../../engine/world/domain-log.ts";
-import type { Flight } from "../../../engine/world/flights.ts";
+import { labelNode } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { eventsNamed } from "../../../beam/world/domain-log.ts";
+import type { Flight } from "../../../beam/world/flights.ts";
 import {
   FLIGHT_CLASS,
   FLIGHT_STRIDE,

@@ -1,7 +1,7 @@
 /** The three cards of the Consensus page: the fault, the election, and what became of the log's entries. */
 
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { listed, listedUpTo, SECOND_US } from "../../../engine/base/index.ts";
+import { listed, listedUpTo, SECOND_US } from "../../../beam/base/index.ts";
 import type { RunAssigns } from "../../../host/assigns/views.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";

@@ -5,9 +5,9 @@
 
 import { formatCount, formatVariableValue } from "../../../analysis/figures/numbers.ts";
 import type { Election } from "../../../analysis/run/elections.ts";
-import { nodeName } from "../../../engine/base/index.ts";
-import { formatTerm, type Term } from "../../../engine/kernel/index.ts";
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import { nodeName } from "../../../beam/base/index.ts";
+import { formatTerm, type Term } from "../../../beam/kernel/index.ts";
+import type { Scenario } from "../../../beam/world/scenario.ts";
 import type { Context } from "../../../host/raft-log/context.ts";
 import type { EntryReading } from "../../../host/raft-log/reading.ts";
 import type { Proposal } from "../../../platform/mabeam/variables/index.ts";

@@ -3,7 +3,7 @@
 import { type Fault, joinFaults, nameNodes } from "../../../analysis/faults/fault.ts";
 import { ELECTION_US, findElection, type LeaderFault } from "../../../analysis/faults/repairs.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
-import { nodeName } from "../../../engine/base/index.ts";
+import { nodeName } from "../../../beam/base/index.ts";
 import type { Context } from "../../../host/raft-log/context.ts";
 import type { Lane } from "../../../host/raft-log/reading.ts";
 import { OPEN_MAX } from "../../../platform/foundation/consensus/index.ts";

@@ -3,10 +3,10 @@
 import { formatVariableValue } from "../../../analysis/figures/numbers.ts";
 import { findYourRequest } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { listed, listedUpTo, nodeName } from "../../../engine/base/index.ts";
-import { formatTerm, type Term } from "../../../engine/kernel/index.ts";
-import { clusterNodes } from "../../../engine/world/scenario.ts";
-import type { World } from "../../../engine/world/world.ts";
+import { listed, listedUpTo, nodeName } from "../../../beam/base/index.ts";
+import { formatTerm, type Term } from "../../../beam/kernel/index.ts";
+import { clusterNodes } from "../../../beam/world/scenario.ts";
+import type { World } from "../../../beam/world/world.ts";
 import { type LiveView, numberParam, type ViewParams } from "../../../host/live-view.ts";
 import { type Context, contextOf } from "../../../host/raft-log/context.ts";
 import { committedUsOf, historyOf } from "../../../host/raft-log/history.ts";

@@ -8,7 +8,7 @@ import { readBand } from "../../../analysis/variants/band.ts";
 import { DAY } from "../../../analysis/variants/day.ts";
 import { scriptedDigits } from "../../../dev/testkit/scripted-digits.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
-import { createPrng } from "../../../engine/base/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
 import { readTeam } from "../../../platform/cluster/index.ts";
 import { pixelsOf } from "../../../platform/drawing.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";

@@ -10,7 +10,7 @@ import type {
   Place,
   Progress,
 } from "../../../elixir/diagnosis/report.ts";
-import { groupBy, percentText } from "../../../engine/base/index.ts";
+import { groupBy, percentText } from "../../../beam/base/index.ts";
 import { attach } from "../../../host/attachments/attach.ts";
 import { type DiagnosisJob, diagnosisOf } from "../../../host/diagnosis/client.ts";
 import { projectIn, withTests } from "../../../host/diagnosis/projects.ts";

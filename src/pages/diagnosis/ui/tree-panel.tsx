@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { ServerLoad } from "../../../elixir/diagnosis/report.ts";
-import { groupBy } from "../../../engine/base/index.ts";
+import { groupBy } from "../../../beam/base/index.ts";
 import type { Point } from "../../../web/picture/geometry.ts";
 import { Link } from "../../../web/picture/links.tsx";
 import { Pill } from "../../../web/picture/panel.tsx";

@@ -1,7 +1,7 @@
 /** The sentences of a diagnosis: its outcome, and what a crash has done. */
 
 import type { Place } from "../../../elixir/diagnosis/report.ts";
-import { listed } from "../../../engine/base/index.ts";
+import { listed } from "../../../beam/base/index.ts";
 import type { TopicOutcome } from "../../../web/picture/contract.ts";
 import { counted, shortened } from "../../../web/widgets/words.ts";
 import type { Crash, Report } from "./report.ts";

@@ -2,9 +2,9 @@
 
 import type { InputNote } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
-import { findProcess } from "../../../engine/world/find-process.ts";
-import { readTree } from "../../../engine/world/read-tree.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { findProcess } from "../../../beam/world/find-process.ts";
+import { readTree } from "../../../beam/world/read-tree.ts";
 import type { KilledProcess } from "../../../host/assigns/diagnosis.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { factsInTree } from "../../../host/views/process-facts.ts";

@@ -3,7 +3,7 @@
  * A press on a mark seeks to it. The keyboard and screen readers get a lane's events as a list, through its title.
  */
 import { type CSSProperties, memo, type ReactNode } from "react";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import type { MarkKind, TimelineMark } from "../../../host/assigns/views.ts";
 import { useTextScale, useWidth } from "../../../web/charts/use-width.ts";
 import { useMarks } from "../../../web/parts/event-lists.tsx";

@@ -4,7 +4,7 @@
  */
 
 import { type ReactNode, useCallback, useEffect, useId } from "react";
-import { isEventId } from "../../../engine/base/index.ts";
+import { isEventId } from "../../../beam/base/index.ts";
 import type { EventsAssigns, MarkKind, WhyAssigns } from "../../../host/assigns/views.ts";
 import { useWidth } from "../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../web/page.ts";

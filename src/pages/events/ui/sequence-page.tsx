@@ -1,7 +1,7 @@
 /** The run's newest messages as a sequence diagram. Selecting an event marks every row as before it, after it or concurrent. */
 
 import { type ReactNode, useEffect } from "react";
-import { isEventId } from "../../../engine/base/index.ts";
+import { isEventId } from "../../../beam/base/index.ts";
 import type { SelectedEvent, SequenceAssigns } from "../../../host/assigns/sequence.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import { useWidth } from "../../../web/charts/use-width.ts";

@@ -14,7 +14,7 @@ import { isRoutine } from "../../../analysis/narration/narrate.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { nameVariablesInFull } from "../../../analysis/tuning/variable-wording.ts";
-import type { AnyEvent, DomainEvent } from "../../../engine/world/domain-log.ts";
+import type { AnyEvent, DomainEvent } from "../../../beam/world/domain-log.ts";
 import type { EventRow, Level } from "../../../host/assigns/events.ts";
 import { numberParam, textParam, type ViewParams } from "../../../host/live-view.ts";
 import { createAlertFilter } from "../../../host/views/domain-log-rows.ts";

@@ -10,9 +10,9 @@ import {
   withCapitalArticle,
 } from "../../../analysis/tuning/variable-wording.ts";
 import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
-import { formatTerm, type Term } from "../../../engine/kernel/index.ts";
-import type { AnyEvent, DomainEvent } from "../../../engine/world/domain-log.ts";
-import type { World } from "../../../engine/world/world.ts";
+import { formatTerm, type Term } from "../../../beam/kernel/index.ts";
+import type { AnyEvent, DomainEvent } from "../../../beam/world/domain-log.ts";
+import type { World } from "../../../beam/world/world.ts";
 import { textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
 import {
   describeAgentEvent,

@@ -8,8 +8,8 @@
 
 import { KIND_NAMES } from "../../../analysis/narration/describe-record.ts";
 import { parseEventId } from "../../../analysis/narration/why.ts";
-import { labelNode } from "../../../engine/base/index.ts";
-import { INPUT_NODE, type Node, type TraceRecord } from "../../../engine/kernel/index.ts";
+import { labelNode } from "../../../beam/base/index.ts";
+import { INPUT_NODE, type Node, type TraceRecord } from "../../../beam/kernel/index.ts";
 import type { EventRow, EventsAssigns } from "../../../host/assigns/views.ts";
 import { type LiveView, numberParam, textParam } from "../../../host/live-view.ts";
 import { createDomainRows } from "../../../host/views/domain-log-rows.ts";

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { eventIdText, parseEventId, whyChain } from "../../../analysis/narration/why.ts";
 import { sequenceFixture } from "../../../dev/testkit/assigns/sequence.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
-import { Trace } from "../../../engine/kernel/index.ts";
+import { Trace } from "../../../beam/kernel/index.ts";
 import { createSequenceView, readNewestEvents } from "./sequence-view.ts";
 
 const PAUSED = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

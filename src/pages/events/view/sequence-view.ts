@@ -7,15 +7,15 @@ import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import { describeRecord } from "../../../analysis/narration/describe-record.ts";
 import { eventIdText, parseEventId } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { labelNode, SECOND_US } from "../../../engine/base/index.ts";
+import { labelNode, SECOND_US } from "../../../beam/base/index.ts";
 import {
   EVENT_KIND,
   type EventKind,
   INPUT_NODE,
   type Node,
   type TraceRecord,
-} from "../../../engine/kernel/index.ts";
-import { valueText } from "../../../engine/world/messages.ts";
+} from "../../../beam/kernel/index.ts";
+import { valueText } from "../../../beam/world/messages.ts";
 import type {
   Participant,
   SelectedEvent,

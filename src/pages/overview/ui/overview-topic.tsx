@@ -10,7 +10,7 @@ import {
 } from "../../../analysis/incident/cards.ts";
 import { findResponse, type Incident } from "../../../analysis/incident/incident.ts";
 import { responseSentences } from "../../../analysis/incident/response-text.ts";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import { ApplicationPicture } from "../../../web/picture/application/application-picture.tsx";
 import { ClusterPicture } from "../../../web/picture/cluster/cluster-picture.tsx";
 import type { StoryStep, TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";

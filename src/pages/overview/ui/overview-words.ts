@@ -3,7 +3,7 @@
 import { failedShareOf, isOverloaded, type PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { settingsText } from "../../../analysis/incident/words.ts";
-import { givenNameOf } from "../../../engine/world/attachments.ts";
+import { givenNameOf } from "../../../beam/world/attachments.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
 import { counted, shortened } from "../../../web/widgets/words.ts";
 import type { Figures, OverviewData } from "../view/assigns.ts";

@@ -9,7 +9,7 @@ import { readIncident, readIncidents } from "../../../analysis/incident/read-inc
 import { Run } from "../../../analysis/run/run.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { readTrialSpans } from "../../shared/view/trial-spans.ts";
 import { createOverviewView } from "../view/overview-view.ts";

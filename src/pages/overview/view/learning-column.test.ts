@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
 import { platformPreset } from "../../../features/dashboard/index.ts";
 import { readAccuracy, taskOf } from "../../../platform/cluster/index.ts";
 import { createSearchReading } from "../../shared/view/search-reading.ts";

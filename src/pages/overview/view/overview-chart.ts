@@ -4,7 +4,7 @@ import { type CounterSeries, readCounterSeries } from "../../../analysis/cluster
 import { readTrafficSeconds } from "../../../analysis/cluster/traffic.ts";
 import type { Clients } from "../../../analysis/incident/harm.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import {
   isAboutOwnSystem,
   listTeamVariables,

@@ -9,8 +9,8 @@
  * Invariant: its score is a function of the task, the widest network and the number of examples alone, whatever was asked before.
  */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import {
   type LearningTask,
   MODEL_NAME,

@@ -1,7 +1,7 @@
 /** The Registry page: which process on which node holds each name, and what a lookup returns. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../engine/base/index.ts";
+import { labelAgent } from "../../../beam/base/index.ts";
 import type { ChosenName, NameLane, OwnershipAssigns } from "../../../host/assigns/registry.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { PageProps } from "../../../web/page.ts";

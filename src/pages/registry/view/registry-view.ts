@@ -6,12 +6,12 @@ import type { InputNote } from "../../../analysis/run/input-note.ts";
 import { isScripted } from "../../../analysis/run/input-note.ts";
 import { type Holding, isVoluntary, NAMES_MAX } from "../../../analysis/run/ownership-log.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { groupBy, labelNode, nodeName } from "../../../engine/base/index.ts";
-import { formatTerm, type Node, type Pid, type Term } from "../../../engine/kernel/index.ts";
-import { isSupervisor, PARTITION_SUFFIX } from "../../../engine/otp/index.ts";
-import { isRuntimeProcess } from "../../../engine/world/process-name.ts";
-import { clusterNodes } from "../../../engine/world/scenario.ts";
-import type { World } from "../../../engine/world/world.ts";
+import { groupBy, labelNode, nodeName } from "../../../beam/base/index.ts";
+import { formatTerm, type Node, type Pid, type Term } from "../../../beam/kernel/index.ts";
+import { isSupervisor, PARTITION_SUFFIX } from "../../../beam/otp/index.ts";
+import { isRuntimeProcess } from "../../../beam/world/process-name.ts";
+import { clusterNodes } from "../../../beam/world/scenario.ts";
+import type { World } from "../../../beam/world/world.ts";
 import type {
   ChosenName,
   LookupLane,

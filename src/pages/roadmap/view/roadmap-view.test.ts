@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { resolveParameters } from "../../../engine/world/scenario.ts";
+import { resolveParameters } from "../../../beam/world/scenario.ts";
 import { CRITERIA } from "../../../features/roadmap/index.ts";
 import { METRIC_TITLES } from "../ui/wording.ts";
 import { createRoadmapView } from "./roadmap-view.ts";

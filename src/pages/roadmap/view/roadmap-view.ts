@@ -1,6 +1,6 @@
 /** The Roadmap page: the running stage, a test bench, and the criteria evaluated on the readings that the page has collected. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import {
   type Configuration,
   CRITERIA,

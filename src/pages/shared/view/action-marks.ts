@@ -4,8 +4,8 @@ import { describeInput } from "../../../analysis/narration/action-descriptions.t
 import { isScripted } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { variableNames } from "../../../analysis/tuning/variable-wording.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { fieldOf } from "../../../engine/world/faults/action.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import { fieldOf } from "../../../beam/world/faults/action.ts";
 import type { Happening } from "../../../host/assigns/board.ts";
 import type { TelemetryDeclaration } from "../../../host/telemetry-rows.ts";
 

@@ -10,8 +10,8 @@ import type { RunCapture } from "../../../analysis/run/run-capture.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { describeIncident } from "../../../dev/testkit/incident-words.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
-import type { Action } from "../../../engine/world/input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
+import type { Action } from "../../../beam/world/input.ts";
 import { featureSample } from "../../../platform/cluster/index.ts";
 
 const SMALL = {

@@ -9,9 +9,9 @@ import { settingsOf } from "../../../api/options.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { describeIncident } from "../../../dev/testkit/incident-words.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { type DomainEvent, eventsNamed } from "../../../engine/world/domain-log.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
-import type { Action } from "../../../engine/world/input.ts";
+import { type DomainEvent, eventsNamed } from "../../../beam/world/domain-log.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
+import type { Action } from "../../../beam/world/input.ts";
 import { loadCode } from "../../../user-code/load.ts";
 
 const SURGE = { kind: "set_inference_load", target: "network", requests: 1_000 } as const;

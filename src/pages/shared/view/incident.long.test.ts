@@ -12,8 +12,8 @@ import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { incidentLines } from "../../../cli/summary-brief.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
 import { loadConsole } from "../../../host/load-console.ts";
 
 /** Each node gets as many requests as on the landing page. */

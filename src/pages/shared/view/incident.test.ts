@@ -10,8 +10,8 @@ import { Run } from "../../../analysis/run/run.ts";
 import type { RunCapture } from "../../../analysis/run/run-capture.ts";
 import { describeIncident } from "../../../dev/testkit/incident-words.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
-import type { Action } from "../../../engine/world/input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
+import type { Action } from "../../../beam/world/input.ts";
 import { createInspectorExtension } from "../../agents/view/inspect-agent.ts";
 
 const LIGHT = { nodes: 3, agentsPerNode: 1, taskEveryMs: 2_000, trialEveryTasks: 0 };

@@ -4,8 +4,8 @@ import { faultBehind, faultOfProcess } from "../../../analysis/explanation/silen
 import { Run } from "../../../analysis/run/run.ts";
 import type { RunCapture } from "../../../analysis/run/run-capture.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
-import type { Action } from "../../../engine/world/input.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
+import type { Action } from "../../../beam/world/input.ts";
 import {
   readAgents,
   readPlacement,

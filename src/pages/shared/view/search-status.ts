@@ -11,7 +11,7 @@ import {
   isByInterest,
   reasonText,
 } from "../../../analysis/tuning/vote-wording.ts";
-import { listed, nodeName, pluralize } from "../../../engine/base/index.ts";
+import { listed, nodeName, pluralize } from "../../../beam/base/index.ts";
 import {
   type PlatformParameters,
   type ProposalReading,

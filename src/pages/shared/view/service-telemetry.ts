@@ -3,8 +3,8 @@
 import { formatCount } from "../../../analysis/figures/numbers.ts";
 import { trafficFactorOf } from "../../../analysis/run/action-role.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
-import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
+import { nodeName, SECOND_US } from "../../../beam/base/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
 import { flowText, outcomeText, worstFirst } from "../../../host/board/request-mechanism.ts";
 import {
   byNode,

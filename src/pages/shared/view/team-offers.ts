@@ -3,7 +3,7 @@
 import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { labelAgent, listedUpTo, nodeName } from "../../../engine/base/index.ts";
+import { labelAgent, listedUpTo, nodeName } from "../../../beam/base/index.ts";
 import { readMistake, readOwnAgents, readStatus } from "../../../platform/cluster/index.ts";
 import {
   aimAtLeader,

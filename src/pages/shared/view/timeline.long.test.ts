@@ -16,7 +16,7 @@ import { SUMMARIES } from "../../../catalog/summaries.ts";
 import { briefLines, incidentLines } from "../../../cli/summary-brief.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { checkRandomPresses } from "../../../features/dashboard/testkit/second-run.ts";
 import { readStatus, readVariableValues, summarizePlatform } from "../../../platform/cluster/index.ts";
 import { listDatedCards } from "../../../web/parts/incident-cards.tsx";

@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { trialTimesIn } from "../../../analysis/tuning/trial-times.ts";
-import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
+import { nodeName, SECOND_US } from "../../../beam/base/index.ts";
 import { readTuning } from "../../../platform/cluster/index.ts";
 import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
 

@@ -1,7 +1,7 @@
 /** The last restart as numbered steps in the part of the tree that it touched, and in full sentences. */
 import type { ReactNode } from "react";
 import { formatExactSeconds } from "../../../analysis/figures/numbers.ts";
-import { groupBy, listed } from "../../../engine/base/index.ts";
+import { groupBy, listed } from "../../../beam/base/index.ts";
 import type { Failover, Restart } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { useWidth } from "../../../web/charts/use-width.ts";

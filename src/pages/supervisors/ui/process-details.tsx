@@ -1,6 +1,6 @@
 /** The details of the tree's subject: an exit with any reason, its last crash, its supervisor's restart intensity and its incarnations. */
 import { type ReactNode, useId } from "react";
-import { pluralize, SECOND_US } from "../../../engine/base/index.ts";
+import { pluralize, SECOND_US } from "../../../beam/base/index.ts";
 import type {
   Incarnation,
   RestartBudget,

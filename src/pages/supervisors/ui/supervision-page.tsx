@@ -1,7 +1,7 @@
 /** Supervisors: one node's live tree with the story of the last crash, or that crash step by step. */
 import { type ReactNode, use, useState } from "react";
 import { findNewestUs, type Incident } from "../../../analysis/incident/incident.ts";
-import { listedUpTo } from "../../../engine/base/index.ts";
+import { listedUpTo } from "../../../beam/base/index.ts";
 import type { CrashStory } from "../../../host/assigns/supervision.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Choice } from "../../../web/parts/choice.tsx";

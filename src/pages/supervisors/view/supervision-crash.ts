@@ -13,14 +13,14 @@ import { listLostNames } from "../../../analysis/crash/recovery.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import { isScripted } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
-import { describeElixirCrash, type Pid } from "../../../engine/kernel/index.ts";
-import { decideRestart, PARTITION_SUFFIX } from "../../../engine/otp/index.ts";
-import { consoleSessionOf } from "../../../engine/world/console.ts";
-import { type Deadlock, describeDeadlock } from "../../../engine/world/deadlock.ts";
-import { valueText } from "../../../engine/world/messages.ts";
-import { isRuntimeProcess, processName } from "../../../engine/world/process-name.ts";
-import type { World } from "../../../engine/world/world.ts";
+import { nodeName, SECOND_US } from "../../../beam/base/index.ts";
+import { describeElixirCrash, type Pid } from "../../../beam/kernel/index.ts";
+import { decideRestart, PARTITION_SUFFIX } from "../../../beam/otp/index.ts";
+import { consoleSessionOf } from "../../../beam/world/console.ts";
+import { type Deadlock, describeDeadlock } from "../../../beam/world/deadlock.ts";
+import { valueText } from "../../../beam/world/messages.ts";
+import { isRuntimeProcess, processName } from "../../../beam/world/process-name.ts";
+import type { World } from "../../../beam/world/world.ts";
 import type {
   CrashStory,
   ExitedRow,

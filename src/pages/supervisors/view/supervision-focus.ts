@@ -3,8 +3,8 @@
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import { eventsOfNames } from "../../../analysis/run/event-index.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { formatTerm } from "../../../engine/kernel/index.ts";
-import { valueText } from "../../../engine/world/messages.ts";
+import { formatTerm } from "../../../beam/kernel/index.ts";
+import { valueText } from "../../../beam/world/messages.ts";
 import type {
   GiveUp,
   Incarnation,

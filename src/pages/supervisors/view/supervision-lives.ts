@@ -13,9 +13,9 @@ import { isDynamicSupervisor } from "../../../analysis/application/process-conte
 import { isOwnExit } from "../../../analysis/crash/own-exit.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { EVENT_KIND, formatTerm, Pid, type Term } from "../../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../../engine/world/domain-log.ts";
-import type { TreeRow } from "../../../engine/world/read-tree.ts";
+import { EVENT_KIND, formatTerm, Pid, type Term } from "../../../beam/kernel/index.ts";
+import type { DomainEvent } from "../../../beam/world/domain-log.ts";
+import type { TreeRow } from "../../../beam/world/read-tree.ts";
 
 export interface Life {
   readonly pid: Pid;

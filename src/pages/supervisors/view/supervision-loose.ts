@@ -1,11 +1,11 @@
 /** What the Supervisors page draws beside the trees: unsupervised processes, backlogs, and one process's links and monitors. */
 
 import { backlogOf, partitionOf } from "../../../analysis/application/process-contents.ts";
-import { nodeName, SECOND_US } from "../../../engine/base/index.ts";
-import { isConsoleProcess, type Node, Pid, type Process } from "../../../engine/kernel/index.ts";
-import { isRuntimeProcess, processName } from "../../../engine/world/process-name.ts";
-import type { Tree } from "../../../engine/world/read-tree.ts";
-import type { World } from "../../../engine/world/world.ts";
+import { nodeName, SECOND_US } from "../../../beam/base/index.ts";
+import { isConsoleProcess, type Node, Pid, type Process } from "../../../beam/kernel/index.ts";
+import { isRuntimeProcess, processName } from "../../../beam/world/process-name.ts";
+import type { Tree } from "../../../beam/world/read-tree.ts";
+import type { World } from "../../../beam/world/world.ts";
 import type {
   ProgramFacts,
   Relation,

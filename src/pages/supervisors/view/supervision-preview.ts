@@ -11,9 +11,9 @@ import {
 } from "../../../analysis/crash/forecast.ts";
 import { formatNumber, formatSeconds } from "../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { formatTerm, type Process } from "../../../engine/kernel/index.ts";
-import { parseExitReason } from "../../../engine/world/exit-reason.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import { formatTerm, type Process } from "../../../beam/kernel/index.ts";
+import { parseExitReason } from "../../../beam/world/exit-reason.ts";
 import type {
   ExitPreview,
   PreviewMark,

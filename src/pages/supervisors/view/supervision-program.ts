@@ -6,15 +6,15 @@ import {
   partitionOf,
 } from "../../../analysis/application/process-contents.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import {
   formatElixir,
   type Node,
   type Process,
   type TableContents,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { isSupervisor } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { isSupervisor } from "../../../beam/otp/index.ts";
 import type { ProgramFacts } from "../../../host/assigns/supervision.ts";
 
 const STATE_LENGTH_MAX = 48;

@@ -1,7 +1,7 @@
 /** The Alerts page: the objectives, the other alert rules, and every alert that they have fired. */
 
 import { type ReactNode, useMemo } from "react";
-import { percentText } from "../../../engine/base/index.ts";
+import { percentText } from "../../../beam/base/index.ts";
 import type { AlertRecord, ObjectiveRow } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";

@@ -1,6 +1,6 @@
 /** The Services tab's sentence, and the plain names of services and alerts. */
 
-import { listed } from "../../../engine/base/index.ts";
+import { listed } from "../../../beam/base/index.ts";
 import type { AlertRecord } from "../../../platform/cluster/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { capitalised } from "../../shared/view/messages.ts";

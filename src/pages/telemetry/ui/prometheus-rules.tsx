@@ -8,7 +8,7 @@ import {
   PROMETHEUS_VERSIONS,
   type PrometheusVersion,
 } from "../../../analysis/promql/version.ts";
-import { decodeText } from "../../../engine/base/index.ts";
+import { decodeText } from "../../../beam/base/index.ts";
 import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../../../platform/cluster/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Section } from "../../../web/parts/page.tsx";

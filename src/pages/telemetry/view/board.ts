@@ -8,7 +8,7 @@ import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import { hasMajority } from "../../../analysis/incident/node-history.ts";
 import { eventsOfNames } from "../../../analysis/run/event-index.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { listedUpTo, nodeName, SECOND_US } from "../../../engine/base/index.ts";
+import { listedUpTo, nodeName, SECOND_US } from "../../../beam/base/index.ts";
 import type { AlertLane, Board, Happening, NodeLane, NodeRole, Span } from "../../../host/assigns/board.ts";
 import { idsIn, spanOf } from "../../../host/board/params.ts";
 import { linesOf, renderRow, sampledMoments } from "../../../host/board/read-rows.ts";

@@ -5,7 +5,7 @@ import { inBaseUnit } from "../../../analysis/exports/prometheus-names.ts";
 import { type Scrape, seriesOf } from "../../../analysis/exports/scrape.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
-import { sumBy } from "../../../engine/numeric/index.ts";
+import { sumBy } from "../../../beam/numeric/index.ts";
 import {
   type ColumnSpec,
   growthOf,

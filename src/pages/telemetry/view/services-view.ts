@@ -1,7 +1,7 @@
 /** The Services tab: the health of every service on every node, and the configuration. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import type { ManagerState } from "../../../platform/cluster/index.ts";
 import {

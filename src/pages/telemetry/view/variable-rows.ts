@@ -4,7 +4,7 @@ import { formatVariableValue } from "../../../analysis/figures/numbers.ts";
 import { readTimedProposals } from "../../../analysis/incident/decisions.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import type { Happening, Row } from "../../../host/assigns/board.ts";
 import type { Moment, RowHeading } from "../../../host/telemetry-rows.ts";
 import {

@@ -2,8 +2,8 @@
 
 import type { Band, Contender } from "../../../analysis/variants/band.ts";
 import { isClearlyMore } from "../../../analysis/variants/chance.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { sumBy } from "../../../engine/numeric/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import { sumBy } from "../../../beam/numeric/index.ts";
 import { levelText, limitText } from "../../../platform/cluster/index.ts";
 import type { RunSecond, TuningData } from "../view/assigns.ts";
 

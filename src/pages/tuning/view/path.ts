@@ -4,7 +4,7 @@ import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { readSoloTrials } from "../../../analysis/tuning/comparisons.ts";
 import { trialTimesIn } from "../../../analysis/tuning/trial-times.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import { isReturn, readTeam, readTuning } from "../../../platform/cluster/index.ts";
 import { findProposal, type Variable, variableOf } from "../../../platform/mabeam/variables/index.ts";
 import { isProbation, TRIALS_KEPT, type Trial } from "../../../platform/tuning/model/index.ts";

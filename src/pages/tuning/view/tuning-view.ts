@@ -9,7 +9,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { isTrainingBesideService, readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
 import { readSearch } from "../../../analysis/tuning/read-search.ts";
 import { variableWords } from "../../../analysis/tuning/variable-wording.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
   listServiceObjectives,

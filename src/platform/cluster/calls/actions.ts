@@ -5,11 +5,11 @@ import {
   type Affected,
   defineAction,
   numberField,
-} from "../../../engine/world/faults/action-spec.ts";
+} from "../../../beam/world/faults/action-spec.ts";
 import { deployFlags, takesFlags } from "../../foundation/feature-flags/index.ts";
 import { DATA_ERROR_PERCENT, DATA_LATENCY_MS, USUAL_LATENCY_MS } from "./names.ts";
 
-declare module "../../../engine/world/faults/action.ts" {
+declare module "../../../beam/world/faults/action.ts" {
   interface ActionsByKind {
     delay_data_service: { readonly ms: number };
     fail_data_service: { readonly percent: number };

@@ -1,7 +1,7 @@
 /** What an agent asks of other processes around a task: its data, a peer's models, its backups and the event store. */
 
-import type { Blocking, Context, RemoteName, Term } from "../../../engine/kernel/index.ts";
-import { taskStart } from "../../../engine/otp/index.ts";
+import type { Blocking, Context, RemoteName, Term } from "../../../beam/kernel/index.ts";
+import { taskStart } from "../../../beam/otp/index.ts";
 import { traceBegin, traceCall } from "../../foundation/call-trace/index.ts";
 import { isStoreAvailable, type StoreEvent, storeEvents } from "../../foundation/event-store/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";

@@ -4,7 +4,7 @@
  * No process carries rows in its state, so a load delivers the right to read further rows of the agent's shard.
  */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -12,7 +12,7 @@ import {
   type Pid,
   receiveWithin,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { flagValue } from "../../foundation/feature-flags/index.ts";
 import { afterRateCheck, type GuardConfig } from "../../foundation/guard/index.ts";
 import { withSlot } from "../../foundation/pool/index.ts";

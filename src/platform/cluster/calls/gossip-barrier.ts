@@ -13,8 +13,8 @@ import {
   isTagged,
   type RemoteName,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, namedServer, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, namedServer, started } from "../../../beam/otp/index.ts";
 import { traceBegin, traceEnd } from "../../foundation/call-trace/index.ts";
 import { listAgents } from "../../mabeam/agents/index.ts";
 import type { ClusterExtension } from "../features/feature.ts";

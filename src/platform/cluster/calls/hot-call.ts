@@ -1,6 +1,6 @@
 /** Runs an operation as a blocking call or as its cure, whichever its flag says now, and measures both alike. */
 
-import { ok, type Result } from "../../../engine/base/index.ts";
+import { ok, type Result } from "../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -8,8 +8,8 @@ import {
   isTagged,
   type Module,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { type From, reply, type ServerCallbacks, tryCall } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { type From, reply, type ServerCallbacks, tryCall } from "../../../beam/otp/index.ts";
 import { traceCall } from "../../foundation/call-trace/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { recordMetrics } from "../../foundation/telemetry/index.ts";

@@ -1,6 +1,6 @@
 /** The protocol engine's hot call: starting a session, and asking for its status. */
 
-import type { Module } from "../../../engine/kernel/index.ts";
+import type { Module } from "../../../beam/kernel/index.ts";
 import {
   createCoordinationMonitor,
   type SessionStatus,

@@ -1,7 +1,7 @@
 /** The hot calls, Comms and the data guard of a running cluster. */
 
-import type { Node, Process } from "../../../engine/kernel/index.ts";
-import { quantiles, sumBy } from "../../../engine/numeric/index.ts";
+import type { Node, Process } from "../../../beam/kernel/index.ts";
+import { quantiles, sumBy } from "../../../beam/numeric/index.ts";
 import { readCallTrace } from "../../foundation/call-trace/index.ts";
 import { breakerOn } from "../../foundation/circuit-breaker/index.ts";
 import { readFlag } from "../../foundation/feature-flags/index.ts";

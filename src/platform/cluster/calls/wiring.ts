@@ -1,7 +1,7 @@
 /** What a node of the platform runs for Comms, the data guard and the hot calls. */
 
-import type { Module } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, namedSupervisor } from "../../../engine/otp/index.ts";
+import type { Module } from "../../../beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedSupervisor } from "../../../beam/otp/index.ts";
 import { CIRCUIT_EVENTS, circuitChild, circuitModule } from "../../foundation/circuit-breaker/index.ts";
 import { type PoolConfig, poolModule } from "../../foundation/pool/index.ts";
 import { RATE_LIMITS, rateLimiterChild, rateLimiterModule } from "../../foundation/rate-limiter/index.ts";

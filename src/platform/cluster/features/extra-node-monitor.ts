@@ -5,8 +5,8 @@
  * Invariant: an extra node that does not report is unhealthy, and its monitor is restarted like any other silent server.
  */
 
-import { nodeName } from "../../../engine/base/index.ts";
-import { type Context, isTagged, type Mfa, Pid, type Term } from "../../../engine/kernel/index.ts";
+import { nodeName } from "../../../beam/base/index.ts";
+import { type Context, isTagged, type Mfa, Pid, type Term } from "../../../beam/kernel/index.ts";
 import {
   cast,
   defineServer,
@@ -15,7 +15,7 @@ import {
   namedSupervisor,
   noreply,
   started,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import {
   HEALTH_SETTINGS,
   isOverdue,

@@ -5,14 +5,14 @@
  * lists them does not matter.
  */
 
-import type { Mfa, Module, Node, Term } from "../../../engine/kernel/index.ts";
-import type { ChildSpec } from "../../../engine/otp/index.ts";
-import type { Checker } from "../../../engine/world/checkers/checker.ts";
-import type { Action } from "../../../engine/world/faults/action.ts";
-import type { ActionSpec } from "../../../engine/world/faults/action-spec.ts";
-import type { InputRecord } from "../../../engine/world/input.ts";
-import type { EventMessages, Messages } from "../../../engine/world/messages.ts";
-import type { RunResult } from "../../../engine/world/run-result.ts";
+import type { Mfa, Module, Node, Term } from "../../../beam/kernel/index.ts";
+import type { ChildSpec } from "../../../beam/otp/index.ts";
+import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import type { Action } from "../../../beam/world/faults/action.ts";
+import type { ActionSpec } from "../../../beam/world/faults/action-spec.ts";
+import type { InputRecord } from "../../../beam/world/input.ts";
+import type { EventMessages, Messages } from "../../../beam/world/messages.ts";
+import type { RunResult } from "../../../beam/world/run-result.ts";
 import type {
   ParameterSpec,
   Parameters,
@@ -20,8 +20,8 @@ import type {
   Scenario,
   ScenarioVariable,
   SummaryInput,
-} from "../../../engine/world/scenario.ts";
-import type { World } from "../../../engine/world/world.ts";
+} from "../../../beam/world/scenario.ts";
+import type { World } from "../../../beam/world/world.ts";
 import type { ConfigSchema } from "../../foundation/config/index.ts";
 import type { StateMachine } from "../../foundation/consensus/index.ts";
 import type { Hook, HookValue } from "../../foundation/hooks/index.ts";

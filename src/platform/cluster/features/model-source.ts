@@ -11,7 +11,7 @@
  * ```
  */
 
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import { defineHook, type Hook } from "../../foundation/hooks/index.ts";
 import type { Predictor } from "../../mabeam/learning/index.ts";
 

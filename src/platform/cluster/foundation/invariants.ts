@@ -1,7 +1,7 @@
 /** The invariants of the Foundation's services. */
 
-import { readSupervisor, type SupervisorView } from "../../../engine/otp/index.ts";
-import type { Checker } from "../../../engine/world/checkers/checker.ts";
+import { readSupervisor, type SupervisorView } from "../../../beam/otp/index.ts";
+import type { Checker } from "../../../beam/world/checkers/checker.ts";
 import { ALERT_CHECKERS } from "../../foundation/alerts/index.ts";
 import { serviceChanges, serviceChecker } from "../../foundation/checkers/index.ts";
 import { configIsValid, configSurvivesRestart } from "../../foundation/config/index.ts";

@@ -1,6 +1,6 @@
 /** The code of the Foundation, and the health checks that make the platform's existing servers services. */
 
-import type { Module, Term } from "../../../engine/kernel/index.ts";
+import type { Module, Term } from "../../../beam/kernel/index.ts";
 import { createAlertsModule } from "../../foundation/alerts/index.ts";
 import { configServerModule } from "../../foundation/config/index.ts";
 import { CONSENSUS, type ConsensusState, leaderOf } from "../../foundation/consensus/index.ts";

@@ -1,6 +1,6 @@
 /** The event stores of all nodes as one list, for the Events page and the summary. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { type EventQuery, readEvents, type StoredEvent } from "../../foundation/event-store/index.ts";
 import { readNodeCounter } from "../../foundation/service/index.ts";
 

@@ -1,6 +1,6 @@
 /** Health and services for the dashboard. The health is what the monitors computed, not a second opinion. */
 
-import type { Node, Process } from "../../../engine/kernel/index.ts";
+import type { Node, Process } from "../../../beam/kernel/index.ts";
 import {
   type ClusterHealth,
   HEALTH_MONITOR,

@@ -5,7 +5,7 @@
  * Agents note their failed attempts in a public table, and the health monitor reads it in each round.
  */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import type { NodeHealth } from "../../foundation/health/index.ts";
 import type { Condition } from "../../foundation/service/index.ts";

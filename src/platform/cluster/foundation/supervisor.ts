@@ -1,7 +1,7 @@
 /** The supervisor of a node's Foundation: its services, their dependencies and their settings. */
 
-import type { Context, Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, namedServer } from "../../../engine/otp/index.ts";
+import type { Context, Term } from "../../../beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "../../../beam/otp/index.ts";
 import { ALERT_EVENTS, ALERTS, alertsChild } from "../../foundation/alerts/index.ts";
 import { FOUNDATION_EVENTS } from "../../foundation/catalogue.ts";
 import { CACHE_TTL, CONFIG_EVENTS, type ConfigSchema } from "../../foundation/config/index.ts";

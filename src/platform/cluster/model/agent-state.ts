@@ -1,6 +1,6 @@
 /** The state of a platform agent: a learner's, plus the control model and what it needs of the Foundation services. */
 
-import type { Ref, Term } from "../../../engine/kernel/index.ts";
+import type { Ref, Term } from "../../../beam/kernel/index.ts";
 import type { ConfigClient } from "../../foundation/config/index.ts";
 import type { EventBuffer } from "../../foundation/event-store/index.ts";
 import type { AgentSpec, LearnerState, Plain, SavedAgent } from "../../mabeam/agents/index.ts";

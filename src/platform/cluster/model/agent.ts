@@ -12,7 +12,7 @@ import {
   isTagged,
   type Module,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   cast,
   defineServer,
@@ -23,7 +23,7 @@ import {
   reply,
   started,
   stopInit,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { createConfigClient, handleConfigMessage, pushedSettingsIn } from "../../foundation/config/index.ts";
 import { createEventBuffer, syncEvents } from "../../foundation/event-store/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";

@@ -1,10 +1,10 @@
 /** The invariant of checkpoint replication. Those of placement and of the variables come with their services. */
 
-import type { Node, Pid } from "../../../engine/kernel/index.ts";
-import { serverStateOf } from "../../../engine/otp/index.ts";
-import type { Checker } from "../../../engine/world/checkers/checker.ts";
-import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
-import { SmallMap } from "../../../engine/world/checkers/memory/small-map.ts";
+import type { Node, Pid } from "../../../beam/kernel/index.ts";
+import { serverStateOf } from "../../../beam/otp/index.ts";
+import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
+import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
 import { AGENT_DIRECTORY, readDirectory } from "../../mabeam/agents/index.ts";
 import { firstProblem, variablesChecker } from "../../mabeam/checkers/index.ts";
 import type { AgentState, Checkpoint } from "./agent-state.ts";

@@ -5,7 +5,7 @@
  * node crashes, is written again: by an agent from its checkpoint, and by the agent manager from the Raft log.
  */
 
-import type { Context, Module } from "../../../engine/kernel/index.ts";
+import type { Context, Module } from "../../../beam/kernel/index.ts";
 import {
   COMPACTION,
   compactedEvents,

@@ -6,7 +6,7 @@
  * and answers peers during a long computation, and regains its speed as soon as its slow node does.
  */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { virtualDurationUs } from "../../mabeam/learning/index.ts";
 import type { AgentState, Job, JobResult } from "./agent-state.ts";
 

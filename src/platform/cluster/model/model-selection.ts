@@ -1,6 +1,6 @@
 /** A late joiner copies the best of its teammates' models: averaging with an untrained one would set its peers back. */
 
-import type { Blocking, Context, Mfa, Module } from "../../../engine/kernel/index.ts";
+import type { Blocking, Context, Mfa, Module } from "../../../beam/kernel/index.ts";
 import { defineCoordinator, runIsolated } from "../../foundation/spawn-sites/index.ts";
 import { getDataset } from "../../mabeam/agents/index.ts";
 import { evaluate, flopsOfForward, virtualDurationUs } from "../../mabeam/learning/index.ts";

@@ -1,9 +1,9 @@
 /** What the platform's replicated state must show once the log has granted a user's request. */
 
-import { nodeName } from "../../../engine/base/index.ts";
-import type { Term } from "../../../engine/kernel/index.ts";
-import type { Checker } from "../../../engine/world/checkers/checker.ts";
-import type { Action } from "../../../engine/world/input.ts";
+import { nodeName } from "../../../beam/base/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
+import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import type { Action } from "../../../beam/world/input.ts";
 import { lastRequestWins } from "../../foundation/consensus/index.ts";
 import { variableOf } from "../../mabeam/variables/index.ts";
 import { type Member, memberOf, type TeamState } from "./roster.ts";

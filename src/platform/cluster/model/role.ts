@@ -3,7 +3,7 @@
  * without one keep their state and behaviour.
  */
 
-import type { Context, Module, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Module, Term } from "../../../beam/kernel/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import type { AgentSpec } from "../../mabeam/agents/index.ts";
 import { virtualDurationUs } from "../../mabeam/learning/index.ts";

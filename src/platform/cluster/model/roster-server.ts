@@ -3,7 +3,7 @@
  * local agents, and on the leader's node writes what happens to the variables into the event store.
  */
 
-import { ok } from "../../../engine/base/index.ts";
+import { ok } from "../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -11,14 +11,14 @@ import {
   type Module,
   receiveWithin,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   CALL_TIMEOUT_US,
   defineServer,
   type NoreplyResult,
   noreply,
   started,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { traceBegin, traceEnd } from "../../foundation/call-trace/index.ts";
 import { type ConfigClient, createConfigClient, handleConfigMessage } from "../../foundation/config/index.ts";
 import {

@@ -5,7 +5,7 @@
  * A step that helped is tried again; after a failure the agent takes the next one, and tries less and less often.
  */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import {
   compareUntimed,

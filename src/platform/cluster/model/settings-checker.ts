@@ -1,7 +1,7 @@
 /** The invariant that a changed setting is pushed to the agents. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import { serverStateOf } from "../../../engine/otp/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { serverStateOf } from "../../../beam/otp/index.ts";
 import { serviceChanges, serviceChecker } from "../../foundation/checkers/index.ts";
 import { type ConfigState, configStateOf, readSubscribers } from "../../foundation/config/index.ts";
 import { CONFIG_SERVER } from "../../foundation/service/index.ts";

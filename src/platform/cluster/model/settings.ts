@@ -5,8 +5,8 @@
  * The server also pushes each change, and the agent acts on it without waiting for its next task.
  */
 
-import { memoizeByObject } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
+import { memoizeByObject } from "../../../beam/base/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import {
   type ConfigSchema,
   readSettings,

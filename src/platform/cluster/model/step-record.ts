@@ -7,8 +7,8 @@
  * - Recording makes no system call, such as reading the clock, because that could change the run's hash. The log adds the time.
  */
 
-import { SECOND_US } from "../../../engine/base/index.ts";
-import type { Context, ObservationLog, Term } from "../../../engine/kernel/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import type { Context, ObservationLog, Term } from "../../../beam/kernel/index.ts";
 import type { Verdict } from "../../mabeam/learning/index.ts";
 import type { VariableValue } from "../../mabeam/variables/index.ts";
 import type { AgentState } from "./agent-state.ts";

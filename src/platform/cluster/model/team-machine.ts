@@ -4,8 +4,8 @@
  * A lifecycle command changes the roster and the placement in the same entry, so the two never disagree.
  */
 
-import { err, nodeName, ok, type Result } from "../../../engine/base/index.ts";
-import { isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
+import { err, nodeName, ok, type Result } from "../../../beam/base/index.ts";
+import { isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
 import {
   type Applied,
   type AppliedEntry,

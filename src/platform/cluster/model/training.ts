@@ -5,8 +5,8 @@
  * only in keeping the initial hyperparameters, so while no variable changes the two models are equal bit for bit.
  */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import type { Context, Term } from "../../../beam/kernel/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { endTask, getDataset, hasDrifted, optionsOf, takeModel } from "../../mabeam/agents/index.ts";
 import {

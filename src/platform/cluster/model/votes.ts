@@ -3,7 +3,7 @@
  * evidence, and sends it to the Raft log or, under a protocol, to whoever asked.
  */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { castVote, judgementOf, sendVote, VOTES_KEPT } from "../../mabeam/agents/index.ts";
 import { RAFT_LOG, traceSent } from "../../mabeam/coordination/index.ts";
 import { type Comparison, verdictOf } from "../../mabeam/learning/index.ts";

@@ -1,6 +1,6 @@
 /** A user's voting policy. It is a module in the node's code, so that the agent's state and the scenario stay as they are. */
 
-import { type Context, formatTerm, type Module, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, formatTerm, type Module, type Term } from "../../../beam/kernel/index.ts";
 import type { Decision, Proposal } from "../../mabeam/variables/index.ts";
 import { changesForPolicy } from "../tuning/values.ts";
 import type { Evaluation } from "./agent-state.ts";

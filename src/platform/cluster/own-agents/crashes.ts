@@ -5,7 +5,7 @@ import {
   type Node,
   type ObservationLog,
   readObservations,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 
 const CRASHES_KEPT = 6;
 

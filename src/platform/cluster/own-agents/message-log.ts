@@ -12,9 +12,9 @@ import {
   type ObservationLog,
   readObservations,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
-import type { WorldView } from "../../../engine/world/checkers/checker.ts";
+} from "../../../beam/kernel/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
+import type { WorldView } from "../../../beam/world/checkers/checker.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import { MEMBERS_MAX } from "../model/roster.ts";
 import { readServerState } from "../readings/team.ts";

@@ -5,10 +5,10 @@
  * Invariant: what is recorded depends only on the run's events, and not on when a page or a command reads it.
  */
 
-import { memoizeByObject, SECOND_US } from "../../../engine/base/index.ts";
-import type { Node, Term } from "../../../engine/kernel/index.ts";
-import { MODEL_RESULT_PREFIX, type RunResult } from "../../../engine/world/run-result.ts";
-import type { World } from "../../../engine/world/world.ts";
+import { memoizeByObject, SECOND_US } from "../../../beam/base/index.ts";
+import type { Node, Term } from "../../../beam/kernel/index.ts";
+import { MODEL_RESULT_PREFIX, type RunResult } from "../../../beam/world/run-result.ts";
+import type { World } from "../../../beam/world/world.ts";
 import type { PlatformFeature } from "../features/feature.ts";
 import { featureMeasure } from "../features/readers.ts";
 import type { AgentState } from "../model/agent-state.ts";

@@ -1,7 +1,7 @@
 /** The constants that stand in for a learning task and its parameters, for a team that does not train. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import { definedMetrics, type MetricDefinition } from "../../foundation/telemetry/index.ts";
 import type { Dataset } from "../../mabeam/learning/index.ts";
 import { isTraining, TRAINING_METRICS } from "../features/training-need.ts";

@@ -8,7 +8,7 @@ import {
   type Node,
   type ObservationLog,
   readObservations,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 
 const [LINES_KEPT, LINE_LENGTH_MAX] = [100, 500];
 

@@ -1,6 +1,6 @@
 /** The states of a user's own agents, as fields that pages, exports and the summary show. */
 
-import { formatTerm, type Node, type Term } from "../../../engine/kernel/index.ts";
+import { formatTerm, type Node, type Term } from "../../../beam/kernel/index.ts";
 import type { AgentState, Checkpoint } from "../model/agent-state.ts";
 import { AGENT_REPLICAS, isNewer } from "../model/replicas.ts";
 import { type AgentReading, readAgents } from "../readings/agents.ts";

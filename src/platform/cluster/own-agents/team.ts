@@ -1,7 +1,7 @@
 /** A team of a user's own agents, which replaces the learning one. Its agents have kinds, and never train. */
 
-import type { Context, Term } from "../../../engine/kernel/index.ts";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Context, Term } from "../../../beam/kernel/index.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 
 /** What pages and exports show of an agent's state, by name. */

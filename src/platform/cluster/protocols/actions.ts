@@ -5,8 +5,8 @@ import {
   type Affected,
   choiceField,
   defineAction,
-} from "../../../engine/world/faults/action-spec.ts";
-import { unknownName } from "../../../engine/world/faults/unknown-name.ts";
+} from "../../../beam/world/faults/action-spec.ts";
+import { unknownName } from "../../../beam/world/faults/unknown-name.ts";
 import { deployFlags, takesFlags } from "../../foundation/feature-flags/index.ts";
 import {
   AGENT_BEHAVIOURS,
@@ -20,7 +20,7 @@ import { readVariables, variablesService } from "../../mabeam/variables/index.ts
 import type { TeamState } from "../model/roster.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 
-declare module "../../../engine/world/faults/action.ts" {
+declare module "../../../beam/world/faults/action.ts" {
   interface ActionsByKind {
     cancel_decision: NoFields;
     set_agent_behaviour: { readonly behaviour: Behaviour };

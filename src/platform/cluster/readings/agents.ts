@@ -1,6 +1,6 @@
 /** Each agent's status and metrics. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import type { AgentStatus } from "../../mabeam/agents/index.ts";
 import type { VariableValue } from "../../mabeam/variables/index.ts";
 import type { AgentState } from "../model/agent-state.ts";

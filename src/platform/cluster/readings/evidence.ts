@@ -1,7 +1,7 @@
 /** The evidence of one trial as a forest plot shows it: what each node or agent has measured, and the pooled result. */
 
-import { nodeName } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
+import { nodeName } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { RELATIVE_COST } from "../../mabeam/variables/index.ts";
 import { findInterest, studySeenBy } from "../../tuning/interests/index.ts";
 import { ownEstimate } from "../../tuning/judge/index.ts";

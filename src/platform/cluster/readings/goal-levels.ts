@@ -4,7 +4,7 @@
  * without tuning. The history reaches ten minutes back.
  */
 
-import { type Node, readObservations } from "../../../engine/kernel/index.ts";
+import { type Node, readObservations } from "../../../beam/kernel/index.ts";
 import { ROUND_US } from "../../tuning/log/index.ts";
 import {
   type BreachRounds,

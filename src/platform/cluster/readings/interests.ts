@@ -1,6 +1,6 @@
 /** The agents' interests, and the ballots on a proposal by interest. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import {
   countedVotes,
   type Decision,

@@ -1,6 +1,6 @@
 /** What an agent predicted at its last validation, beside the true values. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { getDataset } from "../../mabeam/agents/index.ts";
 import type { Dataset } from "../../mabeam/learning/index.ts";
 import { readAgentStates } from "./team.ts";

@@ -1,6 +1,6 @@
 /** The name and the unit under which pages show a live metric. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import type { VariableMetric } from "../../mabeam/variables/index.ts";
 import { isLogarithmic } from "../../tuning/measure/index.ts";
 import { type Goal, goalText } from "../../tuning/model/index.ts";

@@ -1,7 +1,7 @@
 /** The invariant of the event replay. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
 import { EVENT_STORE } from "../../foundation/event-store/index.ts";
 import { AGENT_DIRECTORY } from "../../mabeam/agents/index.ts";
 import { variablesChecker } from "../../mabeam/checkers/index.ts";

@@ -1,7 +1,7 @@
 /** The platform's figures at one moment. A run keeps one for every virtual second, in `Sample.custom`. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
 import { getDataset, initialModelOf } from "../../mabeam/agents/index.ts";
 import { evaluate, type Metric, metricOf } from "../../mabeam/learning/index.ts";
 import { isTraining } from "../features/training-need.ts";

@@ -8,8 +8,8 @@
  * - The score lies in the range of the word.
  */
 
-import { nodeName, percentText } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
+import { nodeName, percentText } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { type Reach, readQuorumStatus } from "../../foundation/consensus/index.ts";
 import { readAlertBook } from "../../foundation/health/index.ts";
 import { memberNodes } from "../features/extra-nodes.ts";

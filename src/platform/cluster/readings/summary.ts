@@ -1,7 +1,7 @@
 /** What `run platform --summary --json` prints. The field names are a public format. */
 
-import type { Node, Term } from "../../../engine/kernel/index.ts";
-import { readTree } from "../../../engine/world/read-tree.ts";
+import type { Node, Term } from "../../../beam/kernel/index.ts";
+import { readTree } from "../../../beam/world/read-tree.ts";
 import { type ErrorReading, readErrors } from "../../foundation/errors/index.ts";
 import type { ProtocolResult } from "../../mabeam/protocols/index.ts";
 import {

@@ -3,14 +3,14 @@
  * table reader, so that other runs do not load it.
  */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import type { Scenario } from "../../../beam/world/scenario.ts";
 import type { Dataset, TrainedModel } from "../../mabeam/learning/index.ts";
 import type { ModelReport, ReportSubject, TABLE_SCORER, TableBaselines } from "../../mabeam/scoring/index.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { taskOf } from "../setup/task.ts";
 
-declare module "../../../engine/world/scenario.ts" {
+declare module "../../../beam/world/scenario.ts" {
   interface Scenario {
     /** What the scores of a run on a user's table are, and what they have to beat. Must not touch the nodes. */
     readonly baselines?: (nodes: readonly Node[]) => TableBaselines | undefined;

@@ -1,7 +1,7 @@
 /** What all readers start from: the replicated state, and the states of named servers. Reading never changes a run. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import { serverStateOf } from "../../../engine/otp/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { serverStateOf } from "../../../beam/otp/index.ts";
 import { NO_PLACEMENTS } from "../../foundation/distributed-supervision/index.ts";
 import { readVariables } from "../../mabeam/variables/index.ts";
 import type { AgentState } from "../model/agent-state.ts";

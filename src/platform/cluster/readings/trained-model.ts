@@ -1,6 +1,6 @@
 /** The model that the ONNX and MLflow exports write. */
 
-import { err, ok, pluralize } from "../../../engine/base/index.ts";
+import { err, ok, pluralize } from "../../../beam/base/index.ts";
 import {
   evaluate,
   layersOf,

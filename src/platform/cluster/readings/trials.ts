@@ -1,7 +1,7 @@
 /** The trials and rollbacks of the tuning loop, as the most advanced replica has them. */
 
-import { nodeName } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
+import { nodeName } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { hasLease } from "../../foundation/config/index.ts";
 import { findProposal } from "../../mabeam/variables/index.ts";
 import {

@@ -1,6 +1,6 @@
 /** Leaves the agents' own model, the digit classifier, out of what a run about a user's system reports. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 import { isAboutOwnSystem, isTraining, TRAINING_METRICS } from "../features/training-need.ts";
 import { MAX_LEARNING_RATE } from "../model/hyperparameters.ts";
 import { ownTeamOf } from "../own-agents/team.ts";

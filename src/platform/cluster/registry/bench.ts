@@ -6,7 +6,7 @@ import {
   isTagged,
   type Module,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   defineServer,
   type NoreplyResult,
@@ -14,8 +14,8 @@ import {
   started,
   startLink,
   taskStart,
-} from "../../../engine/otp/index.ts";
-import { reportRefused } from "../../../engine/world/outcomes.ts";
+} from "../../../beam/otp/index.ts";
+import { reportRefused } from "../../../beam/world/outcomes.ts";
 import { cleanUpNamespace } from "../../foundation/registry/managed/index.ts";
 import { startLinkVia } from "../../foundation/registry/process/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";

@@ -6,8 +6,8 @@ import {
   type Module,
   type Pid,
   receiveWithin,
-} from "../../../engine/kernel/index.ts";
-import { startLink, taskAsync, taskAwaitMany } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { startLink, taskAsync, taskAwaitMany } from "../../../beam/otp/index.ts";
 import { backupOwner } from "../../foundation/registry/managed/index.ts";
 import {
   findByMetadata,

@@ -1,6 +1,6 @@
 /** Domain events of the registry's test bench. `summary` is the result as a sentence. */
 
-import type { EventsOf } from "../../../engine/kernel/index.ts";
+import type { EventsOf } from "../../../beam/kernel/index.ts";
 import type { Catalogue } from "../../foundation/telemetry/index.ts";
 
 export const BENCH_EVENTS = {
@@ -25,6 +25,6 @@ export const BENCH_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../../engine/kernel/events.ts" {
+declare module "../../../beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof BENCH_EVENTS, { isReproduced: boolean }> {}
 }

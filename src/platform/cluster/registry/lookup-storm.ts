@@ -4,8 +4,8 @@
  * The storm is the only writer of its names, so it knows every right answer and checks each one.
  */
 
-import type { Blocking, Context, Module } from "../../../engine/kernel/index.ts";
-import { defineServer, type NoreplyResult, noreply, started, stop } from "../../../engine/otp/index.ts";
+import type { Blocking, Context, Module } from "../../../beam/kernel/index.ts";
+import { defineServer, type NoreplyResult, noreply, started, stop } from "../../../beam/otp/index.ts";
 import {
   findByMetadata,
   listEntries,

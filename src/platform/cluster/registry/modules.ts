@@ -1,6 +1,6 @@
 /** The code of the platform's registry: which backend the flags ask for, and the test bench. */
 
-import type { Module } from "../../../engine/kernel/index.ts";
+import type { Module } from "../../../beam/kernel/index.ts";
 import { isFlagOff, isFlagOn } from "../../foundation/feature-flags/index.ts";
 import { managedRegistryModules, namespaceCleanupModule } from "../../foundation/registry/managed/index.ts";
 import { AGENT_NAMES } from "../../mabeam/agents/index.ts";

@@ -1,6 +1,6 @@
 /** The change of handwriting: the drift that the platform's digits can have. */
 
-import { memoizeByObject } from "../../../engine/base/index.ts";
+import { memoizeByObject } from "../../../beam/base/index.ts";
 import type { HookValue } from "../../foundation/hooks/index.ts";
 import { currentRows, type DataReader, DRIFT, hasDrifted } from "../../mabeam/agents/index.ts";
 import { type Dataset, slanted } from "../../mabeam/learning/index.ts";

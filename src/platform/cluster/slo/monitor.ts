@@ -5,8 +5,8 @@
  * Invariant: it judges only by messages and by its own node's tables.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
-import { cast, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { type Context, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
+import { cast, defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { openCircuits } from "../../foundation/circuit-breaker/index.ts";
 import { asService, type Condition, HEALTHY, isDiskRefusing } from "../../foundation/service/index.ts";
 import { evaluated, NO_OUTCOMES, newTrack, type Track, withReport } from "./burn-rate.ts";

@@ -7,7 +7,7 @@
  * ```
  */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import type { Outcomes } from "./report.ts";
 

@@ -8,7 +8,7 @@ import {
   type Node,
   type ObservationLog,
   readObservations,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 
 /** By objective. One without events is absent. */
 export type OutcomeTotals = { readonly [objective: string]: { readonly good: number; readonly bad: number } };

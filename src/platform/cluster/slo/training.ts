@@ -3,7 +3,7 @@
  * One event is one agent at one sample, so neither objective depends on how often agents train or validate.
  */
 
-import type { Context, Pid } from "../../../engine/kernel/index.ts";
+import type { Context, Pid } from "../../../beam/kernel/index.ts";
 import { getOriginalDataset, listAgents, optionsOf } from "../../mabeam/agents/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import { roleOf } from "../model/role.ts";

@@ -1,8 +1,8 @@
 /** What a cluster needs for its health to follow outcomes. */
 
-import { assert } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
-import { namedServer } from "../../../engine/otp/index.ts";
+import { assert } from "../../../beam/base/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
+import { namedServer } from "../../../beam/otp/index.ts";
 import { installCircuitWatch } from "../../foundation/circuit-breaker/index.ts";
 import { type HookValue, valuesOf } from "../../foundation/hooks/index.ts";
 import { installDiskWatch } from "../../foundation/service/index.ts";

@@ -1,6 +1,6 @@
 /** The stage and the flags as parameters of a run. */
 
-import type { ParameterSpec, Parameters } from "../../../engine/world/scenario.ts";
+import type { ParameterSpec, Parameters } from "../../../beam/world/scenario.ts";
 import type { FlagValues } from "../../foundation/feature-flags/index.ts";
 import { LAST_STAGE } from "./flag.ts";
 import { FLAGS, flagsAtStage, STAGE } from "./flags.ts";

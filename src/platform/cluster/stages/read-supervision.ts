@@ -1,7 +1,7 @@
 /** How much of the cluster is supervised, and what its coordination monitors have found. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import { readSupervision, supervisorsOf } from "../../../engine/world/read-tree.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { readSupervision, supervisorsOf } from "../../../beam/world/read-tree.ts";
 import {
   COORDINATION_MONITOR,
   type MonitorState,

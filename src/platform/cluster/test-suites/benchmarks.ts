@@ -1,6 +1,6 @@
 /** Benchmarks of every service of the node, and of the cost of starting a task under a supervisor. */
 
-import { ok } from "../../../engine/base/index.ts";
+import { ok } from "../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -9,8 +9,8 @@ import {
   type Pid,
   receive,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { stopServer, taskAwait, taskSupervisor } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { stopServer, taskAwait, taskSupervisor } from "../../../beam/otp/index.ts";
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
 import { listEntries } from "../../foundation/registry/process/index.ts";
 import { pidOf } from "./fixtures.ts";

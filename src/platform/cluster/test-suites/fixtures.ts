@@ -8,7 +8,7 @@ import {
   type Module,
   type Pid,
   receive,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   defineServer,
   dynamicSupervisor,
@@ -17,7 +17,7 @@ import {
   start,
   started,
   stopServer,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { readCurrent, subscribe } from "../../foundation/consensus/index.ts";
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
 import { lookup, register } from "../../foundation/registry/process/index.ts";

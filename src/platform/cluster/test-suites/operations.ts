@@ -1,6 +1,6 @@
 /** What a benchmark does with each service: the work that its clients need of it, up to the moment when the result is visible. */
 
-import { ok } from "../../../engine/base/index.ts";
+import { ok } from "../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -8,8 +8,8 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../../engine/kernel/index.ts";
-import { cast, tryCall } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { cast, tryCall } from "../../../beam/otp/index.ts";
 import { ALERTS } from "../../foundation/alerts/index.ts";
 import { createConfigClient, readSettings } from "../../foundation/config/index.ts";
 import { CONSENSUS, readCurrent } from "../../foundation/consensus/index.ts";

@@ -6,8 +6,8 @@ import {
   type Mfa,
   receiveWithin,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { taskAsync, taskAwait } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { taskAsync, taskAwait } from "../../../beam/otp/index.ts";
 
 /** Module and registered name. */
 export const TEST_RUNNER = "test_runner";

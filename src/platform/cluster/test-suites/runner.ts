@@ -7,8 +7,8 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { benchmarks } from "./benchmarks.ts";
 import { fixtureServer, fixtureTests } from "./fixtures.ts";
 import { leakTests } from "./leaks.ts";

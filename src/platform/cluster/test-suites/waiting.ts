@@ -8,7 +8,7 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { CONSENSUS, readCurrentAsync } from "../../foundation/consensus/index.ts";
 import { isFlagOn } from "../../foundation/feature-flags/index.ts";
 import { concurrently, report, sleep } from "./result.ts";

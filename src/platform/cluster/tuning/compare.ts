@@ -5,9 +5,9 @@
  * current value's measurement.
  */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
-import { meanInterval, sum } from "../../../engine/numeric/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
+import { meanInterval, sum } from "../../../beam/numeric/index.ts";
 import { measureProposal } from "../../mabeam/agents/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
 import { type Comparison, SCORE_MAX } from "../../mabeam/learning/index.ts";

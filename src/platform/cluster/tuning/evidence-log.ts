@@ -3,7 +3,7 @@
  * cannot change a decision. Each node keeps the newest of its own.
  */
 
-import type { Context, Node, ObservationLog, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Node, ObservationLog, Term } from "../../../beam/kernel/index.ts";
 import {
   agreedValues,
   type LoopView,

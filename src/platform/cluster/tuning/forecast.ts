@@ -3,9 +3,9 @@
  * It only reads the run. The real vote draws other samples and comes a moment later, so it may end otherwise.
  */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
-import { sumBy } from "../../../engine/numeric/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { sumBy } from "../../../beam/numeric/index.ts";
 import {
   getDataset,
   optionsOf,

@@ -3,7 +3,7 @@
  * optimise or must keep within a limit. Pages and reports read the log, and simulated code never does.
  */
 
-import type { Context, ObservationLog } from "../../../engine/kernel/index.ts";
+import type { Context, ObservationLog } from "../../../beam/kernel/index.ts";
 import { mergeTallies, type Tally, tallyIn } from "../../tuning/measure/index.ts";
 import { type Goal, type LiveStudy, type Loop, type LoopView, TUNING } from "../../tuning/model/index.ts";
 import { CLIENT_FIGURES } from "../readings/client-figures.ts";

@@ -1,6 +1,6 @@
 /** For the health checks, which would take a proposal that waits for its evidence for a stalled one. */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { awaitsProbation, type Proposal, type VariablesState } from "../../mabeam/variables/index.ts";
 import { isRunning, TUNING } from "../../tuning/model/index.ts";
 import { loopView } from "./node/view.ts";

@@ -1,6 +1,6 @@
 /** The parameter `tuning`, as the agents see it. */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import { TUNING_BUGS } from "../../tuning/model/index.ts";
 

@@ -1,6 +1,6 @@
 /** Features' variables as the targets of actions: what forms suggest and campaigns propose. */
 
-import type { ScenarioVariable } from "../../../engine/world/scenario.ts";
+import type { ScenarioVariable } from "../../../beam/world/scenario.ts";
 import type { VariableSpec, VariableValue } from "../../mabeam/variables/index.ts";
 import type { FeatureVariable } from "../../tuning/model/index.ts";
 import { valueNear } from "../../tuning/search/index.ts";

@@ -1,6 +1,6 @@
 /** The values of variables as a feature's code sees them: a structured one is data, not text. */
 
-import type { Context, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Term } from "../../../beam/kernel/index.ts";
 import { leasedValues } from "../../foundation/config/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
 import { decodeValue, type Proposal, type VariableValue, variableOf } from "../../mabeam/variables/index.ts";

@@ -1,6 +1,6 @@
 /** Reads the state of a node's cluster services without sending a message. */
 
-import type { Node, Process } from "../../../engine/kernel/index.ts";
+import type { Node, Process } from "../../../beam/kernel/index.ts";
 import { type DetectorView, FAILURE_DETECTOR, readDetector } from "../detectors/index.ts";
 import {
   DISTRIBUTED_SUPERVISOR,

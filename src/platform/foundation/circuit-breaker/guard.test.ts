@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import { otpWorld } from "../../../dev/testkit/otp-world.ts";
-import { ok } from "../../../engine/base/index.ts";
-import { call, startLink } from "../../../engine/otp/index.ts";
+import { ok } from "../../../beam/base/index.ts";
+import { call, startLink } from "../../../beam/otp/index.ts";
 import type { BreakerConfig } from "./breaker.ts";
 import { circuitModule, throughBreaker } from "./guard.ts";
 

@@ -8,11 +8,11 @@
  *   ends in the dead letters.
  */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
-import { type Context, isTagged, type Ref, type Term } from "../../../engine/kernel/index.ts";
-import { checkResponse, sameTerm, sendRequest } from "../../../engine/otp/index.ts";
-import { reportDone, reportRefused } from "../../../engine/world/outcomes.ts";
-import { type Destination, type Ticket, userRequestIn } from "../../../engine/world/requests.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { type Context, isTagged, type Ref, type Term } from "../../../beam/kernel/index.ts";
+import { checkResponse, sameTerm, sendRequest } from "../../../beam/otp/index.ts";
+import { reportDone, reportRefused } from "../../../beam/world/outcomes.ts";
+import { type Destination, type Ticket, userRequestIn } from "../../../beam/world/requests.ts";
 import { type PlatformError, platformError, reportFailure, retryDelayUs } from "../errors/index.ts";
 import { awaitService, lookupService } from "../registry/service/index.ts";
 import { CONFIG_SERVER, countOnNode, type Settings, type SettingValue } from "../service/index.ts";

@@ -4,9 +4,9 @@ import { expect, it } from "vitest";
 import type { Run } from "../../../analysis/run/run.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import { readConsensus } from "../../../dev/testkit/sim/read-consensus.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { checkAction } from "../../../engine/world/check-action.ts";
-import { giveInput } from "../../../engine/world/give-input.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import { checkAction } from "../../../beam/world/check-action.ts";
+import { giveInput } from "../../../beam/world/give-input.ts";
 
 function leadersOf({ world }: Run): readonly (readonly [node: number, term: number])[] {
   return readConsensus(world)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Cluster, type ClusterOptions, LIST_MACHINE } from "../../../dev/testkit/raft/cluster.ts";
-import { ensure } from "../../../engine/base/index.ts";
+import { ensure } from "../../../beam/base/index.ts";
 import {
   type Context,
   Node,
@@ -8,8 +8,8 @@ import {
   restoreSnapshot,
   type Term,
   takeSnapshot,
-} from "../../../engine/kernel/index.ts";
-import { cast, startLink } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { cast, startLink } from "../../../beam/otp/index.ts";
 import { RAFT_EVENTS } from "./events.ts";
 import {
   CONSENSUS,

@@ -6,10 +6,10 @@ import {
   isTagged,
   sendFromOutside,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, serverStateOf, started, startLink } from "../../../engine/otp/index.ts";
-import { processAt } from "../../../engine/world/process-at.ts";
-import type { Ticket } from "../../../engine/world/requests.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, serverStateOf, started, startLink } from "../../../beam/otp/index.ts";
+import { processAt } from "../../../beam/world/process-at.ts";
+import type { Ticket } from "../../../beam/world/requests.ts";
 import {
   CONSENSUS,
   consensusStateOf,

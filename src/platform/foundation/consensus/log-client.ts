@@ -15,8 +15,8 @@ import {
   type Pid,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { userRequestIn } from "../../../engine/world/requests.ts";
+} from "../../../beam/kernel/index.ts";
+import { userRequestIn } from "../../../beam/world/requests.ts";
 import { readLocal } from "./blocking-client.ts";
 import { type LocalRead, type SubmitResult, submitAsync, subscribe } from "./client.ts";
 import type { Order } from "./entry.ts";

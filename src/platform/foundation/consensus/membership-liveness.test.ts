@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { among, Servers } from "../../../dev/testkit/raft/servers.ts";
-import { createPrng, type Prng } from "../../../engine/base/index.ts";
+import { createPrng, type Prng } from "../../../beam/base/index.ts";
 import { lastIndexOf } from "./log.ts";
 import type { MembershipChange } from "./membership.ts";
 import type { Envelope } from "./message.ts";

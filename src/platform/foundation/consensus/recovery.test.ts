@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { Cluster } from "../../../dev/testkit/raft/cluster.ts";
-import { DAMAGED, type Node, recoverDisk, type StorageFate, setDisk } from "../../../engine/kernel/index.ts";
+import { DAMAGED, type Node, recoverDisk, type StorageFate, setDisk } from "../../../beam/kernel/index.ts";
 import { entryKey, META_KEY } from "./disk-keys.ts";
 import { CONSENSUS, consensusStateOf, type RaftState } from "./index.ts";
 import { lastIndexOf } from "./log.ts";

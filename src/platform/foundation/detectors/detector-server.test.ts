@@ -7,7 +7,7 @@ import {
   receive,
   restoreSnapshot,
   takeSnapshot,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { type DetectorPolicy, phiPolicy } from "./detector.ts";
 import { type DetectorView, readDetector, subscribeSuspicions } from "./detector-client.ts";
 import { detectorChild, FAILURE_DETECTOR, failureDetectorModule } from "./detector-server.ts";

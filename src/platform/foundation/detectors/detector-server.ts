@@ -14,7 +14,7 @@ import {
   type Pid,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   type ChildSpec,
   cast,
@@ -24,7 +24,7 @@ import {
   noreply,
   started,
   stopInit,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { record } from "../telemetry/index.ts";
 import { type DetectorPolicy, policyRefusal } from "./detector.ts";
 import {

@@ -11,8 +11,8 @@ import {
   resumeNode,
   type Term,
   takeSnapshot,
-} from "../../../engine/kernel/index.ts";
-import { cast, defineServer, noreply, started, stop, stopInit } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { cast, defineServer, noreply, started, stop, stopInit } from "../../../beam/otp/index.ts";
 import { type StateMachine, submit } from "../consensus/index.ts";
 import type { ClusterChild } from "./cluster-child.ts";
 import { PLACEMENT_EVENTS } from "./events.ts";

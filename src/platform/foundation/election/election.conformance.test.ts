@@ -7,7 +7,7 @@ import {
   restoreSnapshot,
   type Term,
   takeSnapshot,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { detectorChild, failureDetectorModule } from "../detectors/index.ts";
 import { type ElectionView, elected, readElection, resign, subscribeLeader } from "./election-client.ts";
 import { ELECTION_DEFAULTS, type ElectionConfig } from "./election-protocol.ts";

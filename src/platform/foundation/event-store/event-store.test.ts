@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BOOT } from "../../../dev/testkit/boot.ts";
 import { nodeLanes } from "../../../dev/testkit/node-lanes.ts";
-import { lanesToHex } from "../../../engine/base/index.ts";
+import { lanesToHex } from "../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -13,8 +13,8 @@ import {
   restoreSnapshot,
   type Term,
   takeSnapshot,
-} from "../../../engine/kernel/index.ts";
-import { defineSupervisor, OTP_MODULES, supervisor } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineSupervisor, OTP_MODULES, supervisor } from "../../../beam/otp/index.ts";
 import {
   createEvent,
   createEventBuffer,

@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { otpWorld } from "../../../dev/testkit/otp-world.ts";
-import { err, ok } from "../../../engine/base/index.ts";
-import { receiveWithin } from "../../../engine/kernel/index.ts";
-import { defineSupervisor, supervisor } from "../../../engine/otp/index.ts";
+import { err, ok } from "../../../beam/base/index.ts";
+import { receiveWithin } from "../../../beam/kernel/index.ts";
+import { defineSupervisor, supervisor } from "../../../beam/otp/index.ts";
 import { circuitChild, circuitModule } from "../circuit-breaker/index.ts";
 import { poolChild, poolModule, withSlot } from "../pool/index.ts";
 import { checkRate, rateLimiterChild, rateLimiterModule } from "../rate-limiter/index.ts";

@@ -7,7 +7,7 @@ import {
   restoreSnapshot,
   type Term,
   takeSnapshot,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { MEMBERSHIP_EVENTS } from "./events.ts";
 import { isPresent } from "./member.ts";
 import { leave, type MembershipView, readMembership, subscribeMembers } from "./membership-client.ts";

@@ -16,7 +16,7 @@ import {
   type Pid,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   type CallResult,
   type ChildSpec,
@@ -30,7 +30,7 @@ import {
   reply,
   started,
   stopInit,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { record } from "../telemetry/index.ts";
 import { isPresent } from "./member.ts";
 import { swimStep } from "./swim.ts";

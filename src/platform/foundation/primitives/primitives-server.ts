@@ -14,7 +14,7 @@ import {
   type Pid,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   type CallResult,
   type ChildSpec,
@@ -27,7 +27,7 @@ import {
   reply,
   replyTo,
   started,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { CONSENSUS, logTimeUs, submitAsync, subscribe } from "../consensus/index.ts";
 import { record } from "../telemetry/index.ts";
 import { BARRIER } from "./barrier-machine.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { CALM_NETWORK, type NetworkProfile } from "../../../dev/testkit/raft/cluster.ts";
 import { ServiceCluster } from "../../../dev/testkit/raft/service-cluster.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import {
   type Context,
   type Node,
@@ -10,7 +10,7 @@ import {
   resumeNode,
   type Term,
   TIMEOUT,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   acquireLock,
   awaitBarrier,

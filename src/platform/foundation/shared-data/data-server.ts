@@ -15,7 +15,7 @@ import {
   type Module,
   Raise,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   type CallResult,
   type ChildSpec,
@@ -28,7 +28,7 @@ import {
   noreply,
   reply,
   started,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { record } from "../telemetry/index.ts";
 import { GROWING_COUNTER } from "./counters.ts";
 import { type Item, isKind, kindNamed, mergeItems } from "./kinds.ts";

@@ -7,8 +7,8 @@ import {
   type Module,
   receiveWithin,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { supervisor } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { supervisor } from "../../../beam/otp/index.ts";
 import { flagServerModule, installFlags } from "../feature-flags/index.ts";
 import { defineCoordinator, HELPER_MODULES, runIsolated } from "./index.ts";
 

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { histogramOf } from "../../../dev/testkit/histogram-of.ts";
 import { nodeLanes } from "../../../dev/testkit/node-lanes.ts";
-import { lanesToHex } from "../../../engine/base/index.ts";
+import { lanesToHex } from "../../../beam/base/index.ts";
 import {
   type Context,
   createCode,
@@ -12,9 +12,9 @@ import {
   type Term,
   takeSnapshot,
   work,
-} from "../../../engine/kernel/index.ts";
-import { quantileOfHistogram } from "../../../engine/numeric/index.ts";
-import { call, OTP_MODULES } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { quantileOfHistogram } from "../../../beam/numeric/index.ts";
+import { call, OTP_MODULES } from "../../../beam/otp/index.ts";
 import {
   type Catalogue,
   composeCatalogue,

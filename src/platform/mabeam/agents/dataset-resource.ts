@@ -3,8 +3,8 @@
  * checkpoint or hash ever visits it.
  */
 
-import { assert, mistake } from "../../../engine/base/index.ts";
-import type { Context, Module } from "../../../engine/kernel/index.ts";
+import { assert, mistake } from "../../../beam/base/index.ts";
+import type { Context, Module } from "../../../beam/kernel/index.ts";
 import { type Dataset, shard } from "../learning/index.ts";
 import { currentRows, type DataReader } from "./drift.ts";
 

@@ -3,7 +3,7 @@
  * message, and also holds on a node that was down or cut off at the time.
  */
 
-import type { Context } from "../../../engine/kernel/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import type { Dataset } from "../learning/index.ts";
 

@@ -1,7 +1,7 @@
 /** State of a learning agent's process: plain data. What is worth keeping is saved elsewhere after every task. */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Context, Term } from "../../../engine/kernel/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import type { Context, Term } from "../../../beam/kernel/index.ts";
 import type { AgentVote, AppliedValue } from "../coordination/index.ts";
 import {
   initModel,

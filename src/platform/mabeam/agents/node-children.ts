@@ -13,7 +13,7 @@
  * The variables server follows the consensus server by a monitor, so the two may be restarted independently.
  */
 
-import type { Blocking, Context, Module, Term } from "../../../engine/kernel/index.ts";
+import type { Blocking, Context, Module, Term } from "../../../beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineSupervisor,
@@ -22,7 +22,7 @@ import {
   type StartResult,
   type SupervisorInit,
   startLink,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { CONSENSUS, type ConsensusArgs } from "../../foundation/consensus/index.ts";
 import { VARIABLES, type VariablesArgs } from "../coordination/index.ts";
 import { machineNameFor } from "../variables/index.ts";

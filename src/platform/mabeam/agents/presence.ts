@@ -7,9 +7,9 @@
  * On a node without a registry, agents skip registration.
  */
 
-import { ok } from "../../../engine/base/index.ts";
-import type { Blocking, Context, Module, Pid } from "../../../engine/kernel/index.ts";
-import { taskStart } from "../../../engine/otp/index.ts";
+import { ok } from "../../../beam/base/index.ts";
+import type { Blocking, Context, Module, Pid } from "../../../beam/kernel/index.ts";
+import { taskStart } from "../../../beam/otp/index.ts";
 import {
   lookupNow,
   PROCESS_REGISTRY,

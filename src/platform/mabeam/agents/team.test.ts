@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import type { ProposalView } from "../../../dev/testkit/agents/read-variables.ts";
 import { Team, type TeamOptions } from "../../../dev/testkit/agents/team.ts";
-import { resumePrng, SECOND_US } from "../../../engine/base/index.ts";
+import { resumePrng, SECOND_US } from "../../../beam/base/index.ts";
 import { readDirectory } from "./read-agent.ts";
 
 /** Little arithmetic per task, no experiments of its own: for tests about everything but learning. */

@@ -6,8 +6,8 @@
  * that is killed in between has lost the task.
  */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Context } from "../../../engine/kernel/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import type { Context } from "../../../beam/kernel/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { evaluate, flopsOfForward, trainSteps, virtualDurationUs } from "../learning/index.ts";
 import { saveAgent } from "./agent-states.ts";

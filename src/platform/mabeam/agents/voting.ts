@@ -3,9 +3,9 @@
  * and one with the proposed value, and compares them on held-out rows. It accepts only what it has measured to be better.
  */
 
-import { createPrng } from "../../../engine/base/index.ts";
-import type { Context, Term } from "../../../engine/kernel/index.ts";
-import { cast } from "../../../engine/otp/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
+import type { Context, Term } from "../../../beam/kernel/index.ts";
+import { cast } from "../../../beam/otp/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import { type AgentVote, VARIABLES } from "../coordination/index.ts";
 import {

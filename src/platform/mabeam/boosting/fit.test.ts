@@ -9,7 +9,7 @@ import {
   rowsFrom,
   unsampled,
 } from "../../../dev/testkit/boosting/frames.ts";
-import { createPrng } from "../../../engine/base/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
 import type { Frame } from "../learning/index.ts";
 import { binEdges } from "./binning.ts";
 import { fitBoosting } from "./fit.ts";

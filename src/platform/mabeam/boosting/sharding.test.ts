@@ -11,8 +11,8 @@ import {
   rowsFrom,
   unsampled,
 } from "../../../dev/testkit/boosting/frames.ts";
-import { createPrng, type Prng } from "../../../engine/base/index.ts";
-import { shuffledIndices } from "../../../engine/numeric/index.ts";
+import { createPrng, type Prng } from "../../../beam/base/index.ts";
+import { shuffledIndices } from "../../../beam/numeric/index.ts";
 import { chooseSplits, type Level } from "./choose-splits.ts";
 import { fitBoosting } from "./fit.ts";
 import { rowsIn } from "./fixed-point.ts";

@@ -10,7 +10,7 @@ import {
   rowsFrom,
   unsampled,
 } from "../../../dev/testkit/boosting/frames.ts";
-import { createPrng } from "../../../engine/base/index.ts";
+import { createPrng } from "../../../beam/base/index.ts";
 import type { Frame } from "../learning/index.ts";
 import { fitBoosting } from "./fit.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";

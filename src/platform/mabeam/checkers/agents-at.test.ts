@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { exitFromOutside } from "../../../engine/kernel/index.ts";
-import { createChecks } from "../../../engine/world/checks.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import { exitFromOutside } from "../../../beam/kernel/index.ts";
+import { createChecks } from "../../../beam/world/checks.ts";
 import { AGENT_DIRECTORY, readAgent } from "../agents/index.ts";
 import type { AgentVersions } from "./agents-at.ts";
 import { variablesChecker } from "./variables-checker.ts";

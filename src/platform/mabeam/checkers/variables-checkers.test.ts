@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { Team, type TeamOptions } from "../../../dev/testkit/agents/team.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import { DAMAGED } from "../../../engine/kernel/damaged.ts";
-import { type Module, type Node, sendFromOutside, type Term } from "../../../engine/kernel/index.ts";
-import { createChecks } from "../../../engine/world/checks.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import { DAMAGED } from "../../../beam/kernel/damaged.ts";
+import { type Module, type Node, sendFromOutside, type Term } from "../../../beam/kernel/index.ts";
+import { createChecks } from "../../../beam/world/checks.ts";
 import type { StateMachine } from "../../foundation/consensus/index.ts";
 import { VARIABLES_MACHINES, type VariablesState } from "../variables/index.ts";
 import { VARIABLE_CHECKERS } from "./index.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { otpWorld } from "../../../dev/testkit/otp-world.ts";
-import { type Context, error, receive, receiveWithin, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, error, receive, receiveWithin, type Term } from "../../../beam/kernel/index.ts";
 import {
   defineServer,
   defineSupervisor,
@@ -10,7 +10,7 @@ import {
   start,
   started,
   supervisor,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { type FlagValues, flagServerModule, installFlags } from "../../foundation/feature-flags/index.ts";
 import {
   broadcast,

@@ -7,7 +7,7 @@
  * - Only live processes are subscribed.
  */
 
-import { err } from "../../../engine/base/index.ts";
+import { err } from "../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -17,7 +17,7 @@ import {
   type Ref,
   receive,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   cast,
   defineServer,
@@ -27,7 +27,7 @@ import {
   reply,
   replyTo,
   started,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import { reportError } from "../../foundation/errors/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";

@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 

@@ -6,7 +6,7 @@
  * the cure is to leave its job to the server.
  */
 
-import { type Context, isTagged, type Module, type Pid, type Term } from "../../../engine/kernel/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Term } from "../../../beam/kernel/index.ts";
 import { CONSENSUS, submitAsync } from "../../foundation/consensus/index.ts";
 import { shouldBypass } from "../../foundation/service/index.ts";
 import {

@@ -3,9 +3,9 @@
  * way into the log. Plain data.
  */
 
-import { keepIdentity } from "../../../engine/base/index.ts";
-import type { Context, Ref, Term } from "../../../engine/kernel/index.ts";
-import type { From } from "../../../engine/otp/index.ts";
+import { keepIdentity } from "../../../beam/base/index.ts";
+import type { Context, Ref, Term } from "../../../beam/kernel/index.ts";
+import type { From } from "../../../beam/otp/index.ts";
 import { NO_REQUESTS, type Order, type RequestQueue } from "../../foundation/consensus/index.ts";
 import {
   type Guard,
@@ -147,7 +147,7 @@ export function initialCoordinator(ctx: Context, args: VariablesArgs): Coordinat
 
 /**
  * The state with some fields changed. It is copied at each tick, so the copy is field by field: up to V8 12, a spread creates a
- * new hidden class at each call site (see engine/kernel/README.md).
+ * new hidden class at each call site (see beam/kernel/README.md).
  */
 export function revised(state: CoordinatorState, change: Partial<CoordinatorState>): CoordinatorState {
   const next: CoordinatorState = {

@@ -3,8 +3,8 @@
 import { expect, it } from "vitest";
 import { Team, type TeamOptions } from "../../../dev/testkit/agents/team.ts";
 import { VariablesLog } from "../../../dev/testkit/variables/variables-log.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import type { Node } from "../../../engine/kernel/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
 
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 const RATE = "learning_rate";

@@ -14,8 +14,8 @@ import {
   type Module,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, reply, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, reply, started } from "../../../beam/otp/index.ts";
 import { CONSENSUS, subscribe } from "../../foundation/consensus/index.ts";
 import { isFlagOff } from "../../foundation/feature-flags/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";

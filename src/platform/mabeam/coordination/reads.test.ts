@@ -2,9 +2,9 @@
 
 import { expect, it } from "vitest";
 import { Team } from "../../../dev/testkit/agents/team.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
-import type { Module, Term } from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
+import type { Module, Term } from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { type ReadLevel, read } from "./index.ts";
 
 const LEASE_TICKS = 6;

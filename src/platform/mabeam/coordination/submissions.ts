@@ -3,8 +3,8 @@
  * ensure that it executes once.
  */
 
-import type { Context, Term } from "../../../engine/kernel/index.ts";
-import { type From, replyTo } from "../../../engine/otp/index.ts";
+import type { Context, Term } from "../../../beam/kernel/index.ts";
+import { type From, replyTo } from "../../../beam/otp/index.ts";
 import { DEFERRED, logTimeUs, refusalIn, settle } from "../../foundation/consensus/index.ts";
 import { type ErrorName, reportError } from "../../foundation/errors/index.ts";
 import { isUnsupervised } from "../../foundation/spawn-sites/index.ts";

@@ -1,6 +1,6 @@
 /** What the variables server tells the agents of its node: evaluate an open proposal, switch to a version. */
 
-import type { Context, Term } from "../../../engine/kernel/index.ts";
+import type { Context, Term } from "../../../beam/kernel/index.ts";
 import { isUnsupervised } from "../../foundation/spawn-sites/index.ts";
 import {
   changeOf,

@@ -1,6 +1,6 @@
 /** How a Byzantine agent votes and what it reports about itself, under any protocol. */
 
-import type { Context, Node } from "../../../engine/kernel/index.ts";
+import type { Context, Node } from "../../../beam/kernel/index.ts";
 import { type FlagValues, flagValue, readFlag } from "../../foundation/feature-flags/index.ts";
 import { SCORE_MAX } from "../learning/index.ts";
 import { BEHAVIOURS } from "../pbft/index.ts";

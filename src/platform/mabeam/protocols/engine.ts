@@ -14,7 +14,7 @@ import {
   type Ref,
   receiveWithin,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -24,7 +24,7 @@ import {
   noreply,
   started,
   taskSupervisor,
-} from "../../../engine/otp/index.ts";
+} from "../../../beam/otp/index.ts";
 import {
   type Answered,
   CONSENSUS,

@@ -6,7 +6,7 @@ import {
   type Pid,
   type RemoteName,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import { localView, traceReceived, traceSent } from "../coordination/index.ts";
 import type { Group, Input, Reply } from "../pbft/index.ts";

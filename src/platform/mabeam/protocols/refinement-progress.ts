@@ -8,7 +8,7 @@ import {
   type Node,
   type ObservationLog,
   readObservations,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { SESSIONS_TRACED } from "../coordination/index.ts";
 import type { Round } from "./stop-rules.ts";
 

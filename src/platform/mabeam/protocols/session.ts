@@ -12,7 +12,7 @@ import {
   type Pid,
   receiveWithin,
   type Term,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { record } from "../../foundation/telemetry/index.ts";
 import { type Phase, sessionStatus, TICK_US, traceStatus } from "../coordination/index.ts";
 import type { Proposal } from "../variables/index.ts";

@@ -4,8 +4,8 @@
  * Invariant: a step counts at most one answer of each agent, and only answers to that step.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, namedServer, noreply, started } from "../../../engine/otp/index.ts";
+import { type Context, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
+import { type ChildSpec, defineServer, namedServer, noreply, started } from "../../../beam/otp/index.ts";
 import {
   handleLogMessage,
   type LogClient,

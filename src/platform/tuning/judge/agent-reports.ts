@@ -13,7 +13,7 @@ import {
   mergeMoments,
   sumBy,
   varianceOf,
-} from "../../../engine/numeric/index.ts";
+} from "../../../beam/numeric/index.ts";
 import { type Estimate, testGain, withFewValues, Z_95 } from "../measure/index.ts";
 import type { Report } from "../model/index.ts";
 import {

@@ -1,9 +1,9 @@
 /** PBFT's safety properties. They are promised for correct replicas, as long as at most f are Byzantine. */
 
-import type { Checker } from "../../../engine/world/checkers/checker.ts";
-import { AppendMap } from "../../../engine/world/checkers/memory/append-map.ts";
-import type { ChangeDetector } from "../../../engine/world/checkers/subscriptions.ts";
-import { watch } from "../../../engine/world/checkers/watch.ts";
+import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import { AppendMap } from "../../../beam/world/checkers/memory/append-map.ts";
+import type { ChangeDetector } from "../../../beam/world/checkers/subscriptions.ts";
+import { watch } from "../../../beam/world/checkers/watch.ts";
 import { createRequest, type Execution, type Slot } from "../../../platform/mabeam/pbft/index.ts";
 import { REPLICA } from "./model/names.ts";
 import { describeOperation } from "./model/registry.ts";

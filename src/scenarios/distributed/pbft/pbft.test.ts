@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { openRun, optionsFor, scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { BEHAVIOURS } from "../../../platform/mabeam/pbft/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { readReplicas, summarize } from "./readings.ts";

@@ -1,8 +1,8 @@
 /** Reads the replicas and the trainer for checkers, the summary and the page. Reading never changes a run. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import { serverStateOf } from "../../../engine/otp/index.ts";
-import { processAt } from "../../../engine/world/process-at.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import { serverStateOf } from "../../../beam/otp/index.ts";
+import { processAt } from "../../../beam/world/process-at.ts";
 import { primaryOf } from "../../../platform/mabeam/pbft/index.ts";
 import { REPLICA, replicaName, TRAINER } from "./model/names.ts";
 import { isModelVersion } from "./model/registry.ts";

@@ -1,7 +1,7 @@
 /** O1: replicas that agree before selling have the same list of buyers, never longer than the stock. */
 
-import type { Checker } from "../../../engine/world/checkers/checker.ts";
-import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
+import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
 import { serviceChanges, serviceChecker } from "../../../platform/foundation/checkers/index.ts";
 import { livenessOf } from "../../../platform/foundation/consensus/index.ts";
 import type { LogState } from "./model/by-log.ts";

@@ -2,7 +2,7 @@
 
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { GLOSSARY } from "../../../catalog/glossary.ts";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import type { Chapter } from "../model/chapter.ts";
 import { claimsOf, figuresOf } from "../model/contents.ts";
 import { createReport, readChapter } from "../model/read-chapter.ts";

@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { RunFacts } from "../../../analysis/run/run-facts.ts";
-import { ensure } from "../../../engine/base/index.ts";
+import { ensure } from "../../../beam/base/index.ts";
 import type { RunAssigns } from "../../../host/assigns/views.ts";
 import { Driver } from "../../../host/driver.ts";
 import { inputFacts } from "../../../host/input-facts.ts";

@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { provideScenario } from "../../../catalog/load-scenario.ts";
 import { isElixirFile } from "../../../elixir/project/files.ts";
-import { ensure } from "../../../engine/base/index.ts";
+import { ensure } from "../../../beam/base/index.ts";
 import { storedBytes } from "../../../host/attachments/store.ts";
 import { answerOf, diagnosisOf } from "../../../host/diagnosis/client.ts";
 import { projectIn } from "../../../host/diagnosis/projects.ts";

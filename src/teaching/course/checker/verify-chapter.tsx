@@ -3,10 +3,10 @@
 import { runInNewContext } from "node:vm";
 import { renderToStaticMarkup } from "react-dom/server";
 import { isElixirFile } from "../../../elixir/project/files.ts";
-import { fileNameOf } from "../../../engine/world/attachments.ts";
-import { describeAction } from "../../../engine/world/input.ts";
-import { retiredParametersNote } from "../../../engine/world/migration.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../../../engine/world/scenario.ts";
+import { fileNameOf } from "../../../beam/world/attachments.ts";
+import { describeAction } from "../../../beam/world/input.ts";
+import { retiredParametersNote } from "../../../beam/world/migration.ts";
+import { type Parameters, resolveParameters, type Scenario } from "../../../beam/world/scenario.ts";
 import { codeIn } from "../../../host/user-code.ts";
 import { readOutput } from "../../../host/views/output-view.ts";
 import { figureSpec } from "../../../web/figures/spec.ts";

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
-import { decodeText, ok, pluralize, type Result } from "../../../engine/base/index.ts";
+import { decodeText, ok, pluralize, type Result } from "../../../beam/base/index.ts";
 import { userPath } from "../../../host/node/files.ts";
 import { type CommandBody, fail, parseOptions } from "../../../host/node/subcommand.ts";
 import { withCodeFiles } from "../host/code-files.ts";

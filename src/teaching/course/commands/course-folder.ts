@@ -2,7 +2,7 @@
 
 import { existsSync, realpathSync } from "node:fs";
 import { isAbsolute, join, relative, sep } from "node:path";
-import { err, type Result } from "../../../engine/base/index.ts";
+import { err, type Result } from "../../../beam/base/index.ts";
 import { isFolder, readBytes, userPath } from "../../../host/node/files.ts";
 
 /** A chapter may be someone else's, and control characters would act on the terminal. */

@@ -11,7 +11,7 @@ import {
   ok,
   pluralize,
   type Result,
-} from "../../../engine/base/index.ts";
+} from "../../../beam/base/index.ts";
 import { claimFilesIn, outputFolder, userPath } from "../../../host/node/files.ts";
 import { fail, messageOf, note, shellWord } from "../../../host/node/subcommand.ts";
 import { assembleSite } from "../host/assemble-site.ts";

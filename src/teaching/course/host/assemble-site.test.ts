@@ -1,6 +1,6 @@
 // What a published site has, and above all what it lacks.
 import { expect, test } from "vitest";
-import { decodeBytes, ok } from "../../../engine/base/index.ts";
+import { decodeBytes, ok } from "../../../beam/base/index.ts";
 import { attachmentOf } from "../../../host/attachments/reference.ts";
 import { listFigureMistakes } from "../ui/figure-options.ts";
 import { assembleSite } from "./assemble-site.ts";

@@ -1,7 +1,7 @@
 /** Makes the files of a published site from a course and the built app. The command line and the page both use it. */
 
 import { escapeUTF8 } from "entities/escape";
-import { decodeBytes } from "../../../engine/base/index.ts";
+import { decodeBytes } from "../../../beam/base/index.ts";
 import { hashBytes, hashText } from "../../../host/attachments/reference.ts";
 import { figuresOf } from "../model/contents.ts";
 import { findLinkedCodeHash, joinFile } from "../model/figure-code.ts";

@@ -1,6 +1,6 @@
 /** Reads the code files that a chapter's figures name, wherever the chapter comes from. */
 
-import { normaliseText, type Result } from "../../../engine/base/index.ts";
+import { normaliseText, type Result } from "../../../beam/base/index.ts";
 import { attachCode, detachCode } from "../model/attached-code.ts";
 import type { ChapterFile } from "../model/chapter-file.ts";
 import { codeFilesOf } from "../model/contents.ts";

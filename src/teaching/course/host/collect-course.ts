@@ -5,7 +5,7 @@
  */
 
 import { CHAPTERS } from "../../../catalog/chapters.ts";
-import { decodeText, err, ok, type Result } from "../../../engine/base/index.ts";
+import { decodeText, err, ok, type Result } from "../../../beam/base/index.ts";
 import type { Chapter } from "../model/chapter.ts";
 import { CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
 import { partsOf } from "../model/contents.ts";

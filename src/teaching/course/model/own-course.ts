@@ -1,6 +1,6 @@
 /** A teacher's own chapters, and the list that makes a course of them and of built-in ones. */
 
-import { nearestName, normaliseText, type Result } from "../../../engine/base/index.ts";
+import { nearestName, normaliseText, type Result } from "../../../beam/base/index.ts";
 import type { Chapter, ChapterOutline } from "./chapter.ts";
 import { CHAPTER_ENDING, type ChapterFile } from "./chapter-file.ts";
 import { entryOf } from "./contents.ts";

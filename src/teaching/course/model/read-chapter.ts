@@ -1,6 +1,6 @@
 /** Reads a chapter's Markdown file. Every mistake is reported, each as `FILE:LINE: cause`. */
 
-import { err, nearestName, normaliseText, ok, type Result } from "../../../engine/base/index.ts";
+import { err, nearestName, normaliseText, ok, type Result } from "../../../beam/base/index.ts";
 import { attachCode, detachCode } from "./attached-code.ts";
 import type { Block, Chapter, Footnote, Heading, Report, Section, Warning } from "./chapter.ts";
 import { CHAPTER_ENDING } from "./chapter-file.ts";

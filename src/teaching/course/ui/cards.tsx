@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { LABS } from "../../../catalog/labs.ts";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import { writeLabPlace } from "../../../web/state/lab-place.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import type { StageResult } from "../../labs/model/results.ts";

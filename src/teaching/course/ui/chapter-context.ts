@@ -1,7 +1,7 @@
 /** React context of the open chapter. */
 
 import { createContext, use, useMemo } from "react";
-import { ensure } from "../../../engine/base/index.ts";
+import { ensure } from "../../../beam/base/index.ts";
 import type { FigureHandle } from "../../../web/figures/handle.ts";
 import type { Chapter } from "../model/chapter.ts";
 import type { Still } from "../model/still.ts";

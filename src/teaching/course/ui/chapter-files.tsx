@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo, useRef } from "react";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
-import { decodeText, err, normaliseText, ok, pluralize, type Result } from "../../../engine/base/index.ts";
+import { decodeText, err, normaliseText, ok, pluralize, type Result } from "../../../beam/base/index.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { openCourse } from "../../../web/state/open-course.ts";

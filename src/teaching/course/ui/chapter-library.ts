@@ -1,7 +1,7 @@
 /** Makes the course of the built-in chapters, the site's list, and the chapters that the user has added to this browser. */
 
 import { CHAPTERS } from "../../../catalog/chapters.ts";
-import { ensure, err, ok, type Result } from "../../../engine/base/index.ts";
+import { ensure, err, ok, type Result } from "../../../beam/base/index.ts";
 import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { storedRecord, validItems } from "../../../web/storage/stored-record.ts";
 import { detachCode } from "../model/attached-code.ts";

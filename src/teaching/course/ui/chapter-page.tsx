@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { useCode } from "../../../web/loading/use-code.ts";

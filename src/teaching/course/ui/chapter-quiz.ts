@@ -1,6 +1,6 @@
 /** A chapter's prediction as a quiz: its question on the run of its figure. */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
 import { dashboardLink } from "../../../web/figures/links.ts";
 import { figureSpec } from "../../../web/figures/spec.ts";
 import type { DraftQuestion } from "../../class/ui/teach/bench-store.ts";

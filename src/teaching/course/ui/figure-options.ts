@@ -2,9 +2,9 @@
 
 import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
 import { runsOnPlatform } from "../../../elixir/project/files.ts";
-import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
-import { fileNameOf } from "../../../engine/world/attachments.ts";
-import type { InputRecord } from "../../../engine/world/input.ts";
+import { err, nearestName, ok, type Result } from "../../../beam/base/index.ts";
+import { fileNameOf } from "../../../beam/world/attachments.ts";
+import type { InputRecord } from "../../../beam/world/input.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { EXAMPLE_REFERENCES } from "../../../host/examples/references.ts";
 import type { CustomAction } from "../../../host/input-facts.ts";

@@ -2,7 +2,7 @@
 
 import { type ReactNode, use, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import type { Parameters } from "../../../engine/world/scenario.ts";
+import type { Parameters } from "../../../beam/world/scenario.ts";
 import { loadRenderer } from "../../../web/figure-export/renderer-loader.ts";
 import { Presses, useCue } from "../../../web/figures/clicker.ts";
 import type { Player } from "../../../web/figures/player.ts";

@@ -1,7 +1,7 @@
 /** The run of a figure with `link:`. */
 
-import { err, ok, type Result } from "../../../engine/base/index.ts";
-import { referencesIn } from "../../../engine/world/attachments.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { referencesIn } from "../../../beam/world/attachments.ts";
 import { storedBytes } from "../../../host/attachments/store.ts";
 import { loadCode } from "../../../host/load-code.ts";
 import { isSessionRun } from "../../../host/session-file.ts";

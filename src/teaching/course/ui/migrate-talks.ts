@@ -7,8 +7,8 @@
  * - The stored talk is deleted only once all of it is stored as chapters.
  */
 
-import { pluralize } from "../../../engine/base/index.ts";
-import { describeOtherVersion } from "../../../engine/world/engine.ts";
+import { pluralize } from "../../../beam/base/index.ts";
+import { describeOtherVersion } from "../../../beam/world/engine.ts";
 import { hashText } from "../../../host/attachments/reference.ts";
 import { publishedVersion } from "../../../host/published.ts";
 import type { CoursePlace } from "../../../web/state/course-place.ts";

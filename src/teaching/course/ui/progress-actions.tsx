@@ -1,7 +1,7 @@
 /** Saves the progress record as a file, merges one in, or starts again. */
 
 import { type ReactNode, useRef } from "react";
-import { decodeFile } from "../../../engine/base/index.ts";
+import { decodeFile } from "../../../beam/base/index.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";

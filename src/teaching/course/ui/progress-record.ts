@@ -9,7 +9,7 @@
  */
 
 import * as v from "valibot";
-import { err, ok, parseJson, type Result } from "../../../engine/base/index.ts";
+import { err, ok, parseJson, type Result } from "../../../beam/base/index.ts";
 import { fieldsOf } from "../../../web/storage/stored-record.ts";
 import {
   type Checked,

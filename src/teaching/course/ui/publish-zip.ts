@@ -1,7 +1,7 @@
 /** Downloads the chapters that were added to this browser as a published site in a zip file. */
 
 import { zipSync } from "fflate";
-import { ok, type Result } from "../../../engine/base/index.ts";
+import { ok, type Result } from "../../../beam/base/index.ts";
 import { loadBytes } from "../../../host/load-code.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { assembleSite } from "../host/assemble-site.ts";

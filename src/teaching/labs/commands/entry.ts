@@ -2,7 +2,7 @@
 
 import { lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, sep } from "node:path";
-import { decodeFile } from "../../../engine/base/index.ts";
+import { decodeFile } from "../../../beam/base/index.ts";
 import { claimInput } from "../../../host/node/file-claims.ts";
 
 export interface FileEntry {

@@ -14,7 +14,7 @@
 import type { ProjectFile } from "../../../elixir/project/bundle.ts";
 import { isElixirFile, isSkippedFolder } from "../../../elixir/project/files.ts";
 import { createIgnoreTest, GITIGNORE, markIgnored } from "../../../elixir/project/git-ignore.ts";
-import { decodeBytes, decodeText, err, ok, type Result } from "../../../engine/base/index.ts";
+import { decodeBytes, decodeText, err, ok, type Result } from "../../../beam/base/index.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { labIdIn } from "../host/lab-files.ts";
 import type { LabInfo } from "../model/results.ts";

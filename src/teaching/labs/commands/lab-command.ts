@@ -6,8 +6,8 @@ import { basename, dirname, join } from "node:path";
 import { LABS } from "../../../catalog/labs.ts";
 import { INCLUDE_PRIVATE } from "../../../cli/private-files.ts";
 import { isElixirFile } from "../../../elixir/project/files.ts";
-import { err, ok, pluralize, type Result } from "../../../engine/base/index.ts";
-import { SEED_MAX } from "../../../engine/world/journal.ts";
+import { err, ok, pluralize, type Result } from "../../../beam/base/index.ts";
+import { SEED_MAX } from "../../../beam/world/journal.ts";
 import { isFolder, outputPath, userPath } from "../../../host/node/files.ts";
 import { startLine } from "../../../host/node/progress.ts";
 import {

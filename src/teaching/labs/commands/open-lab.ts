@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import type { LabEntry } from "../../../catalog/lab-entry.ts";
 import { LABS } from "../../../catalog/labs.ts";
 import { isCheckout } from "../../../cli/checkout.ts";
-import { err, nearestName, ok, type Result } from "../../../engine/base/index.ts";
+import { err, nearestName, ok, type Result } from "../../../beam/base/index.ts";
 import { note } from "../../../host/node/subcommand.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { CodeError } from "../../../user-code/code-error.ts";

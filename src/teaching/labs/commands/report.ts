@@ -1,7 +1,7 @@
 /** The result of a hand-in. Titles, points and the score come from the lab, whatever the confined process claims. */
 
-import { ENGINE_VERSION } from "../../../engine/world/engine.ts";
-import { JOURNAL_VERSION } from "../../../engine/world/journal.ts";
+import { ENGINE_VERSION } from "../../../beam/world/engine.ts";
+import { JOURNAL_VERSION } from "../../../beam/world/journal.ts";
 import type { LabFailure, LabInfo, StageResult } from "../model/results.ts";
 import type { ReportedStage, Seeds } from "./protocol.ts";
 

@@ -1,7 +1,7 @@
 /** A solution or a lab as a file. */
 
-import { normaliseText, ok, type Result } from "../../../engine/base/index.ts";
-import { fileNameOf } from "../../../engine/world/attachments.ts";
+import { normaliseText, ok, type Result } from "../../../beam/base/index.ts";
+import { fileNameOf } from "../../../beam/world/attachments.ts";
 import { attachmentOf } from "../../../host/attachments/reference.ts";
 import { readText } from "../../../host/node/files.ts";
 import type { UserCode } from "../../../host/user-code.ts";

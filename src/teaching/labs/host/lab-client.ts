@@ -1,7 +1,7 @@
 /** Reads a lab file and checks a solution. Each request gets a new sandbox, so no solution can alter the next one's engine. */
 
 import type { Remote } from "comlink";
-import { err } from "../../../engine/base/index.ts";
+import { err } from "../../../beam/base/index.ts";
 import { attach } from "../../../host/attachments/attach.ts";
 import { reasonOf } from "../../../host/load-code.ts";
 import type { Parameters, Reply } from "../../../host/protocol.ts";

@@ -3,11 +3,11 @@
 import { listRecent } from "../../../analysis/faults/fault.ts";
 import { eventsWhere } from "../../../analysis/run/event-index.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { nodeName } from "../../../engine/base/index.ts";
-import { isTagged, readTagRef, type Term } from "../../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../../engine/world/domain-log.ts";
-import { writePhrase } from "../../../engine/world/faults/phrases.ts";
-import type { Flight } from "../../../engine/world/flights.ts";
+import { nodeName } from "../../../beam/base/index.ts";
+import { isTagged, readTagRef, type Term } from "../../../beam/kernel/index.ts";
+import type { DomainEvent } from "../../../beam/world/domain-log.ts";
+import { writePhrase } from "../../../beam/world/faults/phrases.ts";
+import type { Flight } from "../../../beam/world/flights.ts";
 import type { LabAssigns, LabFault, LabLane, SolutionMessage } from "../../../host/assigns/lab.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { MESSAGE_KINDS } from "../model/aimer.ts";

@@ -1,7 +1,7 @@
 /** Puts the callbacks of a lab's definition behind the guard. Anything malformed is left for `defineLab` to report. */
 
 import type { LabDefinition } from "../../../api/lab-definition.ts";
-import { isBlocking } from "../../../engine/kernel/index.ts";
+import { isBlocking } from "../../../beam/kernel/index.ts";
 import type { Guard } from "../../../user-code/guard.ts";
 
 function mapList<T>(items: readonly T[], change: (item: T) => T): readonly T[] {

@@ -1,6 +1,6 @@
 /** Looks at what a solution's callbacks return, so that a wrong result is reported at its line and not where it does harm. */
 
-import { type Blocking, type Context, isBlocking, type Module } from "../../../engine/kernel/index.ts";
+import { type Blocking, type Context, isBlocking, type Module } from "../../../beam/kernel/index.ts";
 import type { Guard } from "../../../user-code/guard.ts";
 import { findNonPlain } from "../../../user-code/plain-data.ts";
 import { noteBadReturn } from "../model/bad-returns.ts";

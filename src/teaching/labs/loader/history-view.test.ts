@@ -2,7 +2,7 @@
 
 import { expect, it, onTestFinished, vi } from "vitest";
 import { LABS } from "../../../catalog/labs.ts";
-import { ensure } from "../../../engine/base/index.ts";
+import { ensure } from "../../../beam/base/index.ts";
 import { cite } from "../host/citations.ts";
 import { createLabView } from "../host/lab-view.ts";
 import { serviceTagsOf } from "../ui/history/entries.ts";

@@ -7,7 +7,7 @@
 import type { Solution } from "../../../api/define-lab.ts";
 import type { ProjectFile } from "../../../elixir/project/bundle.ts";
 import { isElixirFile } from "../../../elixir/project/files.ts";
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { ownTeamOf, recordPrinted } from "../../../platform/cluster/index.ts";
 import { CodeError } from "../../../user-code/code-error.ts";

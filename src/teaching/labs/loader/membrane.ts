@@ -13,7 +13,7 @@ import {
   Raise,
   Ref,
   type Request,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { isContext } from "../../../user-code/guard.ts";
 import { PORTABLE_MATH } from "../../../user-code/math.ts";
 

@@ -1,7 +1,7 @@
 /** The sandbox's role "lab": describes a lab file, or checks a solution against it. */
 
 import { expose } from "comlink";
-import { ensure, ok } from "../../../engine/base/index.ts";
+import { ensure, ok } from "../../../beam/base/index.ts";
 import { progressReporter } from "../../../host/remote-worker.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { isLabFile } from "../../../host/user-code.ts";

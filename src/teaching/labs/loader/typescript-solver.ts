@@ -9,8 +9,8 @@ import {
   Pid,
   Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { OTP_MODULES } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { OTP_MODULES } from "../../../beam/otp/index.ts";
 import { CodeError } from "../../../user-code/code-error.ts";
 import { mapCallbacks } from "../../../user-code/modules.ts";
 import { type Conversions, RUNS, type Solver } from "../model/lab.ts";

@@ -5,7 +5,7 @@ import {
   type Node,
   type ObservationLog,
   readObservations,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 import { countSentMessages } from "../../../platform/cluster/index.ts";
 
 const SENT_BY_LAB: ObservationLog = {

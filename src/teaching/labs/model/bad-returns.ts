@@ -8,7 +8,7 @@ import {
   type Node,
   type ObservationLog,
   readObservations,
-} from "../../../engine/kernel/index.ts";
+} from "../../../beam/kernel/index.ts";
 
 const BAD_RETURNS: ObservationLog = { name: "lab.bad_returns", keysKept: 1 };
 

@@ -2,15 +2,15 @@
 
 import { shrinkList } from "../../../analysis/campaign/delta-debugging.ts";
 import { Run } from "../../../analysis/run/run.ts";
-import { ensure } from "../../../engine/base/index.ts";
-import { ENGINE_VERSION } from "../../../engine/world/engine.ts";
-import { CORE_ACTIONS } from "../../../engine/world/faults/core-actions.ts";
-import type { FaultPlan } from "../../../engine/world/faults/plan.ts";
-import { writeFault } from "../../../engine/world/faults/plan-text.ts";
-import type { InputRecord } from "../../../engine/world/input.ts";
-import { JOURNAL_VERSION } from "../../../engine/world/journal.ts";
-import { defaultsOf } from "../../../engine/world/parameter-defaults.ts";
-import type { Scenario } from "../../../engine/world/scenario.ts";
+import { ensure } from "../../../beam/base/index.ts";
+import { ENGINE_VERSION } from "../../../beam/world/engine.ts";
+import { CORE_ACTIONS } from "../../../beam/world/faults/core-actions.ts";
+import type { FaultPlan } from "../../../beam/world/faults/plan.ts";
+import { writeFault } from "../../../beam/world/faults/plan-text.ts";
+import type { InputRecord } from "../../../beam/world/input.ts";
+import { JOURNAL_VERSION } from "../../../beam/world/journal.ts";
+import { defaultsOf } from "../../../beam/world/parameter-defaults.ts";
+import type { Scenario } from "../../../beam/world/scenario.ts";
 import { Aimer } from "./aimer.ts";
 import { budgetOf, evaluate, tightest } from "./checkers.ts";
 import { drawEpisodes, inputsOf, planOfFault, startUsOf } from "./episodes.ts";

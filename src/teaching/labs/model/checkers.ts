@@ -1,9 +1,9 @@
 /** A lab's checks as the checkers of its scenario, so that every replay stops where a check fails. */
 
-import type { Node } from "../../../engine/kernel/index.ts";
-import type { Checker, RunningChecker, WorldView } from "../../../engine/world/checkers/checker.ts";
-import { Cell } from "../../../engine/world/checkers/memory/memory.ts";
-import { watch } from "../../../engine/world/checkers/watch.ts";
+import type { Node } from "../../../beam/kernel/index.ts";
+import type { Checker, RunningChecker, WorldView } from "../../../beam/world/checkers/checker.ts";
+import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
+import { watch } from "../../../beam/world/checkers/watch.ts";
 import { isMistakeExit, mistakeText, readMistake } from "../../../platform/cluster/index.ts";
 import { type Conversions, INTERFACE, type Lab, type LabCheck, type LabHistory, RUNS } from "./lab.ts";
 import { LabLog } from "./lab-log.ts";

@@ -8,7 +8,7 @@ import {
   sameJson,
 } from "../../../analysis/linearizability/operation.ts";
 import type { SequentialModel } from "../../../analysis/linearizability/sequential-model.ts";
-import type { Term } from "../../../engine/kernel/index.ts";
+import type { Term } from "../../../beam/kernel/index.ts";
 import type { KeyModel, LabData, LabOperation } from "./lab.ts";
 
 /**

@@ -5,8 +5,8 @@
 
 import { recentEventsOfNames } from "../../../analysis/run/event-index.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { decodeBytes, nodeName } from "../../../engine/base/index.ts";
-import type { Context, ObservationLog } from "../../../engine/kernel/index.ts";
+import { decodeBytes, nodeName } from "../../../beam/base/index.ts";
+import type { Context, ObservationLog } from "../../../beam/kernel/index.ts";
 import type { LabPrint } from "./results.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** Tells whether a lab file needs no approval, because it is or was built in, or the user has added it to the list. */
 
-import { contentHashOf, fileNameOf } from "../../../engine/world/attachments.ts";
+import { contentHashOf, fileNameOf } from "../../../beam/world/attachments.ts";
 import { attachmentOf } from "../../../host/attachments/reference.ts";
 import { labFileOf } from "./lab-library.ts";
 

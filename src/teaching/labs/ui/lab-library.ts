@@ -3,7 +3,7 @@
 import type { LabEntry } from "../../../catalog/lab-entry.ts";
 import { LABS } from "../../../catalog/labs.ts";
 import { RESERVED_LABS } from "../../../catalog/reserved-names.ts";
-import { err, ok, type Result } from "../../../engine/base/index.ts";
+import { err, ok, type Result } from "../../../beam/base/index.ts";
 import { tryLoadCode } from "../../../host/load-code.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { noteDeliberateSave } from "../../../web/storage/persistence.ts";

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { pluralize, type Result } from "../../../engine/base/index.ts";
+import { pluralize, type Result } from "../../../beam/base/index.ts";
 import { isLoadFailure } from "../../../host/load-code.ts";
 import type { UserCode } from "../../../host/user-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";

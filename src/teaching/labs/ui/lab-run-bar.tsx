@@ -1,7 +1,7 @@
 /** Takes the headline's place above a lab's run: the violation, the faults that led to it, and the way back to the code. */
 
 import { type ReactNode, useMemo, useState } from "react";
-import { decodeBytes } from "../../../engine/base/index.ts";
+import { decodeBytes } from "../../../beam/base/index.ts";
 import type { RunAssigns } from "../../../host/assigns/views.ts";
 import { storedBytes } from "../../../host/attachments/store.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useRef } from "react";
 import { isElixirFile } from "../../../elixir/project/files.ts";
-import { decodeFile } from "../../../engine/base/index.ts";
+import { decodeFile } from "../../../beam/base/index.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../../../web/state/lab-file.ts";
 import { FILE_BYTES_MAX } from "../../../web/state/link-files.ts";

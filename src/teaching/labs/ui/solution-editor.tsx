@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import { CodeView, type Place } from "../../../web/editor/code-view.tsx";
 import { errorLinesOf } from "../../../web/editor/error-places.ts";
 import { ErrorText } from "../../../web/editor/error-text.tsx";

@@ -1,7 +1,7 @@
 /** The picture of a Check: a row for each stage with a square for each seed, and its safety, progress and message budget. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import type { LabFailure, LabInfo, LabProgress, StageResult } from "../model/results.ts";

@@ -5,8 +5,8 @@
 
 import { createStore } from "zustand/vanilla";
 import { isElixirFile } from "../../../elixir/project/files.ts";
-import { decodeBytes, parseJson } from "../../../engine/base/index.ts";
-import { contentHashOf, fileNameOf } from "../../../engine/world/attachments.ts";
+import { decodeBytes, parseJson } from "../../../beam/base/index.ts";
+import { contentHashOf, fileNameOf } from "../../../beam/world/attachments.ts";
 import { attachmentOf } from "../../../host/attachments/reference.ts";
 import { storedBytes } from "../../../host/attachments/store.ts";
 import { isCopyKey, type StoredRecord, storedRecord } from "../../../web/storage/stored-record.ts";

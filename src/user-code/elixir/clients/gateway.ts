@@ -11,8 +11,8 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { outsideNode } from "../../../platform/cluster/index.ts";
 import { recordUse } from "../unused-options.ts";
 import { type Answer, CLIENTS, type ClientOptions, GATEWAY, type Ready, TICK_US } from "./protocol.ts";

@@ -19,7 +19,7 @@
  */
 
 import { countClientFailures, countClientRequest } from "../../../api/features/request-ledger.ts";
-import { SECOND_US } from "../../../engine/base/index.ts";
+import { SECOND_US } from "../../../beam/base/index.ts";
 import {
   type Context,
   isTagged,
@@ -27,8 +27,8 @@ import {
   type Pid,
   type Ref,
   type Term,
-} from "../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, noreply, started } from "../../../engine/otp/index.ts";
+} from "../../../beam/kernel/index.ts";
+import { type ChildSpec, defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import {
   ENDPOINTS,
   NODES_WITHOUT_TRAFFIC,

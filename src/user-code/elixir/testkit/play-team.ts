@@ -4,8 +4,8 @@ import { Run } from "../../../analysis/run/run.ts";
 import { withFeaturesOf } from "../../../catalog/scenarios.ts";
 import { resourcesFor } from "../../../dev/testkit/sim/open-run.ts";
 import { OUTPUT_EVENT, outputTextOf } from "../../../elixir/index.ts";
-import { scriptOf } from "../../../engine/world/fault-script.ts";
-import { type Parameters, resolveParameters } from "../../../engine/world/scenario.ts";
+import { scriptOf } from "../../../beam/world/fault-script.ts";
+import { type Parameters, resolveParameters } from "../../../beam/world/scenario.ts";
 import { type OwnAgentReading, readOwnAgents } from "../../../platform/cluster/own-agents/readings.ts";
 import { scenarioOfElixir } from "../load-elixir.ts";
 

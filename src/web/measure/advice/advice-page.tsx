@@ -12,7 +12,7 @@ import type {
   SearchSpace,
 } from "../../../analysis/experiments/search-types.ts";
 import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
-import { err, listed, pluralize, type Result, SECOND_US } from "../../../engine/base/index.ts";
+import { err, listed, pluralize, type Result, SECOND_US } from "../../../beam/base/index.ts";
 import { RANGES_PARAMETER } from "../../../platform/tuning/model/index.ts";
 import { MenuButton } from "../../aria/menu-button.tsx";
 import type { PageProps } from "../../page.ts";

@@ -5,7 +5,7 @@ import { expect, test, vi } from "vitest";
 import { answerSearch } from "../../../analysis/experiments/search-answer.ts";
 import { listGrid } from "../../../analysis/experiments/search-grid.ts";
 import { advisedRun, planSearch } from "../../../analysis/experiments/search-plan.ts";
-import { ok } from "../../../engine/base/index.ts";
+import { ok } from "../../../beam/base/index.ts";
 import { saveMeasurement } from "../../saved/measurements.ts";
 import { adviceStore, startSearch, stopSearch } from "./advice-store.ts";
 import { plotOf, plottedTrials } from "./plot-data.ts";

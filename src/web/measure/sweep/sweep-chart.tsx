@@ -4,7 +4,7 @@ import { type ReactNode, useMemo, useRef, useState } from "react";
 import { listPlatformFigures } from "../../../analysis/experiments/metric-list.ts";
 import type { SweepAnswer } from "../../../analysis/experiments/sweep-answer.ts";
 import { resultText } from "../../../analysis/experiments/sweep-text.ts";
-import { isModelResult, type ResultSpec } from "../../../engine/world/run-result.ts";
+import { isModelResult, type ResultSpec } from "../../../beam/world/run-result.ts";
 import { XyChart } from "../../charts/xy-chart.tsx";
 import { PlainTable } from "../../parts/plain-table.tsx";
 import { Button } from "../../widgets/button.tsx";

@@ -8,7 +8,7 @@ import { answerSweep, type SweepAnswer } from "../../../analysis/experiments/swe
 import { sweepCsv } from "../../../analysis/experiments/sweep-table.ts";
 import { absentActionText, answerText } from "../../../analysis/experiments/sweep-text.ts";
 import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import type { MenuEntry } from "../../aria/menu.tsx";
 import { MenuButton } from "../../aria/menu-button.tsx";
 import type { PageProps } from "../../page.ts";

@@ -3,7 +3,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { SweepPlan } from "../../../analysis/experiments/sweep.ts";
 import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
-import { pluralize } from "../../../engine/base/index.ts";
+import { pluralize } from "../../../beam/base/index.ts";
 import { createExperimentPool, type ExperimentPool, poolSizeFor } from "../../../host/experiment-pool.ts";
 import { runRefinedSweep, runSweep, type SweepProgress } from "../../../host/experiments.ts";
 import { startExperimentWorker } from "../../../host/start-experiment-worker.ts";

@@ -3,8 +3,8 @@
 import { writeCount, writeValue } from "../../../analysis/application/change-text.ts";
 import { FIELD, type PictureCell, type PictureRow } from "../../../analysis/application/states.ts";
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
-import { groupBy, listedUpTo } from "../../../engine/base/index.ts";
-import type { StateField } from "../../../engine/world/state-field.ts";
+import { groupBy, listedUpTo } from "../../../beam/base/index.ts";
+import type { StateField } from "../../../beam/world/state-field.ts";
 
 /** An estimate for the typeface at 13 px. Cells are narrow, so one width for all characters would waste too much. */
 export function measureText(text: string, isBold = false): number {

@@ -6,7 +6,7 @@ import type {
   PictureAgent,
   PictureNode,
 } from "../../../analysis/cluster/picture-data.ts";
-import { labelAgent } from "../../../engine/base/index.ts";
+import { labelAgent } from "../../../beam/base/index.ts";
 import { Control } from "../control.tsx";
 import type { Point } from "../geometry.ts";
 import { BALLOT_MARKS, InterestColour, InterestTag } from "../interest.tsx";

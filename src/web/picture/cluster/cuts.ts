@@ -2,8 +2,8 @@
 
 import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
-import { nodeName } from "../../../engine/base/index.ts";
-import { sum } from "../../../engine/numeric/index.ts";
+import { nodeName } from "../../../beam/base/index.ts";
+import { sum } from "../../../beam/numeric/index.ts";
 import type { Action } from "../../../host/protocol.ts";
 import type { Point } from "../geometry.ts";
 import { type Segment, segmentsCross, turn } from "../segments.ts";

@@ -9,7 +9,7 @@ import {
   type PictureQueue,
   type PictureRequests,
 } from "../../../analysis/cluster/picture-data.ts";
-import { labelAgent, percentText, pluralize } from "../../../engine/base/index.ts";
+import { labelAgent, percentText, pluralize } from "../../../beam/base/index.ts";
 import type { Tone } from "../tone.ts";
 
 export interface Note {

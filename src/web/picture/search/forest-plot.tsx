@@ -8,7 +8,7 @@ import {
   hasMixedPast,
   verdictLabel,
 } from "../../../analysis/tuning/wording.ts";
-import { lowerMedian } from "../../../engine/numeric/index.ts";
+import { lowerMedian } from "../../../beam/numeric/index.ts";
 import type { Effect } from "../../../platform/cluster/index.ts";
 import { type Canvas, Picture } from "../picture.tsx";
 import { Label } from "../shapes.tsx";

@@ -5,7 +5,7 @@
  * Invariant: the focus stays on the tree and `aria-activedescendant` names the item, so items may vanish under it.
  */
 import { type KeyboardEvent, type ReactNode, useId, useMemo, useRef, useState } from "react";
-import { groupBy, listedUpTo } from "../../../engine/base/index.ts";
+import { groupBy, listedUpTo } from "../../../beam/base/index.ts";
 import type { Relation } from "../../../host/assigns/supervision.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";

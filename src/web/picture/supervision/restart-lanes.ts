@@ -1,7 +1,7 @@
 /** A restart as one lifeline per process, with numbered marks and the reason for each, and as one sentence. */
 
 import { formatExactSeconds } from "../../../analysis/figures/numbers.ts";
-import { groupBy, listed, pluralize } from "../../../engine/base/index.ts";
+import { groupBy, listed, pluralize } from "../../../beam/base/index.ts";
 import type { Restart, RestartStep } from "../../../host/assigns/supervision.ts";
 import { formatDuration } from "../../widgets/format.ts";
 import type { TopicOutcome } from "../topic.tsx";

@@ -1,6 +1,6 @@
 /** The processes that the picture may draw, each under its supervisor, or else under the process that started it with a link. */
 
-import { labelAgent } from "../../../engine/base/index.ts";
+import { labelAgent } from "../../../beam/base/index.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 
 /** A process that is gone for good has only the first fields. */

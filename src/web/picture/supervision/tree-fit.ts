@@ -3,7 +3,7 @@
  * are an indented list. What is too tall is collapsed.
  */
 
-import { sumBy } from "../../../engine/numeric/index.ts";
+import { sumBy } from "../../../beam/numeric/index.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { chooseCrashRoute } from "./tree-entries.ts";
 import { type FoldOptions, foldTree, linesOf, type TreeItem } from "./tree-fold.ts";

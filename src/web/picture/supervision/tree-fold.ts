@@ -1,7 +1,7 @@
 /** Chooses which of a node's processes the picture draws, and folds the others into counts. */
 
-import { groupBy } from "../../../engine/base/index.ts";
-import { EVALUATOR_LABEL } from "../../../engine/world/console.ts";
+import { groupBy } from "../../../beam/base/index.ts";
+import { EVALUATOR_LABEL } from "../../../beam/world/console.ts";
 import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { MARK_WORDS } from "./row-messages.ts";

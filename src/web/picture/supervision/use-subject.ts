@@ -1,7 +1,7 @@
 /** The process that the live picture is about: the selected one, followed across its restarts, or else one worth killing. */
 
 import { use, useEffect, useState } from "react";
-import { EVALUATOR_LABEL } from "../../../engine/world/console.ts";
+import { EVALUATOR_LABEL } from "../../../beam/world/console.ts";
 import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
 import type { PageProps } from "../../page.ts";
 import { ShowsOpenRun } from "../../shell/incident-line.tsx";

@@ -7,7 +7,7 @@
  * - Every intact text is recovered, even if others are damaged.
  */
 
-import { createLanes, mixString } from "../../../engine/base/index.ts";
+import { createLanes, mixString } from "../../../beam/base/index.ts";
 import type { Parsed } from "../input-codec.ts";
 import { decodeFully, decodeOnce, ENCODED_BLANKS } from "../link-repair.ts";
 import { toLetters } from "./letters.ts";

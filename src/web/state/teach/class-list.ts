@@ -24,7 +24,7 @@
  * @format Quiz codes
  */
 
-import { normaliseText } from "../../../engine/base/index.ts";
+import { normaliseText } from "../../../beam/base/index.ts";
 import { isRightAnswer } from "../../../teaching/questions/model/grade.ts";
 import type { Answer, ChoiceQuestion } from "../../../teaching/questions/model/question.ts";
 import type { Parsed } from "../input-codec.ts";

@@ -1,7 +1,7 @@
 // Generated live tuning problems, each a user's feature whose best values are known.
 import { rounded } from "../../../../api/testkit/tuning-problems/draws.ts";
 import { scoreProblem } from "../../../../api/testkit/tuning-problems/score.ts";
-import { sumBy } from "../../../../engine/numeric/index.ts";
+import { sumBy } from "../../../../beam/numeric/index.ts";
 import { OBJECTIVE_MISSED, reportProblems, VIOLATION } from "../problem-report.mjs";
 import { percent } from "../problems.mjs";
 

@@ -3,7 +3,7 @@
  * The criterion is the variance of the targets, which for one-hot classes is the Gini impurity.
  */
 
-import { nextIndex, nextOpenUnit, type UniformSource } from "../../../../engine/numeric/index.ts";
+import { nextIndex, nextOpenUnit, type UniformSource } from "../../../../beam/numeric/index.ts";
 import type { Dataset, DecisionTree } from "../../../../platform/mabeam/learning/index.ts";
 import { decide, type Family, predictRows } from "./family.ts";
 

@@ -1,6 +1,6 @@
 /** The contract of a model family. */
 
-import type { UniformSource } from "../../../../engine/numeric/index.ts";
+import type { UniformSource } from "../../../../beam/numeric/index.ts";
 import type { ClassScores, Dataset, Layer } from "../../../../platform/mabeam/learning/index.ts";
 
 export interface Prediction {

@@ -1,12 +1,12 @@
 /** Ridge regression in closed form; for classes, on one-hot targets. */
 
-import { mistake } from "../../../../engine/base/index.ts";
+import { mistake } from "../../../../beam/base/index.ts";
 import {
   choleskyFactor,
   dot,
   solveLowerInPlace,
   solveUpperInPlace,
-} from "../../../../engine/numeric/index.ts";
+} from "../../../../beam/numeric/index.ts";
 import { linearLayer } from "../../../../platform/mabeam/learning/index.ts";
 import { columnMeans, crossProducts, scatterMatrix } from "../matrix.ts";
 import { decide, type Family, predictRows } from "./family.ts";

@@ -1,7 +1,7 @@
 /** The Model tab of the data dialog: the training's progress, and then its report and the model file. */
 
 import type { ComponentProps, ReactNode } from "react";
-import { referencesIn } from "../../../../engine/world/attachments.ts";
+import { referencesIn } from "../../../../beam/world/attachments.ts";
 import { storedBytes } from "../../../../host/attachments/store.ts";
 import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../platform/mabeam/scoring/index.ts";
 import { ModelReportView } from "../../../../web/report/model-report.tsx";

@@ -1,7 +1,7 @@
 /** Reads a model file and scores a table with it, off the main thread. The table is streamed, so it may be of any size. */
 
 import { expose } from "comlink";
-import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../../engine/base/index.ts";
+import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../../beam/base/index.ts";
 import {
   fileTextOf,
   isWorkbook,

@@ -1,6 +1,6 @@
 import { expose } from "comlink";
 import { afterEach, expect, test, vi } from "vitest";
-import { err, ok } from "../../../../engine/base/index.ts";
+import { err, ok } from "../../../../beam/base/index.ts";
 import { progressReporter } from "../../../../host/remote-worker.ts";
 import type { WorkerRequest } from "./predict-in-worker.ts";
 import { openModel, openTable, usePrediction } from "./prediction-store.ts";

@@ -5,8 +5,8 @@
  * Invariant: what the user trains or drops while a saved item is being read is not replaced by it.
  */
 
-import { ATTACHMENT_BYTES_MAX } from "../../../../engine/base/index.ts";
-import { referencesIn } from "../../../../engine/world/attachments.ts";
+import { ATTACHMENT_BYTES_MAX } from "../../../../beam/base/index.ts";
+import { referencesIn } from "../../../../beam/world/attachments.ts";
 import type { ReadingChoice } from "../../../../host/attachments/table-name.ts";
 import { migrateModelBytes } from "../../../../host/attachments/unrecorded-encodings.ts";
 import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../platform/mabeam/scoring/index.ts";

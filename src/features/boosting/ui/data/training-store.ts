@@ -6,9 +6,9 @@
 
 import { create } from "zustand";
 import type { JobOutcome, RunOrder } from "../../../../analysis/experiments/order.ts";
-import type { Result } from "../../../../engine/base/index.ts";
-import { givenNameOf } from "../../../../engine/world/attachments.ts";
-import type { Parameters } from "../../../../engine/world/scenario.ts";
+import type { Result } from "../../../../beam/base/index.ts";
+import { givenNameOf } from "../../../../beam/world/attachments.ts";
+import type { Parameters } from "../../../../beam/world/scenario.ts";
 import { createExperimentPool } from "../../../../host/experiment-pool.ts";
 import { startExperimentWorker } from "../../../../host/start-experiment-worker.ts";
 import { CANCELLED } from "../../../../host/worker-pool.ts";

@@ -1,6 +1,6 @@
 /** Places the texts of a sequence diagram's messages beside their arrows, so that no text covers another. */
 
-import { listedUpTo } from "../../../../engine/base/index.ts";
+import { listedUpTo } from "../../../../beam/base/index.ts";
 import type { Path, Point } from "../../../../web/picture/geometry.ts";
 import { segmentsCross } from "../../../../web/picture/segments.ts";
 import { shortened } from "../../../../web/widgets/words.ts";

@@ -6,7 +6,7 @@ import {
   formatExactSeconds,
   formatRoundedDuration,
 } from "../../../../analysis/figures/numbers.ts";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import { drawLegendArrow, type Fate, MessageArrow } from "../../../../web/parts/sequence-arrow.tsx";
 import type { Path } from "../../../../web/picture/geometry.ts";
 import { type Canvas, type LegendEntry, Picture } from "../../../../web/picture/picture.tsx";

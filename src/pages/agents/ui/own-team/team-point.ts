@@ -1,7 +1,7 @@
 /** The sentence at the top of the page of a user's own agents: what their model shows at this moment. */
 
 import { formatExactSeconds, formatRoundedDuration } from "../../../../analysis/figures/numbers.ts";
-import { labelAgent, listed, listedUpTo, pluralize } from "../../../../engine/base/index.ts";
+import { labelAgent, listed, listedUpTo, pluralize } from "../../../../beam/base/index.ts";
 import type { Fields } from "../../../../platform/cluster/index.ts";
 import type {
   ChosenField,

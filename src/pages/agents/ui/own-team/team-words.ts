@@ -1,7 +1,7 @@
 /** What the page of a user's own agents says about the team, its messages and its mistakes. */
 
 import { formatCount } from "../../../../analysis/figures/numbers.ts";
-import { listed, pluralize } from "../../../../engine/base/index.ts";
+import { listed, pluralize } from "../../../../beam/base/index.ts";
 import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { Fields, MessageCounts, Mistake } from "../../../../platform/cluster/index.ts";
 import { counted, secondsText } from "../../../../web/widgets/words.ts";

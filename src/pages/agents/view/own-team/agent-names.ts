@@ -1,6 +1,6 @@
 /** Agents' names in the values of a state: the page writes "School 6" for `:agent_06`, as its lanes and sentences do. */
 
-import { labelAgent } from "../../../../engine/base/index.ts";
+import { labelAgent } from "../../../../beam/base/index.ts";
 import type { Fields } from "../../../../platform/cluster/index.ts";
 import type { ChosenField, OwnRow, OwnTeamData } from "./assigns.ts";
 

@@ -4,8 +4,8 @@
  * Invariant: a message of the sample appears when it is sent, and stays for about a second, so the picture does not flicker.
  */
 
-import { nodeName } from "../../../../engine/base/index.ts";
-import type { World } from "../../../../engine/world/world.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
+import type { World } from "../../../../beam/world/world.ts";
 import { type AgentMessage, messageText, readRecentMessages } from "../../../../platform/cluster/index.ts";
 import type { OwnArrow, OwnRow } from "./assigns.ts";
 

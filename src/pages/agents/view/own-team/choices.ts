@@ -5,7 +5,7 @@
  */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import { memoizeByObject } from "../../../../engine/base/index.ts";
+import { memoizeByObject } from "../../../../beam/base/index.ts";
 import {
   CATEGORIES_MAX,
   CATEGORY_LENGTH_MAX,

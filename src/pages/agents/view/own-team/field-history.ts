@@ -2,8 +2,8 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import { sum } from "../../../../engine/numeric/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import { sum } from "../../../../beam/numeric/index.ts";
 import { shownSamples } from "../../../../host/views/scenario-series.ts";
 import {
   CATEGORIES_MAX,

@@ -1,8 +1,8 @@
 /** The Map of a user's agents: the links between neighbours, and the space of their fields `x` and `y`. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import { memoizeByObject, SECOND_US } from "../../../../engine/base/index.ts";
-import type { Term } from "../../../../engine/kernel/index.ts";
+import { memoizeByObject, SECOND_US } from "../../../../beam/base/index.ts";
+import type { Term } from "../../../../beam/kernel/index.ts";
 import {
   agentName,
   type Fields,

@@ -2,8 +2,8 @@
 
 import { listRecent } from "../../../../analysis/faults/fault.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { memoizeByObject, nodeName } from "../../../../engine/base/index.ts";
-import { World } from "../../../../engine/world/world.ts";
+import { memoizeByObject, nodeName } from "../../../../beam/base/index.ts";
+import { World } from "../../../../beam/world/world.ts";
 import { faultsNow } from "../../../../host/views/instant.ts";
 import {
   countMessageEvents,

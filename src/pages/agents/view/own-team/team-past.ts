@@ -1,7 +1,7 @@
 /** The states that a user's agents have had between the samples, as fields. */
 
-import { memoizeByObject } from "../../../../engine/base/index.ts";
-import type { Node, Term } from "../../../../engine/kernel/index.ts";
+import { memoizeByObject } from "../../../../beam/base/index.ts";
+import type { Node, Term } from "../../../../beam/kernel/index.ts";
 import {
   type Fields,
   formatState,

@@ -5,7 +5,7 @@ import Papa from "papaparse";
 import { beforeAll, describe, expect, test } from "vitest";
 import { EXPORT_FORMATS } from "../../../../analysis/exports/formats.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { ensure } from "../../../../engine/base/index.ts";
+import { ensure } from "../../../../beam/base/index.ts";
 import type { ViewName } from "../../../../host/assigns/views.ts";
 import type { ViewParams } from "../../../../host/live-view.ts";
 import { loadExporter } from "../../../../host/run-export.ts";

@@ -1,7 +1,7 @@
 /** The Nodes and names page: an Elixir cluster's connections, and the owner of one cluster-wide name. */
 
 import type { ReactNode } from "react";
-import { listedUpTo } from "../../../../engine/base/index.ts";
+import { listedUpTo } from "../../../../beam/base/index.ts";
 import type { DistributionAssigns } from "../../../../host/assigns/distribution.ts";
 import { isProjectScenario, TESTS_SCENARIO } from "../../../../host/user-code.ts";
 import type { PageProps } from "../../../../web/page.ts";

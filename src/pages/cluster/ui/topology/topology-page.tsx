@@ -1,7 +1,7 @@
 /** The Topology page. It applies to every run, and is the first page of one that has no picture of its own. Its id in links is `stage`. */
 import type { ReactNode } from "react";
 import { listCures } from "../../../../analysis/faults/fault.ts";
-import { listed } from "../../../../engine/base/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
 import type { RunAssigns, StageAssigns, StageNode, StageProcess } from "../../../../host/assigns/views.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import type { PageProps } from "../../../../web/page.ts";

@@ -2,7 +2,7 @@
 
 import { sentenceOf } from "../../../../analysis/tuning/vote-wording.ts";
 import { effectText, figureText } from "../../../../analysis/tuning/wording.ts";
-import { listed, nodeName } from "../../../../engine/base/index.ts";
+import { listed, nodeName } from "../../../../beam/base/index.ts";
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
 import { valueText } from "../../../../web/variables/variable-values.ts";
 import type { Activity, Conflict, ConflictInterest, CoordinationData } from "../../view/proposals/assigns.ts";

@@ -6,7 +6,7 @@ import {
   type ComparisonJob,
   type ComparisonRow,
 } from "../../../../analysis/variants/protocol-comparison.ts";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import { runStore } from "../../../../web/state/hooks.ts";
 import { createJobBatch } from "../../../../web/state/job-batch.ts";
 import type { CoordinationData } from "../../view/proposals/assigns.ts";

@@ -1,8 +1,8 @@
 /** The open run as something to repeat with other settings, or to add an experiment to. */
 
 import type { RunOrder } from "../../../../analysis/experiments/order.ts";
-import { overridesIn } from "../../../../engine/world/parameter-defaults.ts";
-import type { Parameters } from "../../../../engine/world/scenario.ts";
+import { overridesIn } from "../../../../beam/world/parameter-defaults.ts";
+import type { Parameters } from "../../../../beam/world/scenario.ts";
 import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import { runStore } from "../../../../web/state/hooks.ts";
 import type { RunState } from "../../../../web/state/run-store.ts";

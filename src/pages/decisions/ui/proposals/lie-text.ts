@@ -1,6 +1,6 @@
 /** The words for what a lying PBFT coordinator does, and for what comes of it. */
 
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import { RAFT_LOG } from "../../../../platform/mabeam/coordination/index.ts";
 import { PROTOCOL_ENGINE, verdictByQuorum } from "../../../../platform/mabeam/protocols/index.ts";
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";

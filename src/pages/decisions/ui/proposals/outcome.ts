@@ -9,7 +9,7 @@ import {
   sentenceOf,
 } from "../../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import { quorumSize } from "../../../../platform/mabeam/pbft/index.ts";
 import { withOutage } from "../../../../web/picture/outage.ts";
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";

@@ -1,7 +1,7 @@
 /** The forms of the section Protocol: the protocol with its settings, and Byzantine agents. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../../engine/base/index.ts";
+import { labelAgent } from "../../../../beam/base/index.ts";
 import type { PlatformParameters } from "../../../../platform/cluster/index.ts";
 import { BALLOT_HANDLINGS } from "../../../../platform/mabeam/protocols/index.ts";
 import type { PageProps } from "../../../../web/page.ts";

@@ -3,7 +3,7 @@
 import type { Change } from "../../../../analysis/incident/incident.ts";
 import type { Place, SearchData } from "../../../../analysis/tuning/search-data.ts";
 import type { TriedRow } from "../../../../analysis/tuning/tried-rows.ts";
-import type { InputRecord } from "../../../../engine/world/input.ts";
+import type { InputRecord } from "../../../../beam/world/input.ts";
 import type {
   Evidence,
   InterestRow,

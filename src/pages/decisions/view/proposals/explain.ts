@@ -1,7 +1,7 @@
 /** How a vote came to its verdict, in the terms of its protocol. */
 
 import { groundsText, sentenceOf } from "../../../../analysis/tuning/vote-wording.ts";
-import { labelAgent, percentText } from "../../../../engine/base/index.ts";
+import { labelAgent, percentText } from "../../../../beam/base/index.ts";
 import type { InterestVote, SessionReading } from "../../../../platform/cluster/index.ts";
 import {
   agentsIn,

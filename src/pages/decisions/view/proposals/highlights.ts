@@ -1,6 +1,6 @@
 /** Finds the proposals that followed a join or had a failover. */
 
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import type { SessionReading } from "../../../../platform/cluster/index.ts";
 import type { Highlight } from "./assigns.ts";
 

@@ -1,6 +1,6 @@
 /** The ballots of one vote, counted under majority, negotiation and auction by the code that the Raft log counts with. */
 
-import { sumBy } from "../../../../engine/numeric/index.ts";
+import { sumBy } from "../../../../beam/numeric/index.ts";
 import { COUNTING_RULES } from "../../../../platform/mabeam/protocols/index.ts";
 import { countedVotes, type Proposal, verdictByStakes } from "../../../../platform/mabeam/variables/index.ts";
 import type { Recount } from "./assigns.ts";

@@ -1,6 +1,6 @@
 /** What a player can do: enter a round, move the slider, play, start again, and leave. */
 
-import { SECOND_US } from "../../../../engine/base/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
 import type { RunSpec } from "../../../../host/compare-protocol.ts";
 import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
 import { markRunSaved, recall, remember } from "../../../../web/saved/tab.ts";

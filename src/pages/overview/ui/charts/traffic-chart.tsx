@@ -4,7 +4,7 @@ import { memo, type ReactNode } from "react";
 import { listCapacities, type TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { formatCount } from "../../../../analysis/figures/numbers.ts";
 import { figureText } from "../../../../analysis/tuning/wording.ts";
-import { sumBy } from "../../../../engine/numeric/index.ts";
+import { sumBy } from "../../../../beam/numeric/index.ts";
 import type { CurvePoint } from "../../../../platform/cluster/index.ts";
 import { pathOf, type Scales } from "../../../../web/charts/light-plot.tsx";
 import { CHAR_WIDTH_PX, roundBelow } from "../../../../web/charts/ticks.ts";

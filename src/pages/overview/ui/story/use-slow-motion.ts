@@ -7,7 +7,7 @@ import {
   type Incident,
   type Phase,
 } from "../../../../analysis/incident/incident.ts";
-import type { EventPattern } from "../../../../engine/world/domain-log.ts";
+import type { EventPattern } from "../../../../beam/world/domain-log.ts";
 import type { InputRecord } from "../../../../host/protocol.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";

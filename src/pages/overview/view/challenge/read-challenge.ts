@@ -4,8 +4,8 @@ import { readSurge } from "../../../../analysis/cluster/surge.ts";
 import { readTrafficSeconds } from "../../../../analysis/cluster/traffic.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { variableWords } from "../../../../analysis/tuning/variable-wording.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import type { World } from "../../../../engine/world/world.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import type { World } from "../../../../beam/world/world.ts";
 import {
   type PlatformParameters,
   readClientFigures,

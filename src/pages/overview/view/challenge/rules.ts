@@ -5,7 +5,7 @@
 
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import type { VariableWords } from "../../../../analysis/tuning/variable-wording.ts";
-import type { Action, InputRecord } from "../../../../engine/world/input.ts";
+import type { Action, InputRecord } from "../../../../beam/world/input.ts";
 import type { GoalLevel } from "../../../../platform/cluster/index.ts";
 import type { VariableSpec, VariableValue } from "../../../../platform/mabeam/variables/index.ts";
 import type { VariableRange } from "../../../../platform/tuning/model/index.ts";

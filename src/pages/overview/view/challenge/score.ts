@@ -2,8 +2,8 @@
 
 import { findMeanMs } from "../../../../analysis/cluster/mean-latency.ts";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import { sumBy } from "../../../../engine/numeric/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import { sumBy } from "../../../../beam/numeric/index.ts";
 import type { RunSpec } from "../../../../host/compare-protocol.ts";
 import type { GoalLevel } from "../../../../platform/cluster/index.ts";
 import { hasInput, movedValue, ROUND, type Rules } from "./rules.ts";

@@ -1,7 +1,7 @@
 /** Every criterion as a table, with the progress of the measurement. */
 import { type ReactNode, useEffect, useMemo } from "react";
 import { useStore } from "zustand";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import { orderOf, STAGE_TITLES, type Tally, tally } from "../../../../features/roadmap/index.ts";
 import { useComparison } from "../../../../web/compare/use-comparison.ts";
 import { Card } from "../../../../web/parts/page.tsx";

@@ -1,8 +1,8 @@
 /** The registry's backend on each node, the controls to switch it, and the test bench. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../../engine/base/index.ts";
-import { sumBy } from "../../../../engine/numeric/index.ts";
+import { percentText } from "../../../../beam/base/index.ts";
+import { sumBy } from "../../../../beam/numeric/index.ts";
 import { DRILL_TITLES, type LegacyFault, SWITCHABLE_BACKENDS } from "../../../../platform/cluster/index.ts";
 import type { RegistryStatus } from "../../../../platform/foundation/registry/managed/index.ts";
 import type { PageProps } from "../../../../web/page.ts";

@@ -1,8 +1,8 @@
 /** The nodes after one has crashed, each with its supervisor and agents, and above them the supervisor that spans the cluster. */
 
 import type { ReactNode } from "react";
-import { listed } from "../../../../engine/base/index.ts";
-import { sum } from "../../../../engine/numeric/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
+import { sum } from "../../../../beam/numeric/index.ts";
 import type { FailoverFacts } from "../../../../features/roadmap/index.ts";
 import { Branches } from "../../../../web/picture/lifeline.tsx";
 import { Link } from "../../../../web/picture/links.tsx";

@@ -1,7 +1,7 @@
 /** What the pictures of the steps share. */
 
 import type { ReactNode } from "react";
-import { SECOND_US } from "../../../../engine/base/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
 import type { Point } from "../../../../web/picture/geometry.ts";
 import { Link } from "../../../../web/picture/links.tsx";

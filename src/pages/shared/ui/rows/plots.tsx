@@ -1,7 +1,7 @@
 /** The pictures of the rows. None depends on the cursor, so pointing draws none of them again. */
 
 import { type CSSProperties, memo, type ReactNode, useCallback, useMemo, useRef } from "react";
-import { SECOND_US } from "../../../../engine/base/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
 import type { Board, Line, Row, Span } from "../../../../host/assigns/board.ts";
 import type { RunCurves } from "../../../../host/compare-protocol.ts";
 import { useGhost } from "../../../../web/charts/ghost.ts";

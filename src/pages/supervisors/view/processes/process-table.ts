@@ -7,10 +7,10 @@
  * - `gather` takes a snapshot; windows and positions are consistent with each other until the next one.
  */
 
-import { labelNode } from "../../../../engine/base/index.ts";
-import type { Node, Pid, Process } from "../../../../engine/kernel/index.ts";
-import { processName } from "../../../../engine/world/process-name.ts";
-import type { World } from "../../../../engine/world/world.ts";
+import { labelNode } from "../../../../beam/base/index.ts";
+import type { Node, Pid, Process } from "../../../../beam/kernel/index.ts";
+import { processName } from "../../../../beam/world/process-name.ts";
+import type { World } from "../../../../beam/world/world.ts";
 import type { ProcessColumn } from "../../../../host/assigns/views.ts";
 import { type FactsInTree, factsInTree, kindOf, statusOf } from "../../../../host/views/process-facts.ts";
 import { readRegistry } from "../../../../platform/foundation/registry/process/index.ts";

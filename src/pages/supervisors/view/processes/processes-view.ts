@@ -1,9 +1,9 @@
 /** Processes: a window of a sorted, filtered table over all nodes, and the place of the process that is followed. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import { labelNode } from "../../../../engine/base/index.ts";
-import type { Process } from "../../../../engine/kernel/index.ts";
-import { parsePid } from "../../../../engine/world/input.ts";
+import { labelNode } from "../../../../beam/base/index.ts";
+import type { Process } from "../../../../beam/kernel/index.ts";
+import { parsePid } from "../../../../beam/world/input.ts";
 import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "../../../../host/assigns/views.ts";
 import { type LiveView, numberParam, textParam, type ViewParams } from "../../../../host/live-view.ts";
 import { findBySerial } from "../../../../host/views/find-by-serial.ts";

@@ -1,7 +1,7 @@
 /** Rows on one time axis, which a cursor reads and a click rewinds. */
 
 import { type ComponentType, memo, type ReactNode, useState } from "react";
-import { SECOND_US } from "../../../../engine/base/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
 import type { Board } from "../../../../host/assigns/board.ts";
 import { idsIn, RANGE_S } from "../../../../host/board/params.ts";
 import type { PageProps } from "../../../../web/page.ts";

@@ -1,7 +1,7 @@
 /** Chooses the reading that the Telemetry page draws: a throttled one while the run plays, and a recorded one during a seek. */
 
 import { useEffect, useMemo, useRef } from "react";
-import { SECOND_US } from "../../../../engine/base/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
 import type { Board } from "../../../../host/assigns/board.ts";
 import { spanOf } from "../../../../host/board/params.ts";
 import type { ViewParams } from "../../../../host/live-view.ts";

@@ -1,7 +1,7 @@
 /** The band as rectangles, with labels for its largest areas. A value that was not run has no rectangle. */
 
 import type { Band } from "../../../../analysis/variants/band.ts";
-import { listed } from "../../../../engine/base/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
 import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
 import { placeText } from "../../../../web/picture/search/scales.ts";
 import type { Layout, Scene } from "./layout.ts";

@@ -4,7 +4,7 @@
  * interests, it votes on a live change for its own interest instead.
  */
 
-import type { Context } from "../../../../engine/kernel/index.ts";
+import type { Context } from "../../../../beam/kernel/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { SCORE_MAX } from "../../../mabeam/learning/index.ts";
 import { keyOfValues, stateOf, valuesOf } from "../../../mabeam/protocols/index.ts";

@@ -1,7 +1,7 @@
 /** An agent's part in the trials that agents measure: one report in each round, sent to the coordinator. */
 
-import { memoizeByObject } from "../../../../engine/base/index.ts";
-import type { Context, Term } from "../../../../engine/kernel/index.ts";
+import { memoizeByObject } from "../../../../beam/base/index.ts";
+import type { Context, Term } from "../../../../beam/kernel/index.ts";
 import { getDataset } from "../../../mabeam/agents/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import {

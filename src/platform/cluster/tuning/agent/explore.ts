@@ -3,9 +3,9 @@
  * ask for a trial of the most promising. It counts intervals, so that it goes on while a role keeps the agent from training.
  */
 
-import { createPrng } from "../../../../engine/base/index.ts";
-import type { Context, Term } from "../../../../engine/kernel/index.ts";
-import { momentsOf, varianceOf } from "../../../../engine/numeric/index.ts";
+import { createPrng } from "../../../../beam/base/index.ts";
+import type { Context, Term } from "../../../../beam/kernel/index.ts";
+import { momentsOf, varianceOf } from "../../../../beam/numeric/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { behaviourOf } from "../../../mabeam/protocols/index.ts";
 import { changeOf, checkValue, isUndecidedOrPending, variableOf } from "../../../mabeam/variables/index.ts";

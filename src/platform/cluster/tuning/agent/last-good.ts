@@ -3,7 +3,7 @@
  * is on probation, and takes it back when the log has rolled that change back.
  */
 
-import type { Context } from "../../../../engine/kernel/index.ts";
+import type { Context } from "../../../../beam/kernel/index.ts";
 import { saveAgent } from "../../../mabeam/agents/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { findProposal, variableOf } from "../../../mabeam/variables/index.ts";

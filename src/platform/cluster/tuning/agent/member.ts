@@ -1,6 +1,6 @@
 /** How an agent tunes as a member of the loop: it explores, measures for the team's trials, votes on their results, and takes turns to plan. */
 
-import { type Context, isTagged, type Term } from "../../../../engine/kernel/index.ts";
+import { type Context, isTagged, type Term } from "../../../../beam/kernel/index.ts";
 import { localView, proposeAsync } from "../../../mabeam/coordination/index.ts";
 import { behaviourOf } from "../../../mabeam/protocols/index.ts";
 import { agentsUp, isUndecidedOrPending } from "../../../mabeam/variables/index.ts";

@@ -9,7 +9,7 @@ import {
   nextOpenUnit,
   sumBy,
   type UniformSource,
-} from "../../../../engine/numeric/index.ts";
+} from "../../../../beam/numeric/index.ts";
 import { expectAt, processOf } from "../../../mabeam/samplers/index.ts";
 import type { VariableSpec } from "../../../mabeam/variables/index.ts";
 import { includesValues, type Observation, type Sample, type Values } from "../../../tuning/model/index.ts";

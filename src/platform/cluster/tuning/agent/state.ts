@@ -1,6 +1,6 @@
 /** What an agent keeps for the tuning loop. */
 
-import type { Context, Term } from "../../../../engine/kernel/index.ts";
+import type { Context, Term } from "../../../../beam/kernel/index.ts";
 import type { Plain } from "../../../mabeam/agents/index.ts";
 import type { PackedModel } from "../../../mabeam/learning/index.ts";
 import type { Proposal } from "../../../mabeam/variables/index.ts";

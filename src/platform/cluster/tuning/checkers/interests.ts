@@ -1,8 +1,8 @@
 /** The order of priority between interests: service-level objectives (SLOs), then limits, then the protocol. */
 
-import { readObservations } from "../../../../engine/kernel/index.ts";
-import { sumBy } from "../../../../engine/numeric/index.ts";
-import type { Checker } from "../../../../engine/world/checkers/checker.ts";
+import { readObservations } from "../../../../beam/kernel/index.ts";
+import { sumBy } from "../../../../beam/numeric/index.ts";
+import type { Checker } from "../../../../beam/world/checkers/checker.ts";
 import { firstProblem } from "../../../mabeam/checkers/index.ts";
 import { quorumSize } from "../../../mabeam/pbft/index.ts";
 import { type ProtocolResult, resultOf } from "../../../mabeam/protocols/index.ts";

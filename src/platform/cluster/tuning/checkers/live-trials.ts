@@ -1,7 +1,7 @@
 /** What a trial may do to the running system, judged by the settings that config servers publish and by what nodes and agents do. */
 
-import type { Node } from "../../../../engine/kernel/index.ts";
-import { momentsOf } from "../../../../engine/numeric/index.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
+import { momentsOf } from "../../../../beam/numeric/index.ts";
 import { type ConfigState, configStateOf } from "../../../foundation/config/index.ts";
 import { CONFIG_SERVER } from "../../../foundation/service/index.ts";
 import { variableOf } from "../../../mabeam/variables/index.ts";

@@ -1,6 +1,6 @@
 /** The liveness of the search, judged by the requests that each node serves and by the values that it really runs on. */
 
-import type { Node } from "../../../../engine/kernel/index.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
 import { readBehaviour } from "../../../mabeam/protocols/index.ts";
 import { eventsIn, excessOverBudgets, outcomesIn, readingOf } from "../../../tuning/measure/index.ts";
 import { isFree } from "../../../tuning/memory/index.ts";

@@ -1,9 +1,9 @@
 /** What follows an accepted change: it is watched, blamed only for its own harm, undone whole, and not tried again. */
 
-import type { Node } from "../../../../engine/kernel/index.ts";
-import type { Checker } from "../../../../engine/world/checkers/checker.ts";
-import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
-import { watch } from "../../../../engine/world/checkers/watch.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
+import type { Checker } from "../../../../beam/world/checkers/checker.ts";
+import { Cell } from "../../../../beam/world/checkers/memory/memory.ts";
+import { watch } from "../../../../beam/world/checkers/watch.ts";
 import { type AgentVersions, joinAgentChanges } from "../../../mabeam/checkers/index.ts";
 import { readLocalView } from "../../../mabeam/coordination/index.ts";
 import { agentOf, type Proposal, variableOf, variablesOf } from "../../../mabeam/variables/index.ts";

@@ -1,7 +1,7 @@
 /** Turns a step of the loop's state into domain events. Only the leader's node calls it, so that each is emitted once. */
 
-import { nodeName } from "../../../../engine/base/index.ts";
-import type { Context } from "../../../../engine/kernel/index.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
+import type { Context } from "../../../../beam/kernel/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
 import { isVeto, servesLimit } from "../../../mabeam/variables/index.ts";
 import {

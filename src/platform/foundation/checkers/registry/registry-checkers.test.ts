@@ -7,9 +7,9 @@ import {
   type Pid,
   receive,
   receiveWithin,
-} from "../../../../engine/kernel/index.ts";
-import { defineSupervisor, OTP_MODULES } from "../../../../engine/otp/index.ts";
-import { createChecks } from "../../../../engine/world/checks.ts";
+} from "../../../../beam/kernel/index.ts";
+import { defineSupervisor, OTP_MODULES } from "../../../../beam/otp/index.ts";
+import { createChecks } from "../../../../beam/world/checks.ts";
 import {
   MAP_BACKEND,
   PROCESS_REGISTRY,

@@ -1,7 +1,7 @@
 /** N5 and N6: registries that share their names over several nodes. */
 
-import type { Checker } from "../../../../engine/world/checkers/checker.ts";
-import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
+import type { Checker } from "../../../../beam/world/checkers/checker.ts";
+import { SmallMap } from "../../../../beam/world/checkers/memory/small-map.ts";
 import { PROCESS_REGISTRY } from "../../registry/process/index.ts";
 import {
   nameViolationOf,

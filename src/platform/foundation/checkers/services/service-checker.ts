@@ -4,15 +4,15 @@
  * The invariants themselves are pure functions (`…ViolationOf`) in each service's module.
  */
 
-import type { Node, Pid, Process } from "../../../../engine/kernel/index.ts";
-import type { Checker, WorldView } from "../../../../engine/world/checkers/checker.ts";
-import type { Memory } from "../../../../engine/world/checkers/memory/memory.ts";
+import type { Node, Pid, Process } from "../../../../beam/kernel/index.ts";
+import type { Checker, WorldView } from "../../../../beam/world/checkers/checker.ts";
+import type { Memory } from "../../../../beam/world/checkers/memory/memory.ts";
 import {
   type Changes,
   type LookAgain,
   sharedReaders,
-} from "../../../../engine/world/checkers/shared-reader.ts";
-import { watchChanges } from "../../../../engine/world/checkers/watch.ts";
+} from "../../../../beam/world/checkers/shared-reader.ts";
+import { watchChanges } from "../../../../beam/world/checkers/watch.ts";
 
 /** A server that has changed, started (no `before`) or exited (no `after`). */
 export interface ServiceChange<V> {

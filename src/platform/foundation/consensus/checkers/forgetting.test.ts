@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { openRun, optionsFor, scenarioNamed } from "../../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
 import { RAFT_CHECKERS } from "./index.ts";
 import { IndexWindow } from "./index-window.ts";
 

@@ -4,8 +4,8 @@ import { describe, expect, it } from "vitest";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { SCENARIOS } from "../../../../catalog/scenarios.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import type { Action, InputRecord } from "../../../../engine/world/input.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import type { Action, InputRecord } from "../../../../beam/world/input.ts";
 import { readLeader } from "../readings/cluster.ts";
 
 const BUG = ["raft_leaving_server_never_campaigns"];

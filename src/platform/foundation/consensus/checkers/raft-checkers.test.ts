@@ -2,9 +2,9 @@ import { describe, expect, it } from "vitest";
 import { RAFT_BUG_CASES } from "../../../../dev/testkit/raft/bug-cases.ts";
 import { Cluster } from "../../../../dev/testkit/raft/cluster.ts";
 import { runStorm } from "../../../../dev/testkit/raft/storm.ts";
-import { EVENT_KIND, type Node, type Pid, type Process } from "../../../../engine/kernel/index.ts";
-import type { Checker } from "../../../../engine/world/checkers/checker.ts";
-import { type Checks, createChecks } from "../../../../engine/world/checks.ts";
+import { EVENT_KIND, type Node, type Pid, type Process } from "../../../../beam/kernel/index.ts";
+import type { Checker } from "../../../../beam/world/checkers/checker.ts";
+import { type Checks, createChecks } from "../../../../beam/world/checks.ts";
 import {
   CONSENSUS,
   type ConsensusState,

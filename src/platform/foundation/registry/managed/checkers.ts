@@ -1,9 +1,9 @@
 /** The invariants of a managed registry, checked whenever its server's state changes and when the server starts or ends. */
 
-import type { Node, Pid } from "../../../../engine/kernel/index.ts";
-import { sameTerm } from "../../../../engine/otp/index.ts";
-import type { Checker } from "../../../../engine/world/checkers/checker.ts";
-import { SmallMap } from "../../../../engine/world/checkers/memory/small-map.ts";
+import type { Node, Pid } from "../../../../beam/kernel/index.ts";
+import { sameTerm } from "../../../../beam/otp/index.ts";
+import type { Checker } from "../../../../beam/world/checkers/checker.ts";
+import { SmallMap } from "../../../../beam/world/checkers/memory/small-map.ts";
 import { registryChanges, serviceChecker } from "../../checkers/index.ts";
 import {
   backendNamed,

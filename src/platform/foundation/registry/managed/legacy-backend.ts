@@ -17,7 +17,7 @@ import {
   type Node,
   type Pid,
   receiveWithin,
-} from "../../../../engine/kernel/index.ts";
+} from "../../../../beam/kernel/index.ts";
 import {
   hasMetadata,
   isHeld,

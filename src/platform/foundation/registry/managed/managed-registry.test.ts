@@ -1,7 +1,7 @@
 // The parts of the managed registry that need no cluster. features/dashboard/scenarios/registry.test.ts tests it in use.
 
 import { expect, test } from "vitest";
-import { type Context, createCode, Node, receive, receiveWithin } from "../../../../engine/kernel/index.ts";
+import { type Context, createCode, Node, receive, receiveWithin } from "../../../../beam/kernel/index.ts";
 import { nextHealth } from "./commands.ts";
 import { observerOf } from "./observer.ts";
 import { CACHE_TTL_US, optimisedBackend } from "./optimised-backend.ts";

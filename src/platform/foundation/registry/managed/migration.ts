@@ -5,8 +5,8 @@
  * Invariant: a backend answers reads only while it has every entry. A backend that is not in use is empty.
  */
 
-import type { Context } from "../../../../engine/kernel/index.ts";
-import { reportRefused } from "../../../../engine/world/outcomes.ts";
+import type { Context } from "../../../../beam/kernel/index.ts";
+import { reportRefused } from "../../../../beam/world/outcomes.ts";
 import { record } from "../../telemetry/index.ts";
 import { type BackendName, backendNamed, isHeld, type RegistryEntry } from "../process/index.ts";
 import { restoreMetadata } from "./legacy-backend.ts";

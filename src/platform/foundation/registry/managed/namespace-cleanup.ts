@@ -6,7 +6,7 @@ import {
   type Module,
   type Pid,
   receiveWithin,
-} from "../../../../engine/kernel/index.ts";
+} from "../../../../beam/kernel/index.ts";
 import { defineHelper, isUnsupervised, RUN, startHelper } from "../../spawn-sites/index.ts";
 import { listEntries } from "../process/index.ts";
 

@@ -5,7 +5,7 @@
  * not how stale an answer can be. Misses are not cached, so the cache is never larger than the registry.
  */
 
-import type { Context } from "../../../../engine/kernel/index.ts";
+import type { Context } from "../../../../beam/kernel/index.ts";
 import {
   enterIndex,
   indexedKeys,

@@ -6,7 +6,7 @@
  * cluster-wide namespace sees all replicas that are present, and gets the best claim.
  */
 
-import type { Context, Node, Term } from "../../../../engine/kernel/index.ts";
+import type { Context, Node, Term } from "../../../../beam/kernel/index.ts";
 import {
   hasMetadata,
   type LostName,

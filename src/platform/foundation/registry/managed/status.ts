@@ -1,7 +1,7 @@
 /** A managed registry as observers see it. */
 
-import type { Node } from "../../../../engine/kernel/index.ts";
-import { sumBy } from "../../../../engine/numeric/index.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
+import { sumBy } from "../../../../beam/numeric/index.ts";
 import { type BackendName, backendsIn, type RegistryEntry, readRegistry } from "../process/index.ts";
 import { COMPARE_US, ROLLBACK_WINDOW_US } from "./migration.ts";
 import { observerOf } from "./observer.ts";

@@ -1,7 +1,7 @@
 /** The code and the supervisor of a managed registry: the tables' owner, the server, then the monitor (rest_for_one). */
 
-import type { Module, Term } from "../../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor } from "../../../../engine/otp/index.ts";
+import type { Module, Term } from "../../../../beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor } from "../../../../beam/otp/index.ts";
 import {
   backendModule,
   backendNamed,

@@ -4,9 +4,9 @@
  * Invariant: while two backends are written, only the server writes, so both see the same writes in the same order.
  */
 
-import { prefixed } from "../../../../engine/base/index.ts";
-import type { Blocking, Context, Term } from "../../../../engine/kernel/index.ts";
-import { cast, sameTerm } from "../../../../engine/otp/index.ts";
+import { prefixed } from "../../../../beam/base/index.ts";
+import type { Blocking, Context, Term } from "../../../../beam/kernel/index.ts";
+import { cast, sameTerm } from "../../../../beam/otp/index.ts";
 import {
   type Access,
   type BackendName,

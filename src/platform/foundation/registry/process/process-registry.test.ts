@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { BOOT } from "../../../../dev/testkit/boot.ts";
 import { nodeLanes } from "../../../../dev/testkit/node-lanes.ts";
-import { lanesToHex } from "../../../../engine/base/index.ts";
+import { lanesToHex } from "../../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -14,8 +14,8 @@ import {
   restoreSnapshot,
   type Term,
   takeSnapshot,
-} from "../../../../engine/kernel/index.ts";
-import { defineServer, defineSupervisor, OTP_MODULES, started } from "../../../../engine/otp/index.ts";
+} from "../../../../beam/kernel/index.ts";
+import { defineServer, defineSupervisor, OTP_MODULES, started } from "../../../../beam/otp/index.ts";
 import { BACKEND_MONITOR, managedRegistryChild, managedRegistryModules } from "../managed/index.ts";
 import { REPLICATED_BACKEND } from "../replicated/index.ts";
 import {

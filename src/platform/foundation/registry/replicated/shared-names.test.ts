@@ -2,8 +2,8 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CALM_NETWORK, type NetworkProfile } from "../../../../dev/testkit/raft/cluster.ts";
 import { ServiceCluster } from "../../../../dev/testkit/raft/service-cluster.ts";
-import { createPrng, SECOND_US } from "../../../../engine/base/index.ts";
-import { type Context, type Node, Pid, receive, type Term } from "../../../../engine/kernel/index.ts";
+import { createPrng, SECOND_US } from "../../../../beam/base/index.ts";
+import { type Context, type Node, Pid, receive, type Term } from "../../../../beam/kernel/index.ts";
 import {
   lookup,
   PROCESS_REGISTRY,

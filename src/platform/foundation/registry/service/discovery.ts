@@ -1,8 +1,8 @@
 /** The client side of service discovery. Neither function waits, so a suspended registry blocks nobody. */
 
-import { err, ok, type Result } from "../../../../engine/base/index.ts";
-import type { Context, Pid } from "../../../../engine/kernel/index.ts";
-import { cast } from "../../../../engine/otp/index.ts";
+import { err, ok, type Result } from "../../../../beam/base/index.ts";
+import type { Context, Pid } from "../../../../beam/kernel/index.ts";
+import { cast } from "../../../../beam/otp/index.ts";
 import { type PlatformError, platformError } from "../../errors/index.ts";
 import { isUnresponsive, SERVICE_REGISTRY } from "../../service/index.ts";
 import { lookupNow } from "../process/index.ts";

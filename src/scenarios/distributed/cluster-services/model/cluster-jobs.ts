@@ -3,8 +3,8 @@
  * are harmless.
  */
 
-import { type Context, type Module, receiveWithin } from "../../../../engine/kernel/index.ts";
-import { type ChildSpec, defineServer, noreply, started } from "../../../../engine/otp/index.ts";
+import { type Context, type Module, receiveWithin } from "../../../../beam/kernel/index.ts";
+import { type ChildSpec, defineServer, noreply, started } from "../../../../beam/otp/index.ts";
 import {
   type ClusterChild,
   startChild,

@@ -1,14 +1,14 @@
 /** The short-lived process that carries out an operator's command on a node, and reports its outcome. */
 
-import { nodeName } from "../../../../engine/base/index.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
   type EventsOf,
   type Module,
   receiveWithin,
-} from "../../../../engine/kernel/index.ts";
-import { reportDone, reportRefused } from "../../../../engine/world/outcomes.ts";
+} from "../../../../beam/kernel/index.ts";
+import { reportDone, reportRefused } from "../../../../beam/world/outcomes.ts";
 import { elected, resign, subscribeLeader } from "../../../../platform/foundation/election/index.ts";
 import { leave, subscribeMembers } from "../../../../platform/foundation/membership/index.ts";
 import { type Catalogue, record } from "../../../../platform/foundation/telemetry/index.ts";
@@ -23,7 +23,7 @@ export const OPERATOR_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../../../engine/kernel/events.ts" {
+declare module "../../../../beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof OPERATOR_EVENTS> {}
 }
 

@@ -1,7 +1,7 @@
 /** N4 at the resource: the press never accepts a fencing token lower than an earlier one, even across restarts. */
 
-import type { Checker } from "../../../../engine/world/checkers/checker.ts";
-import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
+import type { Checker } from "../../../../beam/world/checkers/checker.ts";
+import { Cell } from "../../../../beam/world/checkers/memory/memory.ts";
 import { serviceChanges, serviceChecker } from "../../../../platform/foundation/checkers/index.ts";
 import { PRESS, readPress } from "./press.ts";
 

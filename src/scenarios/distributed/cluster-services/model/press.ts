@@ -19,7 +19,7 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../../../engine/kernel/index.ts";
+} from "../../../../beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -27,8 +27,8 @@ import {
   serverStateOf,
   started,
   tryCall,
-} from "../../../../engine/otp/index.ts";
-import type { Invoked, Returned } from "../../../../engine/world/client-events.ts";
+} from "../../../../beam/otp/index.ts";
+import type { Invoked, Returned } from "../../../../beam/world/client-events.ts";
 import { OPEN_FENCE, pass } from "../../../../platform/foundation/election/index.ts";
 import {
   acquireLock,
@@ -59,7 +59,7 @@ export const PRESS_EVENTS = {
   },
 } as const;
 
-declare module "../../../../engine/kernel/events.ts" {
+declare module "../../../../beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof PRESS_EVENTS> {}
 }
 

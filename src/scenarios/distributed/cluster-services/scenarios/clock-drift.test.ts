@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../../beam/world/fault-script.ts";
 
 function violated(plan: readonly string[], defects: readonly string[] = []): string | undefined {
   const inputs = scriptOf(plan.join("\n"));

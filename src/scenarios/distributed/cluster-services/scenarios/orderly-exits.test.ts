@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { openRun, scenarioNamed } from "../../../../dev/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../../beam/world/fault-script.ts";
 import { readElectionOn } from "../../../../platform/foundation/election/index.ts";
 
 function play(id: string, plan: string, seconds: number) {

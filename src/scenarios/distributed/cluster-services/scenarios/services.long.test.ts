@@ -3,8 +3,8 @@
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import type { Parameters } from "../../../../engine/world/scenario.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import type { Parameters } from "../../../../beam/world/scenario.ts";
 import { expectedStepUs } from "../../../ml/data-parallel/testkit/expected-step.ts";
 
 type Lines = Readonly<Record<string, number>>;

@@ -5,11 +5,11 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { optionalScript } from "../../../../engine/world/fault-script.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { optionalScript } from "../../../../beam/world/fault-script.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import {
   LOCK_CHECKERS,
   PLACEMENT_CHECKERS,

@@ -1,6 +1,6 @@
 /** The Cluster page's primary button: it cuts off the largest minority of the nodes, and afterwards undoes the damage. */
 
-import { listed } from "../../../../engine/base/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import type { ClusterAssigns } from "../view/cluster-assigns.ts";
 

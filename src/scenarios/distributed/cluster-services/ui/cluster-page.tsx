@@ -1,7 +1,7 @@
 /** The Cluster page: the nodes with their agents or jobs and any stale copies, and below it what each node believes. */
 
 import type { ReactNode } from "react";
-import { listed } from "../../../../engine/base/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { PanelSections } from "../../../../web/parts/panels.tsx";

@@ -1,7 +1,7 @@
 /** The Failover page: silence, suspicion, elections and moving jobs over time, and below them what each node believes. */
 
 import type { ReactNode } from "react";
-import { listed } from "../../../../engine/base/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { PanelSections } from "../../../../web/parts/panels.tsx";

@@ -1,7 +1,7 @@
 /** The nodes of a cluster without agents: who leads, who is suspected, and the jobs, names and locks on each. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { onEllipse, type Point } from "../../../../web/picture/geometry.ts";

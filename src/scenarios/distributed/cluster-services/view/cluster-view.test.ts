@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
 import { createClusterView } from "./cluster-view.ts";
 
 const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

@@ -1,9 +1,9 @@
 /** The view of the cluster page: membership, leadership and job placement, according to each node's services. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import { nodeName } from "../../../../engine/base/index.ts";
-import type { Node } from "../../../../engine/kernel/index.ts";
-import { clusterNodes } from "../../../../engine/world/scenario.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
+import { clusterNodes } from "../../../../beam/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { readServices, type ServicesReading } from "../../../../platform/foundation/checkers/index.ts";
 import type {

@@ -3,10 +3,10 @@
 import { type OutageWindow, readOutageWindow } from "../../../../analysis/faults/fault.ts";
 import { eventsWhere } from "../../../../analysis/run/event-index.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { nodeName } from "../../../../engine/base/index.ts";
-import type { Node } from "../../../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
-import { clusterNodes } from "../../../../engine/world/scenario.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
+import type { DomainEvent } from "../../../../beam/world/domain-log.ts";
+import { clusterNodes } from "../../../../beam/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { readServices } from "../../../../platform/foundation/checkers/index.ts";
 import type { ClusterServicesParameters } from "../scenarios/cluster-services.ts";

@@ -1,7 +1,7 @@
 /** Who has held the press's lock lately, and what the press did with each write. */
 
 import { eventsOfNames, recentEventsOfNames } from "../../../../analysis/run/event-index.ts";
-import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
+import type { DomainEvent } from "../../../../beam/world/domain-log.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { PRESS_NODE } from "../model/press.ts";
 import { type Pause, type PressWrite, pressRecordIn, recordPress } from "../model/press-record.ts";

@@ -1,8 +1,8 @@
 /** When each node has held a lease for its jobs, and when it renewed it. */
 
 import type { OutageWindow } from "../../../../analysis/faults/fault.ts";
-import { isTagged, type Node } from "../../../../engine/kernel/index.ts";
-import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
+import { isTagged, type Node } from "../../../../beam/kernel/index.ts";
+import type { DomainEvent } from "../../../../beam/world/domain-log.ts";
 import { committedOn, readCommittedEntries } from "../../../../platform/foundation/consensus/index.ts";
 import { PLACEMENT } from "../../../../platform/foundation/distributed-supervision/index.ts";
 

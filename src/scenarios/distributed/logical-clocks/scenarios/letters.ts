@@ -4,14 +4,14 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { nodeName } from "../../../../engine/base/index.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
 import {
   type Context,
   type EventsOf,
   emit,
   type Module,
   type Term,
-} from "../../../../engine/kernel/index.ts";
+} from "../../../../beam/kernel/index.ts";
 import {
   CORE_MODULES,
   defineServer,
@@ -19,10 +19,10 @@ import {
   namedServer,
   noreply,
   started,
-} from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
+import type { Scenario } from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 
 const WRITER = "writer";
@@ -53,7 +53,7 @@ export const LETTER_EVENTS = {
   },
 } as const;
 
-declare module "../../../../engine/kernel/events.ts" {
+declare module "../../../../beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof LETTER_EVENTS> {}
 }
 

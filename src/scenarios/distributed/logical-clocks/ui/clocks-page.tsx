@@ -1,7 +1,7 @@
 /** The Clocks page: the same messages twice, stamped by wall clocks and by vector clocks. */
 
 import type { ReactNode } from "react";
-import { nodeName } from "../../../../engine/base/index.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
 import type { InputRecord } from "../../../../host/protocol.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";

@@ -1,8 +1,8 @@
 /** One round of messages, with each event's wall-clock stamp and its vector clock. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import { nodeName } from "../../../../engine/base/index.ts";
-import { isNamed } from "../../../../engine/world/domain-log.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
+import { isNamed } from "../../../../beam/world/domain-log.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 
 export interface StampedEvent {

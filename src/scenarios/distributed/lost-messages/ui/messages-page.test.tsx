@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { openFigure } from "../../../../dev/testkit/figure-run.ts";
 import { stepThrough } from "../../../../dev/testkit/message-steps.ts";
 import { textsOf } from "../../../../dev/testkit/picture-texts.tsx";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
+import { scriptOf } from "../../../../beam/world/fault-script.ts";
 
 test.each([
   ["lost-reply", /has charged 240/, "done (to the shop, lost)"],

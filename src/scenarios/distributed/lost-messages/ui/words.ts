@@ -1,6 +1,6 @@
 /** What the message diagram says: labels, the sentences of a step, and the outcome of each protocol. */
 
-import { listed, nodeName } from "../../../../engine/base/index.ts";
+import { listed, nodeName } from "../../../../beam/base/index.ts";
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { Message } from "../model/participant.ts";

@@ -1,9 +1,9 @@
 /** The messages that the participants have sent, what became of each, and what each participant now knows. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import { isTagged, type Node } from "../../../../engine/kernel/index.ts";
-import { serverStateOf } from "../../../../engine/otp/index.ts";
-import { eventsNamed } from "../../../../engine/world/domain-log.ts";
+import { isTagged, type Node } from "../../../../beam/kernel/index.ts";
+import { serverStateOf } from "../../../../beam/otp/index.ts";
+import { eventsNamed } from "../../../../beam/world/domain-log.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { faultsNow, nextEventUs } from "../../../../host/views/instant.ts";
 import { manifest } from "../manifest.ts";

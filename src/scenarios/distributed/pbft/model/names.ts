@@ -1,6 +1,6 @@
 /** Names that the actions and the page need without loading the model. */
 
-import { nodeName } from "../../../../engine/base/index.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
 import { BEHAVIOURS } from "../../../../platform/mabeam/pbft/index.ts";
 
 export const REPLICA = "replica";

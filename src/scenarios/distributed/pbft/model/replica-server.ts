@@ -13,8 +13,8 @@ import {
   isTagged,
   putDoubleWritten,
   type Term,
-} from "../../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../../engine/otp/index.ts";
+} from "../../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../../beam/otp/index.ts";
 import {
   type ClientRequest,
   createReplica,

@@ -1,6 +1,6 @@
 /** The PBFT client: an agent that trains on the digits and submits each new model to the replicated registry. */
 
-import { createPrng } from "../../../../engine/base/index.ts";
+import { createPrng } from "../../../../beam/base/index.ts";
 import {
   type Context,
   emit,
@@ -9,8 +9,8 @@ import {
   type Module,
   putDoubleWritten,
   type Term,
-} from "../../../../engine/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../../engine/otp/index.ts";
+} from "../../../../beam/kernel/index.ts";
+import { defineServer, noreply, started } from "../../../../beam/otp/index.ts";
 import {
   type BatchCursor,
   type Dataset,

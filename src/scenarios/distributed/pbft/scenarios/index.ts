@@ -1,16 +1,16 @@
 /** pbft: one replica of a model registry on each node, and a trainer that submits its models to them. */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { Term } from "../../../../engine/kernel/index.ts";
+import type { Term } from "../../../../beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineSupervisor,
   namedServer,
   PLATFORM_MODULES,
-} from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import { digitsOf } from "../../../../platform/mabeam/learning/index.ts";
 import { BEHAVIOURS } from "../../../../platform/mabeam/pbft/index.ts";
 import { ACTIONS } from "../actions.ts";

@@ -1,7 +1,7 @@
 /** What the primary button and a click on a replica do. */
 
-import { pluralize } from "../../../../engine/base/index.ts";
-import type { Action, InputRecord } from "../../../../engine/world/input.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
+import type { Action, InputRecord } from "../../../../beam/world/input.ts";
 import { quorumSize, toleratedFaults } from "../../../../platform/mabeam/pbft/index.ts";
 import type { ReplicaBehaviour } from "../model/names.ts";
 import type { PbftAssigns, ReplicaRow } from "../view/pbft-view.ts";

@@ -1,7 +1,7 @@
 /** The PBFT page: who claims what for one request, with the message sequence and the tables below. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../../engine/base/index.ts";
+import { percentText } from "../../../../beam/base/index.ts";
 import { quorumSize, toleratedFaults } from "../../../../platform/mabeam/pbft/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";

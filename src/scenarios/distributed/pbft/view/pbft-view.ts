@@ -1,6 +1,6 @@
 /** Reads the replicas and the trainer into what the PBFT page shows. */
 
-import type { Node } from "../../../../engine/kernel/index.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
 import { type LiveView, numberParam } from "../../../../host/live-view.ts";
 import { type Group, lowWatermark, membersOf, primaryOf } from "../../../../platform/mabeam/pbft/index.ts";
 import { type ReplicaBehaviour, replicaName } from "../model/names.ts";

@@ -6,8 +6,8 @@
  */
 
 import { sameJson } from "../../../../analysis/linearizability/operation.ts";
-import type { Module, Term } from "../../../../engine/kernel/index.ts";
-import type { Json } from "../../../../engine/world/client-events.ts";
+import type { Module, Term } from "../../../../beam/kernel/index.ts";
+import type { Json } from "../../../../beam/world/client-events.ts";
 import type { AppliedEntry, StateMachine } from "../../../../platform/foundation/consensus/index.ts";
 
 export type Registers = { readonly [key: string]: Term };

@@ -18,9 +18,9 @@ import {
   type Module,
   receiveWithin,
   type Term,
-} from "../../../../engine/kernel/index.ts";
-import type { ChildSpec } from "../../../../engine/otp/index.ts";
-import type { Invoked, Json, Returned } from "../../../../engine/world/client-events.ts";
+} from "../../../../beam/kernel/index.ts";
+import type { ChildSpec } from "../../../../beam/otp/index.ts";
+import type { Invoked, Json, Returned } from "../../../../beam/world/client-events.ts";
 import {
   logTimeUs,
   type ReadOptions,

@@ -5,7 +5,7 @@
  * The client is registered as "variables", the name that takes proposals: bursts and herds reach it.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../../engine/kernel/index.ts";
+import { type Context, isTagged, type Module, type Term } from "../../../../beam/kernel/index.ts";
 import {
   CORE_MODULES,
   defineServer,
@@ -13,11 +13,11 @@ import {
   type NoreplyResult,
   noreply,
   started,
-} from "../../../../engine/otp/index.ts";
-import { NETWORK_CHECKERS } from "../../../../engine/world/checkers/network/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/otp/index.ts";
+import { NETWORK_CHECKERS } from "../../../../beam/world/checkers/network/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,

@@ -7,9 +7,9 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
-import type { InputRecord } from "../../../../engine/world/input.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import { scriptOf } from "../../../../beam/world/fault-script.ts";
+import type { InputRecord } from "../../../../beam/world/input.ts";
+import type { Scenario } from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { type ConsensusFiveParameters, consensusFive } from "./consensus-five.ts";
 

@@ -4,8 +4,8 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { optionalScript } from "../../../../engine/world/fault-script.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import { optionalScript } from "../../../../beam/world/fault-script.ts";
+import type { Scenario } from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { registersUnderFire } from "./under-fire.ts";
 

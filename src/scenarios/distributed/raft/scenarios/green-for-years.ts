@@ -4,8 +4,8 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import { scriptOf } from "../../../../beam/world/fault-script.ts";
+import type { Scenario } from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { twoHalves } from "./two-halves.ts";
 

@@ -5,7 +5,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { type Rota, STEWARD_MODULE } from "../model/steward.ts";
 import { type RegistersParameters, registersBoot, registersScenario } from "./registers.ts";

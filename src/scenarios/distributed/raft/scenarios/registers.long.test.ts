@@ -6,11 +6,11 @@ import { verdictLine } from "../../../../analysis/linearizability/verdict.ts";
 import { Run } from "../../../../analysis/run/run.ts";
 import { testSeeds } from "../../../../dev/testkit/seeds.ts";
 import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
-import type { InputRecord } from "../../../../engine/world/input.ts";
-import type { ParameterValue } from "../../../../engine/world/scenario.ts";
-import { resolveParameters } from "../../../../engine/world/scenario.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import type { DomainEvent } from "../../../../beam/world/domain-log.ts";
+import type { InputRecord } from "../../../../beam/world/input.ts";
+import type { ParameterValue } from "../../../../beam/world/scenario.ts";
+import { resolveParameters } from "../../../../beam/world/scenario.ts";
 import { registersScenario } from "./registers.ts";
 
 /** Two nodes are cut off for three seconds, one crashes meanwhile and comes back. */

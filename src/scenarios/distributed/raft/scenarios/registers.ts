@@ -5,12 +5,12 @@
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import { inviteToKillLeader } from "../../../../analysis/run/invitations.ts";
-import type { Mfa, Term } from "../../../../engine/kernel/index.ts";
-import { CORE_MODULES, defineSupervisor } from "../../../../engine/otp/index.ts";
-import { NETWORK_CHECKERS } from "../../../../engine/world/checkers/network/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import type { Mfa, Term } from "../../../../beam/kernel/index.ts";
+import { CORE_MODULES, defineSupervisor } from "../../../../beam/otp/index.ts";
+import { NETWORK_CHECKERS } from "../../../../beam/world/checkers/network/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,

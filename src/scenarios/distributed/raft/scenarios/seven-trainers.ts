@@ -16,22 +16,22 @@ import {
   isTagged,
   type Module,
   type Term,
-} from "../../../../engine/kernel/index.ts";
+} from "../../../../beam/kernel/index.ts";
 import {
   CORE_MODULES,
   defineServer,
   defineSupervisor,
   noreply,
   started,
-} from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
+} from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
 import type {
   ParameterSpec,
   ParametersOf,
   Scenario,
   VariableAction,
-} from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/world/scenario.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,
@@ -115,7 +115,7 @@ export const TRAINER_EVENTS = {
   },
 } as const;
 
-declare module "../../../../engine/kernel/events.ts" {
+declare module "../../../../beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof TRAINER_EVENTS> {}
 }
 

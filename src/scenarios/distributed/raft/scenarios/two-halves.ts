@@ -5,7 +5,7 @@
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import { inviteToCutMinority } from "../../../../analysis/run/invitations.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { Scenario } from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { type ConsensusFiveParameters, consensusFive } from "./consensus-five.ts";
 

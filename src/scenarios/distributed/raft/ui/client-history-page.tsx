@@ -1,7 +1,7 @@
 /** The Client history page: every call of the register clients on a time axis, by node and by the way it was served. */
 
 import type { ReactNode } from "react";
-import { listed, nodeName } from "../../../../engine/base/index.ts";
+import { listed, nodeName } from "../../../../beam/base/index.ts";
 import type { RunAssigns } from "../../../../host/assigns/views.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";

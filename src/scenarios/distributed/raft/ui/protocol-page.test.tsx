@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { openFigure } from "../../../../dev/testkit/figure-run.ts";
 import { stepThrough } from "../../../../dev/testkit/message-steps.ts";
 import { textsOf } from "../../../../dev/testkit/picture-texts.tsx";
-import { EVENT_KIND } from "../../../../engine/kernel/index.ts";
+import { EVENT_KIND } from "../../../../beam/kernel/index.ts";
 import { raftMessageIn } from "../../../../host/raft-log/reading.ts";
 
 const crash = (atUs: number, target: string) => ({ atUs, action: { kind: "crash_node", target } }) as const;

@@ -1,6 +1,6 @@
 /** The primary button of the Raft picture: the fault that the scenario is about, and then its repair. */
 
-import { listed } from "../../../../engine/base/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
 import type { TopicAction, TopicInput } from "../../../../web/picture/contract.ts";
 import type { JointParameters } from "../scenarios/joint-consensus.ts";

@@ -1,6 +1,6 @@
 /** What the Raft picture says: the outcome, the verdict of each side, and the labels of each server. */
 
-import { listed } from "../../../../engine/base/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import type { Verdict } from "../../../../web/picture/panel.tsx";
 import { counted } from "../../../../web/widgets/words.ts";

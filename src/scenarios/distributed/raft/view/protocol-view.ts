@@ -1,11 +1,11 @@
 /** The view of Raft's messages. It reads them from the network's flights, so it shows only what the servers have sent. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import { nodeName } from "../../../../engine/base/index.ts";
-import { EVENT_KIND, isTagged, type Term } from "../../../../engine/kernel/index.ts";
-import { isNamed } from "../../../../engine/world/domain-log.ts";
-import type { Flight } from "../../../../engine/world/flights.ts";
-import { clusterNodes } from "../../../../engine/world/scenario.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
+import { EVENT_KIND, isTagged, type Term } from "../../../../beam/kernel/index.ts";
+import { isNamed } from "../../../../beam/world/domain-log.ts";
+import type { Flight } from "../../../../beam/world/flights.ts";
+import { clusterNodes } from "../../../../beam/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { type DiskMemory, type Lane, raftMessageIn, readLane } from "../../../../host/raft-log/reading.ts";
 import { faultsNow, nextEventUs } from "../../../../host/views/instant.ts";

@@ -4,11 +4,11 @@ import { type Fault, type OutageWindow, readOutageWindow } from "../../../../ana
 import type { InputNote } from "../../../../analysis/run/input-note.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Timeline } from "../../../../analysis/timeline/timeline.ts";
-import { nodeName } from "../../../../engine/base/index.ts";
-import { isDamaged, isTagged, type Node, type Term } from "../../../../engine/kernel/index.ts";
-import { serverStateOf } from "../../../../engine/otp/index.ts";
-import { fieldOf } from "../../../../engine/world/faults/action.ts";
-import { clusterNodes } from "../../../../engine/world/scenario.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
+import { isDamaged, isTagged, type Node, type Term } from "../../../../beam/kernel/index.ts";
+import { serverStateOf } from "../../../../beam/otp/index.ts";
+import { fieldOf } from "../../../../beam/world/faults/action.ts";
+import { clusterNodes } from "../../../../beam/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { type Context, contextOf } from "../../../../host/raft-log/context.ts";
 import { historyOf } from "../../../../host/raft-log/history.ts";

@@ -3,9 +3,9 @@
 import { describe, expect, it } from "vitest";
 import type { NetworkProfile } from "../../../../dev/testkit/raft/cluster.ts";
 import { ServiceCluster } from "../../../../dev/testkit/raft/service-cluster.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import type { Context } from "../../../../engine/kernel/index.ts";
-import { tryCall } from "../../../../engine/otp/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import type { Context } from "../../../../beam/kernel/index.ts";
+import { tryCall } from "../../../../beam/otp/index.ts";
 import { PROTOCOL_NAMES, type ProtocolName, STRICT_PROTOCOLS } from "./protocol-names.ts";
 import { REPLICA_MODULES, replicaChild } from "./replica.ts";
 import { readReplica } from "./replica-state.ts";

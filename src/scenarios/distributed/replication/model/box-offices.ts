@@ -10,8 +10,8 @@ import {
   type Module,
   type Ref,
   type Term,
-} from "../../../../engine/kernel/index.ts";
-import { type Distribution, recordValue, sampleDurationUs } from "../../../../engine/numeric/index.ts";
+} from "../../../../beam/kernel/index.ts";
+import { type Distribution, recordValue, sampleDurationUs } from "../../../../beam/numeric/index.ts";
 import {
   type ChildSpec,
   cast,
@@ -19,7 +19,7 @@ import {
   namedServer,
   noreply,
   started,
-} from "../../../../engine/otp/index.ts";
+} from "../../../../beam/otp/index.ts";
 import { PROTOCOL_NAMES, type ProtocolName } from "./index.ts";
 import { NO_STUBS, type Stubs, type StubsByProtocol, storedStubs, storeStubs } from "./ticket-stubs.ts";
 

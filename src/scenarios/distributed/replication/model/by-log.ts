@@ -3,8 +3,8 @@
  * sold without a leader.
  */
 
-import { type Draft, unreachable } from "../../../../engine/base/index.ts";
-import type { Term } from "../../../../engine/kernel/index.ts";
+import { type Draft, unreachable } from "../../../../beam/base/index.ts";
+import type { Term } from "../../../../beam/kernel/index.ts";
 import {
   createRaft,
   type Durable,

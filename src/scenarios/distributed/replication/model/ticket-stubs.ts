@@ -5,8 +5,8 @@ import {
   getDoubleWritten,
   putDoubleWritten,
   type Term,
-} from "../../../../engine/kernel/index.ts";
-import { EMPTY_HISTOGRAM, type Histogram } from "../../../../engine/numeric/index.ts";
+} from "../../../../beam/kernel/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram } from "../../../../beam/numeric/index.ts";
 import type { ProtocolName } from "./index.ts";
 
 export type Stubs = {

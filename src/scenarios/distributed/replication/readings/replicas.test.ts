@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
-import { sumBy } from "../../../../engine/numeric/index.ts";
+import { sumBy } from "../../../../beam/numeric/index.ts";
 import { readSales } from "./box-offices.ts";
 import { readCounters } from "./replicas.ts";
 

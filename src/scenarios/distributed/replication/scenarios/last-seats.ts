@@ -4,17 +4,17 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import { defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { optionalScript } from "../../../../engine/world/fault-script.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import { defineSupervisor, PLATFORM_MODULES } from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { optionalScript } from "../../../../beam/world/fault-script.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
 import type {
   ParameterSpec,
   ParametersOf,
   Scenario,
   ScenarioChart,
-} from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/world/scenario.ts";
 import { AGREEMENT_CHECKERS } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
 import { PEOPLE_MODULES, peopleChild } from "../model/box-offices.ts";

@@ -1,7 +1,7 @@
 /** The two-phase commit page: the messages and locks of one sale, and the sales so far beside those of Raft. */
 
 import type { ReactNode } from "react";
-import { listed, nodeName } from "../../../../engine/base/index.ts";
+import { listed, nodeName } from "../../../../beam/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { Bars } from "../../../../web/picture/bars.tsx";

@@ -1,7 +1,7 @@
 /** The CRDT counters page: what each replica has counted, against the tickets that were really sold and the seats there are. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";

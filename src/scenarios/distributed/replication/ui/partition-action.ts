@@ -1,6 +1,6 @@
 /** The button of the pictures about a partition. A partition matters only while there are seats left to disagree about. */
 
-import { listed } from "../../../../engine/base/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
 import type { TopicAction, TopicInput } from "../../../../web/picture/contract.ts";
 import type { SalesAssigns } from "../view/sales-assigns.ts";
 

@@ -1,7 +1,7 @@
 /** The CAP page: one hall sold through Raft and through counters that merge, and below it all five protocols in figures. */
 
 import type { ReactNode } from "react";
-import { listed } from "../../../../engine/base/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { PanelSections } from "../../../../web/parts/panels.tsx";

@@ -1,7 +1,7 @@
 /** The views of the box offices: the hall on the two sides of a partition, one two-phase commit, and the counters that gossip. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import type { World } from "../../../../engine/world/world.ts";
+import type { World } from "../../../../beam/world/world.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { readSales } from "../readings/box-offices.ts";
 import { readCounters } from "../readings/replicas.ts";

@@ -14,14 +14,14 @@ import {
   isTagged,
   type Process,
   type Term,
-} from "../../../../engine/kernel/index.ts";
+} from "../../../../beam/kernel/index.ts";
 import {
   defineServer,
   type NoreplyResult,
   noreply,
   serverStateOf,
   started,
-} from "../../../../engine/otp/index.ts";
+} from "../../../../beam/otp/index.ts";
 import { observeJobs, observeShader } from "./history.ts";
 import { drawJobs, drawPackages, shade } from "./jobs.ts";
 import { type Bid, type Demand, worthOf } from "./mechanism.ts";

@@ -8,7 +8,7 @@ import {
   type Node,
   type ObservationLog,
   readObservations,
-} from "../../../../engine/kernel/index.ts";
+} from "../../../../beam/kernel/index.ts";
 import type { Bid } from "./mechanism.ts";
 import type { ClosedRound } from "./round.ts";
 

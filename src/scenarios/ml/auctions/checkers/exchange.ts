@@ -1,7 +1,7 @@
 /** Checks that an exchange conserves credits and units, executes each request once, and matches in price-time priority. */
 
-import type { Checker } from "../../../../engine/world/checkers/checker.ts";
-import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
+import type { Checker } from "../../../../beam/world/checkers/checker.ts";
+import { Cell } from "../../../../beam/world/checkers/memory/memory.ts";
 import {
   serverRule,
   serviceChanges,

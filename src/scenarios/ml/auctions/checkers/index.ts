@@ -1,8 +1,8 @@
 /** Checks that a market conserves money, sells no more than its supply, and sells only to bidders that accepted the price. */
 
-import { sum } from "../../../../engine/numeric/index.ts";
-import type { Checker } from "../../../../engine/world/checkers/checker.ts";
-import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
+import { sum } from "../../../../beam/numeric/index.ts";
+import type { Checker } from "../../../../beam/world/checkers/checker.ts";
+import { Cell } from "../../../../beam/world/checkers/memory/memory.ts";
 import {
   serverRule,
   serviceChanges,

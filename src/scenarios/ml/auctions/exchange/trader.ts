@@ -10,8 +10,8 @@ import {
   isTagged,
   type Process,
   type Term,
-} from "../../../../engine/kernel/index.ts";
-import { defineServer, noreply, serverStateOf, started } from "../../../../engine/otp/index.ts";
+} from "../../../../beam/kernel/index.ts";
+import { defineServer, noreply, serverStateOf, started } from "../../../../beam/otp/index.ts";
 import { VALUE_MAX } from "../auction/index.ts";
 import type { Account, Letter, NewOrder, Tick } from "./messages.ts";
 import { TRADER } from "./names.ts";

@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import { giveInput } from "../../../../engine/world/give-input.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import { giveInput } from "../../../../beam/world/give-input.ts";
 import { readMarket } from "../readings/market.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

@@ -4,7 +4,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { Scenario } from "../../../../beam/world/scenario.ts";
 import { PACKAGE_RULES } from "../auction/index.ts";
 import { manifest } from "../manifest.ts";
 import { type WhoGetsTheGpuParameters, whoGetsTheGpu } from "./who-gets-the-gpu.ts";

@@ -4,16 +4,16 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { Node } from "../../../../engine/kernel/index.ts";
-import { PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
+import { PLATFORM_MODULES } from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
 import type {
   ParameterSpec,
   ParametersOf,
   Scenario,
   ScenarioChart,
-} from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/world/scenario.ts";
 import { EXCHANGE_CHECKERS } from "../checkers/exchange.ts";
 import {
   EXCHANGE_HALL,

@@ -3,10 +3,10 @@
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import { giveInput } from "../../../../engine/world/give-input.ts";
-import type { Action, InputRecord } from "../../../../engine/world/input.ts";
-import type { Parameters } from "../../../../engine/world/scenario.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import { giveInput } from "../../../../beam/world/give-input.ts";
+import type { Action, InputRecord } from "../../../../beam/world/input.ts";
+import type { Parameters } from "../../../../beam/world/scenario.ts";
 import { totalOf } from "../auction/index.ts";
 import { type MarketReading, readMarket } from "../readings/market.ts";
 

@@ -1,7 +1,7 @@
 /** The last round as a column for each job, the highest bid first, beside what the agents have gained so far. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../../engine/base/index.ts";
+import { percentText } from "../../../../beam/base/index.ts";
 import { type Point, translate } from "../../../../web/picture/geometry.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { Panel } from "../../../../web/picture/panel.tsx";

@@ -1,6 +1,6 @@
 /** Around a market's picture: its one control, each agent with its strategy, and the prices over time. */
 
-import { percentText } from "../../../../engine/base/index.ts";
+import { percentText } from "../../../../beam/base/index.ts";
 import { SeriesChart } from "../../../../web/charts/series-chart.tsx";
 import type { PageProps } from "../../../../web/page.ts";
 import type { ActionFormSpec } from "../../../../web/parts/panel-types.ts";

@@ -7,9 +7,9 @@
 import { eventsFrom } from "../../../../analysis/run/event-index.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
-import { nodeName } from "../../../../engine/base/index.ts";
-import { sum } from "../../../../engine/numeric/index.ts";
-import { eventsNamed } from "../../../../engine/world/domain-log.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
+import { sum } from "../../../../beam/numeric/index.ts";
+import { eventsNamed } from "../../../../beam/world/domain-log.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { scenarioSeries, shownSamples, timeOf } from "../../../../host/views/scenario-series.ts";
 import { hoursWanted, isPackageRule, isPackages, rulesLike, unitsWon } from "../auction/index.ts";

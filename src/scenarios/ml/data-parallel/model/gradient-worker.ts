@@ -1,7 +1,7 @@
 /** A data-parallel worker: receives weights, computes an update on its own rows, and sends it back. */
 
-import { type Context, isTagged, type Term } from "../../../../engine/kernel/index.ts";
-import { cast, defineServer, noreply, started } from "../../../../engine/otp/index.ts";
+import { type Context, isTagged, type Term } from "../../../../beam/kernel/index.ts";
+import { cast, defineServer, noreply, started } from "../../../../beam/otp/index.ts";
 import { getDataset } from "../../../../platform/mabeam/agents/index.ts";
 import {
   type BatchCursor,

@@ -3,15 +3,15 @@
  * second it evaluates the model on held-out rows and reports the result.
  */
 
-import { createPrng } from "../../../../engine/base/index.ts";
-import { type Context, emit, error, type Process } from "../../../../engine/kernel/index.ts";
+import { createPrng } from "../../../../beam/base/index.ts";
+import { type Context, emit, error, type Process } from "../../../../beam/kernel/index.ts";
 import {
   EMPTY_HISTOGRAM,
   type Histogram,
   quantileOfHistogram,
   recordValue,
-} from "../../../../engine/numeric/index.ts";
-import { defineServer, noreply, serverStateOf, started } from "../../../../engine/otp/index.ts";
+} from "../../../../beam/numeric/index.ts";
+import { defineServer, noreply, serverStateOf, started } from "../../../../beam/otp/index.ts";
 import { getDataset } from "../../../../platform/mabeam/agents/index.ts";
 import {
   evaluate,

@@ -4,15 +4,15 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { Module, Node } from "../../../../engine/kernel/index.ts";
+import type { Module, Node } from "../../../../beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineSupervisor,
   namedServer,
   PLATFORM_MODULES,
-} from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
+} from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
 import type {
   ParameterSpec,
   Parameters,
@@ -20,7 +20,7 @@ import type {
   Resources,
   Scenario,
   ScenarioChart,
-} from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/world/scenario.ts";
 import { createDatasetModule, createShardModules } from "../../../../platform/mabeam/agents/index.ts";
 import { DIGITS_SHAPE, digitsOf } from "../../../../platform/mabeam/learning/index.ts";
 import { manifest } from "../manifest.ts";

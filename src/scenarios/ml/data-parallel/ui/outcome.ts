@@ -1,6 +1,6 @@
 /** What the stragglers cost each mode, in figures and in one sentence. */
 
-import { percentText } from "../../../../engine/base/index.ts";
+import { percentText } from "../../../../beam/base/index.ts";
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { ModeRow } from "../view/stragglers-view.ts";

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
-import { percentText } from "../../../../engine/base/index.ts";
+import { percentText } from "../../../../beam/base/index.ts";
 import { numberParam } from "../../../../host/live-view.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";

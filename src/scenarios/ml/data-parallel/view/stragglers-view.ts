@@ -1,7 +1,7 @@
 /** What each worker has done lately, read from the messages between it and its parameter server. */
 
-import { EVENT_KIND, isTagged, type Node } from "../../../../engine/kernel/index.ts";
-import { processAt } from "../../../../engine/world/process-at.ts";
+import { EVENT_KIND, isTagged, type Node } from "../../../../beam/kernel/index.ts";
+import { processAt } from "../../../../beam/world/process-at.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { type Delivery, gradientsNeeded } from "../model/gathering.ts";
 import { PARAMETER_SERVER, readTraining, type TrainingReading, workerName } from "../model/index.ts";

@@ -4,11 +4,11 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { Module, Term } from "../../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import type { Module, Term } from "../../../../beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import {
   NOTEBOOK,

@@ -1,7 +1,7 @@
 /** Shows the teams' searches in place of the Tuning page. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../../engine/base/index.ts";
+import { percentText } from "../../../../beam/base/index.ts";
 import type { ExtensionProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { PlotPanel, Sections } from "../../../../web/parts/panel-types.ts";

@@ -1,6 +1,6 @@
 /** Text and figures for a search: team names, and when a team got close enough to the optimum. */
 
-import { listed } from "../../../../engine/base/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { SearchRow } from "../view/search-assigns.ts";

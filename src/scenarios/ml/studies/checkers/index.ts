@@ -1,7 +1,7 @@
 /** Checks that a study counts every trial once and never loses its best trial. */
 
-import type { Checker } from "../../../../engine/world/checkers/checker.ts";
-import { Cell } from "../../../../engine/world/checkers/memory/memory.ts";
+import type { Checker } from "../../../../beam/world/checkers/checker.ts";
+import { Cell } from "../../../../beam/world/checkers/memory/memory.ts";
 import {
   serverRule,
   serviceChanges,

@@ -4,7 +4,7 @@
  * A study may tune only some parameters. The others then have the learning agents' values, so that the result suits those agents.
  */
 
-import { mistake } from "../../../../engine/base/index.ts";
+import { mistake } from "../../../../beam/base/index.ts";
 import { LEARNER_PACE } from "../../../../platform/mabeam/agents/index.ts";
 import type { ModelShape, StepOptions } from "../../../../platform/mabeam/learning/index.ts";
 import { DIGITS_SHAPE } from "../../../../platform/mabeam/learning/index.ts";

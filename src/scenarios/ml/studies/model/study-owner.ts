@@ -20,8 +20,8 @@ import {
   emit,
   getDoubleWritten,
   putDoubleWritten,
-} from "../../../../engine/kernel/index.ts";
-import { sum } from "../../../../engine/numeric/index.ts";
+} from "../../../../beam/kernel/index.ts";
+import { sum } from "../../../../beam/numeric/index.ts";
 import {
   defineServer,
   multiCall,
@@ -29,7 +29,7 @@ import {
   noreply,
   started,
   tryCall,
-} from "../../../../engine/otp/index.ts";
+} from "../../../../beam/otp/index.ts";
 import { ACCURACIES, AGENT_STATES } from "../../../../platform/mabeam/agents/index.ts";
 import { localView, propose } from "../../../../platform/mabeam/coordination/index.ts";
 import {

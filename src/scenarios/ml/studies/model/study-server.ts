@@ -9,7 +9,7 @@
  * - A trial whose agent is gone has failed, and later reports for it are ignored.
  */
 
-import { ensure } from "../../../../engine/base/index.ts";
+import { ensure } from "../../../../beam/base/index.ts";
 import {
   type Context,
   emit,
@@ -20,7 +20,7 @@ import {
   type Process,
   putDoubleWritten,
   type Ref,
-} from "../../../../engine/kernel/index.ts";
+} from "../../../../beam/kernel/index.ts";
 import {
   type CallResult,
   defineServer,
@@ -28,7 +28,7 @@ import {
   reply,
   serverStateOf,
   started,
-} from "../../../../engine/otp/index.ts";
+} from "../../../../beam/otp/index.ts";
 import {
   type Place,
   type Point,

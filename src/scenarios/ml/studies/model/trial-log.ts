@@ -7,7 +7,7 @@
  * - A trial that its agent did not finish is retried once, by the next agent that asks.
  */
 
-import type { Pid } from "../../../../engine/kernel/index.ts";
+import type { Pid } from "../../../../beam/kernel/index.ts";
 import type { Place, Trial, TrialState } from "../../../../platform/mabeam/samplers/index.ts";
 import { byMerit, isTold } from "../../../../platform/mabeam/samplers/index.ts";
 

@@ -7,9 +7,9 @@
  * - If the network diverges, its trial ends with an error of 100%.
  */
 
-import { createPrng } from "../../../../engine/base/index.ts";
-import type { Blocking, Context } from "../../../../engine/kernel/index.ts";
-import { defineServer, type NoreplyResult, noreply, started, tryCall } from "../../../../engine/otp/index.ts";
+import { createPrng } from "../../../../beam/base/index.ts";
+import type { Blocking, Context } from "../../../../beam/kernel/index.ts";
+import { defineServer, type NoreplyResult, noreply, started, tryCall } from "../../../../beam/otp/index.ts";
 import { getDataset } from "../../../../platform/mabeam/agents/index.ts";
 import {
   type BatchCursor,

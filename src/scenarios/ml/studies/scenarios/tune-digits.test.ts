@@ -3,9 +3,9 @@
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import type { Action, InputRecord } from "../../../../engine/world/input.ts";
-import type { Parameters } from "../../../../engine/world/scenario.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import type { Action, InputRecord } from "../../../../beam/world/input.ts";
+import type { Parameters } from "../../../../beam/world/scenario.ts";
 import { bestTrial, type TrialLog } from "../model/index.ts";
 import { readStudy } from "../readings/study.ts";
 

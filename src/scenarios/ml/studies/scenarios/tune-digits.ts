@@ -4,10 +4,10 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { Module, Node } from "../../../../engine/kernel/index.ts";
-import { PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
+import type { Module, Node } from "../../../../beam/kernel/index.ts";
+import { PLATFORM_MODULES } from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
 import type {
   ParameterSpec,
   Parameters,
@@ -15,7 +15,7 @@ import type {
   Resources,
   Scenario,
   ScenarioChart,
-} from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/world/scenario.ts";
 import { createDatasetModule } from "../../../../platform/mabeam/agents/index.ts";
 import { digitsOf } from "../../../../platform/mabeam/learning/index.ts";
 import { SAMPLERS } from "../../../../platform/mabeam/samplers/index.ts";

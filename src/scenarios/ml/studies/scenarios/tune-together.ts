@@ -5,8 +5,8 @@
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import type { Invite } from "../../../../analysis/run/invitations.ts";
-import type { ChildSpec } from "../../../../engine/otp/index.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ChildSpec } from "../../../../beam/otp/index.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import { rolloutPreset } from "../../../../features/distributed-training/index.ts";
 import type { PlatformFeature, PlatformParameters } from "../../../../platform/cluster/index.ts";
 import { createDatasetModule } from "../../../../platform/mabeam/agents/index.ts";

@@ -1,6 +1,6 @@
 /** Below a study's learning curves: its history, each hyperparameter against the error, and every trial. One trial can be picked in all of them. */
 
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import type { XyAxis, XyDot, XySeries } from "../../../../web/charts/chart-types.ts";
 import {
   type CardPanel,

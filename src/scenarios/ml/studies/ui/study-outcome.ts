@@ -1,6 +1,6 @@
 /** How much training a study has done and saved, and what it has found. */
 
-import { percentText } from "../../../../engine/base/index.ts";
+import { percentText } from "../../../../beam/base/index.ts";
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import { counted } from "../../../../web/widgets/words.ts";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";

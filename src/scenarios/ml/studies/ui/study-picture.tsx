@@ -1,7 +1,7 @@
 /** The learning curve of each trial up to where it was pruned, above how many trials ran each step. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../../engine/base/index.ts";
+import { percentText } from "../../../../beam/base/index.ts";
 import { ValueAxis } from "../../../../web/picture/axes.tsx";
 import type { Point } from "../../../../web/picture/geometry.ts";
 import { Link, Polyline } from "../../../../web/picture/links.tsx";

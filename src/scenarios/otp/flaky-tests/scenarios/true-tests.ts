@@ -12,8 +12,8 @@ import {
   type Module,
   type Pid,
   receiveWithin,
-} from "../../../../engine/kernel/index.ts";
-import { sampleDurationUs, sum } from "../../../../engine/numeric/index.ts";
+} from "../../../../beam/kernel/index.ts";
+import { sampleDurationUs, sum } from "../../../../beam/numeric/index.ts";
 import {
   type ChildSpec,
   call,
@@ -25,15 +25,15 @@ import {
   started,
   startLink,
   stopServer,
-} from "../../../../engine/otp/index.ts";
-import { intensityKept, permanentChildrenRun } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
+} from "../../../../beam/otp/index.ts";
+import { intensityKept, permanentChildrenRun } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
 import type {
   ParameterSpec,
   ParametersOf,
   Scenario,
   ScenarioChart,
-} from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { measureSleeps, type Plan, SERVICE, TESTER, type Tester, testerOf } from "../model/tester.ts";
 

@@ -1,7 +1,7 @@
 /** Each run of the test as a bar: how long its service took to be ready, against how long the test waited. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../../engine/base/index.ts";
+import { percentText } from "../../../../beam/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { ValueAxis } from "../../../../web/picture/axes.tsx";

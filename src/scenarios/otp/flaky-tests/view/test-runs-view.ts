@@ -1,6 +1,6 @@
 /** The newest runs and the totals of the test that sleeps, and of the one that waits for a message. */
 
-import { sum } from "../../../../engine/numeric/index.ts";
+import { sum } from "../../../../beam/numeric/index.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { sleepsIn, TESTS_KEPT, testerOf } from "../model/tester.ts";
 

@@ -10,7 +10,7 @@ import {
   isTagged,
   type Pid,
   type Term,
-} from "../../../../engine/kernel/index.ts";
+} from "../../../../beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -18,7 +18,7 @@ import {
   namedServer,
   noreply,
   started,
-} from "../../../../engine/otp/index.ts";
+} from "../../../../beam/otp/index.ts";
 import { PROCESS_REGISTRY, register } from "../../../../platform/foundation/registry/process/index.ts";
 import { record } from "../../../../platform/foundation/telemetry/index.ts";
 
@@ -46,7 +46,7 @@ export const DESK_EVENTS = {
   },
 } as const;
 
-declare module "../../../../engine/kernel/events.ts" {
+declare module "../../../../beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof DESK_EVENTS> {}
 }
 

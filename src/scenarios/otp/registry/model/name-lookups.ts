@@ -4,8 +4,8 @@
  * Both nodes run the same registry. They differ in one line: whether the administrator applies the new setting or only stores it.
  */
 
-import { type Blocking, type Context, emit, type Module } from "../../../../engine/kernel/index.ts";
-import { defineServer, noreply, started, supervisor } from "../../../../engine/otp/index.ts";
+import { type Blocking, type Context, emit, type Module } from "../../../../beam/kernel/index.ts";
+import { defineServer, noreply, started, supervisor } from "../../../../beam/otp/index.ts";
 import { BACKEND_MONITOR, orderMessage } from "../../../../platform/foundation/registry/managed/index.ts";
 import {
   listEntries,

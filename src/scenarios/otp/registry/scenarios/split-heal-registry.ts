@@ -5,11 +5,11 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { scriptOf } from "../../../../engine/world/fault-script.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import { defineSupervisor, PLATFORM_MODULES } from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { scriptOf } from "../../../../beam/world/fault-script.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
+import type { Scenario } from "../../../../beam/world/scenario.ts";
 import { REGISTRY_CHECKERS, SHARED_NAME_CHECKERS } from "../../../../platform/foundation/checkers/index.ts";
 import { REGISTRY_MODULES, registryChild } from "../../../../platform/foundation/registry/process/index.ts";
 import { REPLICATED_BACKEND } from "../../../../platform/foundation/registry/replicated/index.ts";

@@ -5,16 +5,16 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { quantileOfHistogram } from "../../../../engine/numeric/index.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
+import { quantileOfHistogram } from "../../../../beam/numeric/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
 import type {
   ParameterSpec,
   ParametersOf,
   Scenario,
   ScenarioChart,
-} from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/world/scenario.ts";
 import { REGISTRY_CHECKERS } from "../../../../platform/foundation/checkers/index.ts";
 import {
   managedRegistryChild,

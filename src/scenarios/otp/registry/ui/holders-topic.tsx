@@ -1,7 +1,7 @@
 /** A row for each global name and a column for each node, with the sides of a partition drawn apart. */
 
 import type { ReactNode } from "react";
-import { listed, nodeName } from "../../../../engine/base/index.ts";
+import { listed, nodeName } from "../../../../beam/base/index.ts";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import type { Verdict } from "../../../../web/picture/panel.tsx";

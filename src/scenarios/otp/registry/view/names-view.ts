@@ -2,11 +2,11 @@
 
 import { eventsOfNames } from "../../../../analysis/run/event-index.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import type { Node } from "../../../../engine/kernel/index.ts";
-import { quantileOfHistogram } from "../../../../engine/numeric/index.ts";
-import { serverStateOf } from "../../../../engine/otp/index.ts";
-import { islandsOf } from "../../../../engine/world/islands.ts";
-import { processAt } from "../../../../engine/world/process-at.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
+import { quantileOfHistogram } from "../../../../beam/numeric/index.ts";
+import { serverStateOf } from "../../../../beam/otp/index.ts";
+import { islandsOf } from "../../../../beam/world/islands.ts";
+import { processAt } from "../../../../beam/world/process-at.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { PROCESS_REGISTRY } from "../../../../platform/foundation/registry/process/index.ts";
 import { DESKS, type Desk } from "../model/desk.ts";

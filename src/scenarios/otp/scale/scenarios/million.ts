@@ -5,7 +5,7 @@
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
 import type { Invite } from "../../../../analysis/run/invitations.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { nobodyLost } from "../model/million-checker.ts";
 import { planOf, townModules } from "../model/million-town.ts";

@@ -13,8 +13,8 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../../../engine/kernel/index.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/kernel/index.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 
 export type GossipState = readonly [sum: number, weight: number];
 

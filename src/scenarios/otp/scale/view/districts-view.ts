@@ -1,8 +1,8 @@
 /** The districts of `million`, read from their keepers, so that a frame never walks the processes. */
 
-import { serverStateOf } from "../../../../engine/otp/index.ts";
-import { processAt } from "../../../../engine/world/process-at.ts";
-import type { World } from "../../../../engine/world/world.ts";
+import { serverStateOf } from "../../../../beam/otp/index.ts";
+import { processAt } from "../../../../beam/world/process-at.ts";
+import type { World } from "../../../../beam/world/world.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { housesOf } from "../model/million-streets.ts";
 import { isSuccessor, type KeeperState, keeperName, planOf } from "../model/million-town.ts";

@@ -5,7 +5,7 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { type Module, Raise, type Term } from "../../../../engine/kernel/index.ts";
+import { type Module, Raise, type Term } from "../../../../beam/kernel/index.ts";
 import {
   defineServer,
   defineSupervisor,
@@ -16,10 +16,10 @@ import {
   type SupFlags,
   start,
   started,
-} from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { inviteToCrashWorker } from "./invitation.ts";
 

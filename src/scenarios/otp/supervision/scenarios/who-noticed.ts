@@ -12,8 +12,8 @@ import {
   type Module,
   type Node,
   Raise,
-} from "../../../../engine/kernel/index.ts";
-import { sampleDurationUs } from "../../../../engine/numeric/index.ts";
+} from "../../../../beam/kernel/index.ts";
+import { sampleDurationUs } from "../../../../beam/numeric/index.ts";
 import {
   defineServer,
   defineSupervisor,
@@ -22,15 +22,15 @@ import {
   serverStateOf,
   start,
   started,
-} from "../../../../engine/otp/index.ts";
-import { intensityKept, permanentChildrenRun } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
+} from "../../../../beam/otp/index.ts";
+import { intensityKept, permanentChildrenRun } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
 import type {
   ParameterSpec,
   ParametersOf,
   Scenario,
   ScenarioChart,
-} from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/world/scenario.ts";
 import {
   addToMeter,
   meterChild,

@@ -1,7 +1,7 @@
 /** Three supervisors side by side. Time runs downwards: each child before the last crash, in it, and now. */
 
 import type { ReactNode } from "react";
-import { listed } from "../../../../engine/base/index.ts";
+import { listed } from "../../../../beam/base/index.ts";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { Branches, Lifeline } from "../../../../web/picture/lifeline.tsx";

@@ -1,7 +1,7 @@
 /** The lifelines of the same workers on two nodes: without a supervisor they end, and with one they go on. */
 
 import type { ReactNode } from "react";
-import { nodeName } from "../../../../engine/base/index.ts";
+import { nodeName } from "../../../../beam/base/index.ts";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Lifeline } from "../../../../web/picture/lifeline.tsx";

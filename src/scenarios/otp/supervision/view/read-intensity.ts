@@ -2,7 +2,7 @@
 
 import { eventsOfNames } from "../../../../analysis/run/event-index.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { readTree } from "../../../../engine/world/read-tree.ts";
+import { readTree } from "../../../../beam/world/read-tree.ts";
 import { FAULTY, INTENSITY_PERIOD_S } from "../model/faulty.ts";
 import type { LetItCrashParameters } from "../scenarios/let-it-crash.ts";
 

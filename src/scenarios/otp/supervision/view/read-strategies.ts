@@ -3,10 +3,10 @@
 import { isOwnExit } from "../../../../analysis/crash/own-exit.ts";
 import { eventsOfNames } from "../../../../analysis/run/event-index.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import type { Process } from "../../../../engine/kernel/index.ts";
-import { serverStateOf } from "../../../../engine/otp/index.ts";
-import type { DomainEvent } from "../../../../engine/world/domain-log.ts";
-import { readTree, type TreeRow } from "../../../../engine/world/read-tree.ts";
+import type { Process } from "../../../../beam/kernel/index.ts";
+import { serverStateOf } from "../../../../beam/otp/index.ts";
+import type { DomainEvent } from "../../../../beam/world/domain-log.ts";
+import { readTree, type TreeRow } from "../../../../beam/world/read-tree.ts";
 
 export interface StrategyChild {
   readonly id: string;

@@ -1,6 +1,6 @@
 /** An objective function with its search space, as its author states it. */
 
-import type { Code, Module } from "../../../../engine/kernel/index.ts";
+import type { Code, Module } from "../../../../beam/kernel/index.ts";
 import type { Point, Space } from "../../../../platform/mabeam/samplers/index.ts";
 
 export interface Problem {

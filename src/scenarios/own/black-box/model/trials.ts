@@ -1,8 +1,8 @@
 /** Reads the study's trials in the objective's own terms: parameter values, and values with their original sign. */
 
 import type { StudyData } from "../../../../analysis/tuning/study-data.ts";
-import type { Node } from "../../../../engine/kernel/index.ts";
-import type { World } from "../../../../engine/world/world.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
+import type { World } from "../../../../beam/world/world.ts";
 import { type Point, pointAt, type TrialState } from "../../../../platform/mabeam/samplers/index.ts";
 import { bestTrial, readStudy, type StudyTrial, type TrialLog } from "../../../ml/studies/index.ts";
 import { type Problem, problemIn, signOf } from "./problem.ts";

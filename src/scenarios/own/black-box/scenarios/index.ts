@@ -1,7 +1,7 @@
 /** objective: a study of the Branin function. */
 
-import { ensure } from "../../../../engine/base/index.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import { ensure } from "../../../../beam/base/index.ts";
+import type { Scenario } from "../../../../beam/world/scenario.ts";
 import { OBJECTIVES } from "../../../../platform/mabeam/samplers/index.ts";
 import { studyOf } from "./study.ts";
 

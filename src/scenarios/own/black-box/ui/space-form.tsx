@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { err, ok, type Result } from "../../../../engine/base/index.ts";
+import { err, ok, type Result } from "../../../../beam/base/index.ts";
 import { loadCode, naming } from "../../../../host/load-code.ts";
 import { checkSpace, type Parameter, type Space } from "../../../../platform/mabeam/samplers/index.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";

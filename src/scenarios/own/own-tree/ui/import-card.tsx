@@ -4,7 +4,7 @@ import { type ChangeEvent, type ReactNode, useEffect, useRef, useState } from "r
 import { useStore } from "zustand";
 import type { ProjectFile } from "../../../../elixir/project/bundle.ts";
 import { isElixirFile } from "../../../../elixir/project/files.ts";
-import { decodeFile, err, ok, type Result } from "../../../../engine/base/index.ts";
+import { decodeFile, err, ok, type Result } from "../../../../beam/base/index.ts";
 import { evaluateInWorker, type Switches } from "../../../../host/elixir/evaluate-in-worker.ts";
 import { DUMP_ADVICE, TREE_LIMITS, treeSourceOf } from "../../../../host/elixir/tree-source.ts";
 import { Card } from "../../../../web/parts/page.tsx";

@@ -1,7 +1,7 @@
 /** The form for the selected process, and the buttons that change the shape of the tree around it. */
 
 import { type ReactNode, useState } from "react";
-import type { Result } from "../../../../engine/base/index.ts";
+import type { Result } from "../../../../beam/base/index.ts";
 import { Form } from "../../../../web/parts/form.tsx";
 import type { Field, FieldValue } from "../../../../web/parts/form-fields.ts";
 import { Card } from "../../../../web/parts/page.tsx";

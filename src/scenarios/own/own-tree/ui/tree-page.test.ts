@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
-import { giveInput } from "../../../../engine/world/give-input.ts";
+import { giveInput } from "../../../../beam/world/give-input.ts";
 import { ownTree } from "../scenarios/index.ts";
 import { createTreeView } from "../view/tree-view.ts";
 import { preselected, shownRestart, treeLanes, treeOutcome } from "./tree-page.tsx";

@@ -1,7 +1,7 @@
 /** The user's supervision tree: its picture, and below it the import, the editor and what a crash of each process does. */
 
 import type { ReactNode } from "react";
-import type { Result } from "../../../../engine/base/index.ts";
+import type { Result } from "../../../../beam/base/index.ts";
 import type { Restart } from "../../../../host/assigns/supervision.ts";
 import type { AssignsByView } from "../../../../host/assigns/views.ts";
 import { attach } from "../../../../host/attachments/attach.ts";

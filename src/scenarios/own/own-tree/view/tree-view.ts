@@ -2,10 +2,10 @@
 
 import type { Crash } from "../../../../analysis/crash/crash.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { enterRestart, readSupervisor } from "../../../../engine/otp/index.ts";
-import { valueText } from "../../../../engine/world/messages.ts";
-import { processAt } from "../../../../engine/world/process-at.ts";
-import type { World } from "../../../../engine/world/world.ts";
+import { enterRestart, readSupervisor } from "../../../../beam/otp/index.ts";
+import { valueText } from "../../../../beam/world/messages.ts";
+import { processAt } from "../../../../beam/world/process-at.ts";
+import type { World } from "../../../../beam/world/world.ts";
 import type { Restart } from "../../../../host/assigns/supervision.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { type DrawnExit, restartOf } from "../../../../host/views/restart-steps.ts";

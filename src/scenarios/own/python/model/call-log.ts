@@ -7,7 +7,7 @@ import {
   type Node,
   type Pid,
   type Term,
-} from "../../../../engine/kernel/index.ts";
+} from "../../../../beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -15,8 +15,8 @@ import {
   noreply,
   serverStateOf,
   started,
-} from "../../../../engine/otp/index.ts";
-import { processAt } from "../../../../engine/world/process-at.ts";
+} from "../../../../beam/otp/index.ts";
+import { processAt } from "../../../../beam/world/process-at.ts";
 import { type Failure, functionIn, type Language, type Outcome, type State } from "./contract.ts";
 
 const CALLS_KEPT = 20;

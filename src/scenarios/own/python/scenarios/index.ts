@@ -1,7 +1,7 @@
 /** The scenarios as the gallery opens them: with built-in functions, so that Python is fetched only when a file is run. */
 
-import { ensure } from "../../../../engine/base/index.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import { ensure } from "../../../../beam/base/index.ts";
+import type { Scenario } from "../../../../beam/world/scenario.ts";
 import { OBJECTIVES } from "../../../../platform/mabeam/samplers/index.ts";
 import { standIn } from "../model/contract.ts";
 import { objectiveScenario } from "./objective.ts";

@@ -1,9 +1,9 @@
 /** python-objective: the black-box study, with workers that call a Python function. */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { Term } from "../../../../engine/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, namedServer } from "../../../../engine/otp/index.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { Term } from "../../../../beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "../../../../beam/otp/index.ts";
+import type { Scenario } from "../../../../beam/world/scenario.ts";
 import { STUDY } from "../../../ml/studies/index.ts";
 import { type Problem, type StudyParameters, studyOf } from "../../black-box/index.ts";
 import { callCheckers } from "../checkers.ts";

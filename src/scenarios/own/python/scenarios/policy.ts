@@ -1,7 +1,7 @@
 /** The platform, whose agents vote by a user's function: python-policy, and its counterpart in Elixir. */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import type { Scenario } from "../../../../engine/world/scenario.ts";
+import type { Scenario } from "../../../../beam/world/scenario.ts";
 import { platformPreset } from "../../../../features/dashboard/index.ts";
 import {
   adaptScenario,

@@ -1,8 +1,8 @@
 /** The calls of a user's function: their counts, the latest failure and the latest calls. */
 
 import { type ReactNode, useState } from "react";
-import { pluralize } from "../../../../engine/base/index.ts";
-import { fileNameOf } from "../../../../engine/world/attachments.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
+import { fileNameOf } from "../../../../beam/world/attachments.ts";
 import {
   type CardPanel,
   defineTable,

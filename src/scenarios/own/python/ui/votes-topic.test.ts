@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
-import { giveInput } from "../../../../engine/world/give-input.ts";
+import { giveInput } from "../../../../beam/world/give-input.ts";
 import { createPythonView } from "../view/python-view.ts";
 import { votesTopic } from "./votes-topic.tsx";
 

@@ -1,7 +1,7 @@
 /** One vote by a user's policy: what each agent measured, the function that it called, and what that returned. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../../engine/base/index.ts";
+import { labelAgent } from "../../../../beam/base/index.ts";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { type Canvas, Picture } from "../../../../web/picture/picture.tsx";

@@ -5,17 +5,17 @@
  * Invariant: a client knows only its replies. No state here reveals the fault.
  */
 
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import type { Context, Module, Node, Term } from "../../../../engine/kernel/index.ts";
-import { isTagged } from "../../../../engine/kernel/index.ts";
-import { sampleDurationUs } from "../../../../engine/numeric/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import type { Context, Module, Node, Term } from "../../../../beam/kernel/index.ts";
+import { isTagged } from "../../../../beam/kernel/index.ts";
+import { sampleDurationUs } from "../../../../beam/numeric/index.ts";
 import {
   type ChildSpec,
   defineServer,
   noreply,
   serverStateOf,
   started,
-} from "../../../../engine/otp/index.ts";
+} from "../../../../beam/otp/index.ts";
 import { ring } from "../../../../platform/foundation/alerts/index.ts";
 import { feedEvent, type MetricDefinition } from "../../../../platform/foundation/telemetry/index.ts";
 

@@ -14,7 +14,7 @@ import {
   type Node,
   type Ref,
   type Term,
-} from "../../../../engine/kernel/index.ts";
+} from "../../../../beam/kernel/index.ts";
 import {
   type ChildSpec,
   cast,
@@ -22,7 +22,7 @@ import {
   noreply,
   serverStateOf,
   started,
-} from "../../../../engine/otp/index.ts";
+} from "../../../../beam/otp/index.ts";
 import { type Alert, readAlertServers } from "../../../../platform/foundation/alerts/index.ts";
 import { type Catalogue, record } from "../../../../platform/foundation/telemetry/index.ts";
 import { type Illness, SERVERS } from "./wake-me-shop.ts";
@@ -38,7 +38,7 @@ export const DRILL_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../../../engine/kernel/events.ts" {
+declare module "../../../../beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof DRILL_EVENTS> {}
 }
 

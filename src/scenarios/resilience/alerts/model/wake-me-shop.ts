@@ -3,11 +3,11 @@
  * degraded, some of its calls are very slow.
  */
 
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import type { Context, Module, Term } from "../../../../engine/kernel/index.ts";
-import { isTagged } from "../../../../engine/kernel/index.ts";
-import { type Distribution, sampleDurationUs } from "../../../../engine/numeric/index.ts";
-import { type ChildSpec, cast, defineServer, noreply, started } from "../../../../engine/otp/index.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import type { Context, Module, Term } from "../../../../beam/kernel/index.ts";
+import { isTagged } from "../../../../beam/kernel/index.ts";
+import { type Distribution, sampleDurationUs } from "../../../../beam/numeric/index.ts";
+import { type ChildSpec, cast, defineServer, noreply, started } from "../../../../beam/otp/index.ts";
 import { ring } from "../../../../platform/foundation/alerts/index.ts";
 import { feedEvent, type MetricDefinition } from "../../../../platform/foundation/telemetry/index.ts";
 

@@ -3,10 +3,10 @@
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import type { Term } from "../../../../engine/kernel/index.ts";
-import { giveInput } from "../../../../engine/world/give-input.ts";
-import type { Action } from "../../../../engine/world/input.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import type { Term } from "../../../../beam/kernel/index.ts";
+import { giveInput } from "../../../../beam/world/give-input.ts";
+import type { Action } from "../../../../beam/world/input.ts";
 import { readAlertServers } from "../../../../platform/foundation/alerts/read-alerts.ts";
 import { readDrill } from "../model/wake-me-drill.ts";
 

@@ -4,18 +4,18 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import type { Node } from "../../../../engine/kernel/index.ts";
-import { sum } from "../../../../engine/numeric/index.ts";
-import { defineSupervisor, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
+import { sum } from "../../../../beam/numeric/index.ts";
+import { defineSupervisor, PLATFORM_MODULES } from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
 import type {
   ParameterSpec,
   ParametersOf,
   Scenario,
   ScenarioChart,
-} from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/world/scenario.ts";
 import {
   ALERT_ACTIONS,
   ALERT_CHECKERS,

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { narrate } from "../../../../analysis/narration/narrate.ts";
 import { Run } from "../../../../analysis/run/run.ts";
 import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
-import { ensure, SECOND_US } from "../../../../engine/base/index.ts";
+import { ensure, SECOND_US } from "../../../../beam/base/index.ts";
 import { scenarioSeries } from "../../../../host/views/scenario-series.ts";
 import { alertsOf } from "../../../../host/views/telemetry-view.ts";
 

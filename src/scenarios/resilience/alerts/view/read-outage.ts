@@ -1,7 +1,7 @@
 /** The incident of `on-call` with nothing hidden: its faults, every server's symptoms, and the alert. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import type { Action } from "../../../../engine/world/faults/action.ts";
+import type { Action } from "../../../../beam/world/faults/action.ts";
 import { readAlertServers } from "../../../../platform/foundation/alerts/index.ts";
 import { BACK_S, lookInto } from "../incidents/look.ts";
 import { ALL_CALLS, type Side, WELL } from "../incidents/suspects.ts";

@@ -5,7 +5,7 @@
  * A price is the number of its last change. Changes reach the server in order, so a larger number is a newer price.
  */
 
-import { resumePrng, SECOND_US } from "../../../../engine/base/index.ts";
+import { resumePrng, SECOND_US } from "../../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -13,8 +13,8 @@ import {
   type Module,
   Ref,
   work,
-} from "../../../../engine/kernel/index.ts";
-import { type Distribution, sampleDurationUs } from "../../../../engine/numeric/index.ts";
+} from "../../../../beam/kernel/index.ts";
+import { type Distribution, sampleDurationUs } from "../../../../beam/numeric/index.ts";
 import {
   type ChildSpec,
   cast,
@@ -23,7 +23,7 @@ import {
   noreply,
   reply,
   started,
-} from "../../../../engine/otp/index.ts";
+} from "../../../../beam/otp/index.ts";
 import { emptyLane, type LanePlan, withSent, withServed } from "./lane.ts";
 import { readLane, writeLane } from "./lane-table.ts";
 import { CROWD } from "./names.ts";

@@ -4,8 +4,8 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { bottleneckResults } from "../readings/results.ts";
 import { bootLanes, LANES_NODE } from "./lanes.ts";

@@ -4,9 +4,9 @@ import { describe, expect, test } from "vitest";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { firstDoomedCall } from "../../../../dev/testkit/doomed-call.ts";
 import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import { lossShare, meanOfHistogram, meanWaitUs } from "../../../../engine/numeric/index.ts";
-import type { Parameters } from "../../../../engine/world/scenario.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import { lossShare, meanOfHistogram, meanWaitUs } from "../../../../beam/numeric/index.ts";
+import type { Parameters } from "../../../../beam/world/scenario.ts";
 import { readLanes } from "../readings/lanes.ts";
 
 const SERVICE_US = 2_000;

@@ -4,8 +4,8 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import type { LanePolicy } from "../model/lane.ts";
 import { overloadResults } from "../readings/results.ts";

@@ -5,23 +5,23 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { createPrng } from "../../../../engine/base/index.ts";
-import type { Node } from "../../../../engine/kernel/index.ts";
-import { type Histogram, quantileOfHistogram } from "../../../../engine/numeric/index.ts";
+import { createPrng } from "../../../../beam/base/index.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
+import { type Histogram, quantileOfHistogram } from "../../../../beam/numeric/index.ts";
 import {
   type ChildSpec,
   defineSupervisor,
   namedServer,
   PLATFORM_MODULES,
-} from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
+} from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
 import type {
   ParameterSpec,
   ParametersOf,
   Scenario,
   ScenarioChart,
-} from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { LOAD_MODULES, loadMeterChild } from "../model/lane-children.ts";
 import { CROWD } from "../model/names.ts";

@@ -5,8 +5,8 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import { processAt } from "../../../../engine/world/process-at.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import { processAt } from "../../../../beam/world/process-at.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { manifest } from "../manifest.ts";
 import { expectedLane, type LaneReading, lostIn, readLanes } from "../readings/lanes.ts";

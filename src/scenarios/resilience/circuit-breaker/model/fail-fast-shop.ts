@@ -3,16 +3,16 @@
  * services concurrently, each over a pooled connection, and records the results.
  */
 
-import { type Result, SECOND_US } from "../../../../engine/base/index.ts";
+import { type Result, SECOND_US } from "../../../../beam/base/index.ts";
 import {
   type Blocking,
   type Context,
   isTagged,
   type Module,
   type Term,
-} from "../../../../engine/kernel/index.ts";
-import { defineServer, type From, noreply, replyTo, started, tryCall } from "../../../../engine/otp/index.ts";
-import type { ScenarioChart } from "../../../../engine/world/scenario.ts";
+} from "../../../../beam/kernel/index.ts";
+import { defineServer, type From, noreply, replyTo, started, tryCall } from "../../../../beam/otp/index.ts";
+import type { ScenarioChart } from "../../../../beam/world/scenario.ts";
 import {
   type Answer,
   type BreakerConfig,

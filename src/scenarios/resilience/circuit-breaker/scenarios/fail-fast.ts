@@ -5,11 +5,11 @@
  */
 
 import { summaryIn } from "../../../../analysis/catalog.ts";
-import { SECOND_US } from "../../../../engine/base/index.ts";
-import { defineSupervisor, namedServer, PLATFORM_MODULES } from "../../../../engine/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../../engine/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../../engine/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../../engine/world/scenario.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import { defineSupervisor, namedServer, PLATFORM_MODULES } from "../../../../beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
+import { ROOT } from "../../../../beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import { circuitChild, circuitModule } from "../../../../platform/foundation/circuit-breaker/index.ts";
 import { poolChild, poolModule } from "../../../../platform/foundation/pool/index.ts";
 import { meterChild, meterModule } from "../../../../platform/foundation/telemetry/index.ts";

@@ -1,9 +1,9 @@
 /** Each shop's connection pool and circuit breaker now, and its recent rates. */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import type { Node } from "../../../../engine/kernel/index.ts";
-import { serverStateOf } from "../../../../engine/otp/index.ts";
-import { processAt } from "../../../../engine/world/process-at.ts";
+import type { Node } from "../../../../beam/kernel/index.ts";
+import { serverStateOf } from "../../../../beam/otp/index.ts";
+import { processAt } from "../../../../beam/world/process-at.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { breakerOn } from "../../../../platform/foundation/circuit-breaker/index.ts";
 import type { PoolState } from "../../../../platform/foundation/pool/index.ts";

@@ -1,7 +1,7 @@
 /** The three algorithms side by side. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { defineTable, type Sections } from "../../../../web/parts/panel-types.ts";

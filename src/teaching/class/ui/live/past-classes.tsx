@@ -2,7 +2,7 @@
 
 import { useState } from "react";
 import { useStore } from "zustand";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import { Button } from "../../../../web/widgets/button.tsx";
 import { CopyRows } from "../teach/copy-rows.tsx";
 import { HistogramBars } from "../teach/histogram.tsx";

@@ -2,7 +2,7 @@
  * The tallies of the live class and those in the run's journal, newest first. One that lies ahead in the run shows only its
  * question, until the run gets there.
  */
-import { isSameAction } from "../../../../engine/world/faults/action.ts";
+import { isSameAction } from "../../../../beam/world/faults/action.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { uiStore, useAssigns, useRun } from "../../../../web/state/hooks.ts";
 import { Button } from "../../../../web/widgets/button.tsx";

@@ -3,7 +3,7 @@
  * as for three. `counts` has a line for each answer: `12 n1`, or `40* n2` for a correct one.
  */
 
-import type { ActionOf } from "../../../../engine/world/faults/action.ts";
+import type { ActionOf } from "../../../../beam/world/faults/action.ts";
 import { type Bar, barsOf } from "../../../../web/state/teach/class-list.ts";
 import type { SheetQuestion } from "../../../../web/state/teach/sheet.ts";
 import type { Answer } from "../../../questions/model/question.ts";

@@ -1,7 +1,7 @@
 /** Reads pasted result codes and tallies them by question. Nothing leaves the browser. */
 import { useMemo } from "react";
 import { useStore } from "zustand";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import { PlainTable } from "../../../../web/parts/plain-table.tsx";
 import { type ClassList, readClass, type Student } from "../../../../web/state/teach/class-list.ts";
 import { readSheet, type Sheet, wholeSheet } from "../../../../web/state/teach/sheet.ts";

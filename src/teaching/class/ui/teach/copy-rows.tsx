@@ -1,6 +1,6 @@
 /** The button that copies a class's answers for a spreadsheet. Where the clipboard is blocked, it downloads them. */
 
-import { tabSeparated } from "../../../../engine/base/index.ts";
+import { tabSeparated } from "../../../../beam/base/index.ts";
 import { saveFile } from "../../../../web/shell/save-file.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";
 import { addNotice } from "../../../../web/state/ui-store.ts";

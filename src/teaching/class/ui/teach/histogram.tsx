@@ -1,7 +1,7 @@
 /** How a class has answered one question: a bar for each answer, and the same as a table. */
 
 import { useId, useState } from "react";
-import { percentText } from "../../../../engine/base/index.ts";
+import { percentText } from "../../../../beam/base/index.ts";
 import { PlainTable } from "../../../../web/parts/plain-table.tsx";
 import { type Bar, barsOf } from "../../../../web/state/teach/class-list.ts";
 import type { SheetQuestion } from "../../../../web/state/teach/sheet.ts";

@@ -3,7 +3,7 @@
 import { useId, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
-import { pluralize } from "../../../../engine/base/index.ts";
+import { pluralize } from "../../../../beam/base/index.ts";
 import { withCode } from "../../../../web/loading/retry.ts";
 import { CommandSelect } from "../../../../web/parts/command-select.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";

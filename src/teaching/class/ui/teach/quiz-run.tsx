@@ -2,8 +2,8 @@
 
 import { useEffect } from "react";
 import { useStore } from "zustand";
-import { migrateParameters } from "../../../../engine/world/migration.ts";
-import { overridesIn } from "../../../../engine/world/parameter-defaults.ts";
+import { migrateParameters } from "../../../../beam/world/migration.ts";
+import { overridesIn } from "../../../../beam/world/parameter-defaults.ts";
 
 import type { InputRecord, RunSettings } from "../../../../host/protocol.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";

@@ -1,10 +1,10 @@
 /** Replays a failure from nothing but the text of its journal. */
 
 import { Run } from "../../../../analysis/run/run.ts";
-import { fileNameOf } from "../../../../engine/world/attachments.ts";
-import { CORE_ACTIONS } from "../../../../engine/world/faults/core-actions.ts";
-import { parseJournal } from "../../../../engine/world/journal.ts";
-import { resolveParameters } from "../../../../engine/world/scenario.ts";
+import { fileNameOf } from "../../../../beam/world/attachments.ts";
+import { CORE_ACTIONS } from "../../../../beam/world/faults/core-actions.ts";
+import { parseJournal } from "../../../../beam/world/journal.ts";
+import { resolveParameters } from "../../../../beam/world/scenario.ts";
 import { journalOfFailure } from "../../host/lab-files.ts";
 import type { LabFailure } from "../../model/results.ts";
 import { loadLab, loadSolution } from "../load-lab.ts";

@@ -2,7 +2,7 @@
 
 import { type ReactNode, use } from "react";
 import { figureText } from "../../../../../analysis/tuning/wording.ts";
-import { pluralize } from "../../../../../engine/base/index.ts";
+import { pluralize } from "../../../../../beam/base/index.ts";
 import type { TopicInput } from "../../../../../web/picture/contract.ts";
 import {
   type LegendEntry,

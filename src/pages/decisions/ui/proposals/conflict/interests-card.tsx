@@ -2,7 +2,7 @@
 
 import { type FormEvent, type ReactNode, useState } from "react";
 import { metricDescription } from "../../../../../analysis/tuning/wording.ts";
-import { labelAgent } from "../../../../../engine/base/index.ts";
+import { labelAgent } from "../../../../../beam/base/index.ts";
 import type { InterestRow } from "../../../../../platform/cluster/index.ts";
 import { readableUnit } from "../../../../../platform/tuning/model/index.ts";
 import type { PageProps } from "../../../../../web/page.ts";

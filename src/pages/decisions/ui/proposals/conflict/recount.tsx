@@ -1,6 +1,6 @@
 /** What majority, negotiation and auction make of the vote in view, each with a button that replays the run under it. */
 import type { ReactNode } from "react";
-import { pluralize } from "../../../../../engine/base/index.ts";
+import { pluralize } from "../../../../../beam/base/index.ts";
 import { useSession } from "../../../../../web/shell/session-context.tsx";
 import { Button } from "../../../../../web/widgets/button.tsx";
 import type { CoordinationData, Recount } from "../../../view/proposals/assigns.ts";

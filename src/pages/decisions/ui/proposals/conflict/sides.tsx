@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { formatSeconds } from "../../../../../analysis/figures/numbers.ts";
 import { ballotOf, ballotsText, sentenceOf } from "../../../../../analysis/tuning/vote-wording.ts";
 import { figureText } from "../../../../../analysis/tuning/wording.ts";
-import { labelAgent } from "../../../../../engine/base/index.ts";
+import { labelAgent } from "../../../../../beam/base/index.ts";
 import type { InterestSide } from "../../../../../platform/cluster/index.ts";
 import { interestFill } from "../../../../../web/picture/cluster/agents.tsx";
 import { Control } from "../../../../../web/picture/control.tsx";

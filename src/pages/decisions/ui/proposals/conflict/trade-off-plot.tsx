@@ -1,7 +1,7 @@
 /** The tried values between two interests' metrics, with both limits. */
 import type { ReactNode } from "react";
 import { figureText, metricDescription } from "../../../../../analysis/tuning/wording.ts";
-import { listed } from "../../../../../engine/base/index.ts";
+import { listed } from "../../../../../beam/base/index.ts";
 import { Control } from "../../../../../web/picture/control.tsx";
 import type { Point } from "../../../../../web/picture/geometry.ts";
 import { InterestColour } from "../../../../../web/picture/interest.tsx";

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { verdictLabel } from "../../../../../analysis/tuning/wording.ts";
-import { listed, nodeName } from "../../../../../engine/base/index.ts";
+import { listed, nodeName } from "../../../../../beam/base/index.ts";
 import type { PageProps } from "../../../../../web/page.ts";
 import { Link } from "../../../../../web/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../../web/picture/picture.tsx";

@@ -1,6 +1,6 @@
 /** Weighted voting: the same ballots as two stacked bars, without and with the cap, against the 50% line. */
 import type { ReactNode } from "react";
-import { labelAgent, pluralize } from "../../../../../engine/base/index.ts";
+import { labelAgent, pluralize } from "../../../../../beam/base/index.ts";
 import { Control } from "../../../../../web/picture/control.tsx";
 import { Label } from "../../../../../web/picture/shapes.tsx";
 import type { ShownProposal, Voter } from "../../../view/proposals/assigns.ts";

@@ -7,8 +7,8 @@ import {
   Node,
   Pid,
   type Term,
-} from "../../../../../engine/kernel/index.ts";
-import { OTP_MODULES, startLink } from "../../../../../engine/otp/index.ts";
+} from "../../../../../beam/kernel/index.ts";
+import { OTP_MODULES, startLink } from "../../../../../beam/otp/index.ts";
 import { COUNTERS_TABLE, optimisedBackend, partitionedBackend } from "../../managed/index.ts";
 import { replicatedBackend } from "../../replicated/index.ts";
 import type { Place, RegistryBackend } from "../backend.ts";

@@ -6,7 +6,7 @@
  */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
-import { SECOND_US } from "../../../../../engine/base/index.ts";
+import { SECOND_US } from "../../../../../beam/base/index.ts";
 import { useSession } from "../../../../../web/shell/session-context.tsx";
 import { runStore, uiStore, useRun } from "../../../../../web/state/hooks.ts";
 import { type IncidentPlace, keepIncident } from "../../../../../web/state/incident-place.ts";

@@ -1,6 +1,6 @@
 /** Predictions: the presenter asks, the run pauses, the tally grows, and after the reveal the run goes on. */
 
-import { isSameAction } from "../../../../../engine/world/faults/action.ts";
+import { isSameAction } from "../../../../../beam/world/faults/action.ts";
 import { runStore, uiStore } from "../../../../../web/state/hooks.ts";
 import type { SheetQuestion } from "../../../../../web/state/teach/sheet.ts";
 import { Button } from "../../../../../web/widgets/button.tsx";

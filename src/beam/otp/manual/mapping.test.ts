@@ -8,7 +8,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 
-const FOLDER = "src/engine/otp/manual";
+const FOLDER = "src/beam/otp/manual";
 /** `P14.3-1`, `S5.4-2`, `SUP.start_child-3`, `G2.4-1`, `GEN.call-2`. */
 const RULE = /[A-Z]+[\w.]*-\d+/.source;
 

@@ -10,7 +10,7 @@ import type { DiskMode, FaultPoint, StorageFate } from "../../kernel/index.ts";
 /** For a kind that has only a target. */
 export type NoFields = unknown;
 
-/** The fields of each kind. Modules and features add their kinds by declaration merging; src/engine/world/README.md has an example. */
+/** The fields of each kind. Modules and features add their kinds by declaration merging; src/beam/world/README.md has an example. */
 export interface ActionsByKind {
   kill_process: { readonly reason: "kill" | "crash" };
   /** `reason` in Erlang's notation: `normal`, `shutdown`, `{shutdown, done}`. */

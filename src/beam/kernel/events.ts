@@ -1,6 +1,6 @@
 /**
  * The names and data of the built-in domain events, as types. Each catalogue adds itself to `DeclaredEvents`, so an emitter or
- * reader that disagrees with it does not compile. `engine/world/README.md` has an example.
+ * reader that disagrees with it does not compile. `beam/world/README.md` has an example.
  */
 
 import type { Context } from "./context.ts";
