@@ -10,7 +10,7 @@ import { openPaused, pressToPlay, seek } from "./virtual-time.ts";
 test.use({ viewport: { width: 1440, height: 900 } });
 test.afterEach(closeOthers);
 
-const CSV = readFileSync("src/platform/mabeam/learning/data/penguins.csv", "utf8")
+const CSV = readFileSync("src/ml/learning/data/penguins.csv", "utf8")
   .replaceAll(",", ";")
   .replaceAll(".", ",")
   .replace("40,3", "broken")

@@ -12,7 +12,7 @@ import { openPaused, pressToPlay, seek } from "./virtual-time.ts";
 test.use({ viewport: { width: 1280, height: 720 } });
 
 const RUN = "#/run/partition-3-2?v=7&t=3&do=2:kill:n3";
-const PENGUINS = readFileSync("src/platform/mabeam/learning/data/penguins.csv", "utf8");
+const PENGUINS = readFileSync("src/ml/learning/data/penguins.csv", "utf8");
 
 const list = (page: Page): Locator => page.getByRole("dialog", { name: "Saved work" });
 const rows = (page: Page): Locator => list(page).getByRole("group");

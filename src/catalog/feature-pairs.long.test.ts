@@ -74,7 +74,7 @@ describe("features", { timeout: 300_000 }, () => {
     return set.map(({ id }) => id);
   });
   const penguins = new Uint8Array(
-    readFileSync(new URL("../platform/mabeam/learning/data/penguins.csv", import.meta.url)),
+    readFileSync(new URL("../ml/learning/data/penguins.csv", import.meta.url)),
   );
 
   it.each(largestSets.flatMap((ids) => ["species", "body_mass_g"].map((target) => [target, ids])))(

@@ -12,8 +12,8 @@ import { attachText, hasResource, readResource, readResources } from "../host/no
 import type { ParsedOptions } from "../host/node/subcommand.ts";
 import { attachTableText, isNewTable, parseReadingChoice } from "../host/node/table-text.ts";
 import type { UserCode } from "../host/user-code.ts";
-import { READER_VERSION } from "../platform/mabeam/learning/index.ts";
-import { headerSettingOf } from "../platform/mabeam/tables/index.ts";
+import { READER_VERSION } from "../ml/learning/index.ts";
+import { headerSettingOf } from "../ml/tables/index.ts";
 import { attachTree } from "./tree-option.ts";
 
 /** Options that set the parameter of their name, which is a file or describes one, each with the scenario that it implies. */

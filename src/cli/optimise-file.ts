@@ -6,7 +6,7 @@ import { quantiles } from "../beam/numeric/index.ts";
 import type { Scenario } from "../beam/world/scenario.ts";
 import { note } from "../host/node/subcommand.ts";
 import { isPython } from "../host/user-code.ts";
-import type { Objective, Point } from "../platform/mabeam/samplers/index.ts";
+import type { Objective, Point } from "../ml/samplers/index.ts";
 import { scenarioOfFile } from "./code-file.ts";
 import type { SamplerResult, SearchResult } from "./optimise-search.ts";
 

@@ -12,7 +12,7 @@ import {
   SAMPLERS,
   type Sampler,
   search,
-} from "../platform/mabeam/samplers/index.ts";
+} from "../ml/samplers/index.ts";
 import { FatalCodeError } from "../user-code/code-error.ts";
 import { runOnWorkers } from "./nats/remote.ts";
 

@@ -12,7 +12,7 @@ import {
   type Objective,
   pointAt,
   SAMPLERS,
-} from "../platform/mabeam/samplers/index.ts";
+} from "../ml/samplers/index.ts";
 import { isCodeFile } from "./code-file.ts";
 import { type OwnObjective, ownObjective, reportOwn } from "./optimise-file.ts";
 import { holdToGates } from "./optimise-gates.ts";

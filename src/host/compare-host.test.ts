@@ -4,7 +4,7 @@ import { CompareHost } from "./compare-host.ts";
 import type { RunSpec } from "./compare-protocol.ts";
 
 const A: RunSpec = { scenario: "partition-3-2", seed: 42, inputs: [] };
-const DIGITS = new URL("../platform/mabeam/learning/data/digits.bin", import.meta.url);
+const DIGITS = new URL("../ml/learning/data/digits.bin", import.meta.url);
 
 function host(): CompareHost {
   let nowMs = 0;

@@ -14,7 +14,7 @@ import { CANCELLED } from "./worker-pool.ts";
 
 async function loadResource(): Promise<Uint8Array> {
   return new Uint8Array(
-    readFileSync(new URL("../platform/mabeam/learning/data/digits.bin", import.meta.url)),
+    readFileSync(new URL("../ml/learning/data/digits.bin", import.meta.url)),
   );
 }
 

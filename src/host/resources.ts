@@ -10,8 +10,8 @@ import { storedBytes } from "./attachments/store.ts";
 import { loadBytes } from "./load-code.ts";
 
 const ADDRESSES: Readonly<Record<string, URL>> = {
-  digits: new URL("../platform/mabeam/learning/data/digits.bin", import.meta.url),
-  "penguins.csv": new URL("../platform/mabeam/learning/data/penguins.csv", import.meta.url),
+  digits: new URL("../ml/learning/data/digits.bin", import.meta.url),
+  "penguins.csv": new URL("../ml/learning/data/penguins.csv", import.meta.url),
 };
 
 const loaded = new Map<string, Promise<Uint8Array>>();

@@ -1,9 +1,9 @@
 /** Lets the scenarios of this thread read users' tables and score models on them. The page loads it only for a run with data. */
 
 import { provideTableScorer } from "../platform/cluster/index.ts";
-import { provideTableReader } from "../platform/mabeam/learning/index.ts";
-import { TABLE_SCORER } from "../platform/mabeam/scoring/index.ts";
-import { readTableTask } from "../platform/mabeam/tables/index.ts";
+import { provideTableReader } from "../ml/learning/index.ts";
+import { TABLE_SCORER } from "../ml/scoring/index.ts";
+import { readTableTask } from "../ml/tables/index.ts";
 
 export function installTableReader(): void {
   provideTableReader(readTableTask);

@@ -2,7 +2,7 @@
 // ones with a foot, and a thicker pen than a mouse. The forms are model-written, and each row is one of them, distorted at random.
 
 import { createPrng } from "../../src/beam/base/index.ts";
-import { pixelsOf } from "../../src/platform/drawing.ts";
+import { pixelsOf } from "../../src/ml/drawing.ts";
 
 const ROWS = 450;
 
@@ -125,7 +125,7 @@ const FORMS = [
 const LABELS = [0, 1, 1, 2, 3, 4, 4, 5, 6, 7, 8, 9];
 const ANGULAR = [1, 4, 7];
 
-/** @typedef {import("../../src/platform/drawing.ts").Point} Point */
+/** @typedef {import("../../src/ml/drawing.ts").Point} Point */
 
 /**
  * Chaikin's corner cutting.

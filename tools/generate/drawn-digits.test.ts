@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { decodeDigits } from "../../src/platform/mabeam/learning/index.ts";
+import { decodeDigits } from "../../src/ml/learning/index.ts";
 import { drawnRows } from "./drawn-digits.mjs";
 
 test("digits.bin ends with the drawn digits as the pad makes them today", () => {
-  const file = readFileSync(new URL("../../src/platform/mabeam/learning/data/digits.bin", import.meta.url));
+  const file = readFileSync(new URL("../../src/ml/learning/data/digits.bin", import.meta.url));
   const { features, labels } = decodeDigits(new Uint8Array(file)).value;
   const rows = drawnRows();
   expect([...labels.subarray(1797)]).toEqual(rows.map(({ label }) => label));

@@ -4,11 +4,11 @@
 //
 // Input: gzipped CSV, 64 integers 0–16 (8×8 grey values, row by row) and the label per line. Without it, the scanned digits
 // of the present file stay. The rows of drawn-digits.mjs follow them.
-// Output: src/platform/mabeam/learning/data/digits.bin, the same bytes for the same input. The format is specified and read by
-// src/platform/mabeam/learning/digits-format.ts and digits-format.ts: what is expected there must be expected here, number by number.
+// Output: src/ml/learning/data/digits.bin, the same bytes for the same input. The format is specified and read by
+// src/ml/learning/digits-format.ts and digits-format.ts: what is expected there must be expected here, number by number.
 import { readFileSync, writeFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
-import { decodeDigits } from "../../src/platform/mabeam/learning/index.ts";
+import { decodeDigits } from "../../src/ml/learning/index.ts";
 import { drawnRows } from "./drawn-digits.mjs";
 
 const WIDTH = 8;
@@ -23,7 +23,7 @@ const VERSION = 2;
 const HEADER_BYTES = 16;
 const CERTAIN = 0x1_0000;
 const DOUBT = 32;
-const OUTPUT = new URL("../../src/platform/mabeam/learning/data/digits.bin", import.meta.url);
+const OUTPUT = new URL("../../src/ml/learning/data/digits.bin", import.meta.url);
 
 const input = process.argv[2];
 const scanned =

@@ -53,16 +53,16 @@ export const MUTATIONS = [
   {
     id: "missing-values",
     what: "missing values always go left",
-    file: "src/platform/mabeam/boosting/split-search.ts",
+    file: "src/ml/boosting/split-search.ts",
     replace: ["let first = hasMissing ? from + 1 : from;", "let first = from;"],
-    tests: ["src/platform/mabeam/boosting/split-search.test.ts"],
+    tests: ["src/ml/boosting/split-search.test.ts"],
   },
   {
     id: "category-penalty",
     what: "a split has no penalty for many categories",
-    file: "src/platform/mabeam/boosting/split-search.ts",
+    file: "src/ml/boosting/split-search.ts",
     replace: ["Math.max(0, GAIN_PER_CATEGORY * (groups.length - 1) - FREE_GAIN) * this.noise", "0"],
-    tests: ["src/platform/mabeam/boosting/split-search.test.ts"],
+    tests: ["src/ml/boosting/split-search.test.ts"],
   },
   {
     id: "repeated-message",

@@ -2,7 +2,7 @@
 
 import type { ClientLoad, NodeQueue } from "../../platform/cluster/index.ts";
 import type { AgentStatus } from "../../platform/mabeam/agents/index.ts";
-import type { Metric } from "../../platform/mabeam/learning/index.ts";
+import type { Metric } from "../../ml/learning/index.ts";
 
 export interface ClusterPictureData {
   readonly nowUs: number;

@@ -9,7 +9,7 @@
 
 import { createPrng } from "../../beam/base/index.ts";
 import { nextOpenUnit } from "../../beam/numeric/index.ts";
-import { auto, type Space, type Trial } from "../../platform/mabeam/samplers/index.ts";
+import { auto, type Space, type Trial } from "../../ml/samplers/index.ts";
 import { hasOneValue, type VariableRange } from "../../platform/tuning/model/index.ts";
 import { findWideningPoint } from "./search-ends.ts";
 import { distanceBetween, placeOf, valueNear } from "./search-grid.ts";

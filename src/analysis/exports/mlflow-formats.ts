@@ -1,4 +1,4 @@
-/** A port of `dates.ts` and `quantities.ts` (platform/mabeam/tables) for the MLflow loader. A property test compares them. */
+/** A port of `dates.ts` and `quantities.ts` (ml/tables) for the MLflow loader. A property test compares them. */
 
 export const FORMATS_MODULE = "mabeam_formats";
 

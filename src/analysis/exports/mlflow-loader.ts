@@ -57,7 +57,7 @@ def _load_pyfunc(path):
     return Model(path)
 `;
 
-/** A port of `cells.ts` and of the column names in `layout.ts` (platform/mabeam/tables). A property test compares them. */
+/** A port of `cells.ts` and of the column names in `layout.ts` (ml/tables). A property test compares them. */
 export const CELLS = String.raw`"""Reads column names and cells by the rules of the reader that the model was trained with."""
 
 import math

@@ -18,7 +18,7 @@ import type {
   IntervalTree,
   Layer,
   NeighboursLayer,
-} from "../../platform/mabeam/learning/index.ts";
+} from "../../ml/learning/index.ts";
 import { type NumberType, type OnnxGraph, scalar, secondAxis, TYPE } from "./onnx-graph.ts";
 
 /** Only dense layers may be in single precision. */

@@ -103,7 +103,7 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
     await Promise.all([startWorker(nats), startWorker(`${nats} --allow-code`)]);
     for (const [line, status] of [
       [
-        "campaign --data src/platform/mabeam/learning/data/penguins.csv --target species --seeds 1 --faults 2s --json",
+        "campaign --data src/ml/learning/data/penguins.csv --target species --seeds 1 --faults 2s --json",
         0,
       ],
       ["campaign --plant alerts_call_again --seeds 20", 0],
@@ -290,7 +290,7 @@ const SEARCHES = "optimise --objective branin2 --sampler random --json --seeds";
 const largeResult = () =>
   `optimise --objective sphere5 --sampler random --trials 600 --seeds 1 --csv ${join(folder, "trials.csv")}`;
 const LARGE_FILE =
-  "campaign --data src/platform/mabeam/learning/data/penguins.csv --target species --seeds 1";
+  "campaign --data src/ml/learning/data/penguins.csv --target species --seeds 1";
 
 async function expectRefused(line: string, cause: string) {
   const { status, stderr } = await finished(line);

@@ -2,8 +2,8 @@
 
 import { createPrng, type Result } from "../../beam/base/index.ts";
 import { nextIndex } from "../../beam/numeric/index.ts";
-import type { FrameTask, TableSettings, TableTask } from "../../platform/mabeam/learning/index.ts";
-import { readTableTask } from "../../platform/mabeam/tables/index.ts";
+import type { FrameTask, TableSettings, TableTask } from "../../ml/learning/index.ts";
+import { readTableTask } from "../../ml/tables/index.ts";
 
 /** `pick(n)` draws a whole number below `n`, the same in every call of this function. */
 export function csvOf(

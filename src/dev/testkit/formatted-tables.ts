@@ -3,8 +3,8 @@
 import * as fc from "fast-check";
 import Papa from "papaparse";
 import { writeOnnx } from "../../analysis/exports/onnx.ts";
-import type { FrameTask } from "../../platform/mabeam/learning/index.ts";
-import { readTableTask } from "../../platform/mabeam/tables/index.ts";
+import type { FrameTask } from "../../ml/learning/index.ts";
+import { readTableTask } from "../../ml/tables/index.ts";
 import { encodeFrameRow, type MessyTable, type Probe } from "./messy-tables.ts";
 
 const ROWS = 40;

@@ -8,12 +8,12 @@ import {
   PIXEL_MAX,
   type Preprocessing,
   type RawValue,
-} from "../../platform/mabeam/learning/index.ts";
+} from "../../ml/learning/index.ts";
 
 env.wasm.numThreads = 1;
 
 export const PENGUINS = readFileSync(
-  new URL("../../platform/mabeam/learning/data/penguins.csv", import.meta.url),
+  new URL("../../ml/learning/data/penguins.csv", import.meta.url),
   "utf8",
 );
 

@@ -4,7 +4,7 @@
  */
 
 import { createPrng } from "../../beam/base/index.ts";
-import type { Point, Stroke } from "../../platform/drawing.ts";
+import type { Point, Stroke } from "../../ml/drawing.ts";
 
 /** A uniform number between the two. */
 type Between = (low: number, high: number) => number;

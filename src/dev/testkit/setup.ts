@@ -7,8 +7,8 @@ import { relative } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, afterEach, expect, vi } from "vitest";
 import { computeInSimd } from "../../host/simd/compute-in-simd.ts";
-import { accumulateIn } from "../../platform/mabeam/boosting/index.ts";
-import { computeIn } from "../../platform/mabeam/learning/index.ts";
+import { accumulateIn } from "../../ml/boosting/index.ts";
+import { computeIn } from "../../ml/learning/index.ts";
 
 const PINNED_SEED = 20_261_123;
 

@@ -16,7 +16,7 @@
 
 import * as v from "valibot";
 import { decodeFile, err, ok, parseJson, type Result } from "../../beam/base/index.ts";
-import { OPTIMISERS } from "../../platform/mabeam/learning/index.ts";
+import { OPTIMISERS } from "../../ml/learning/index.ts";
 import { CAPACITY, type Entry, embed, GAIN_MAX } from "./model/vector-store.ts";
 
 const FORMAT = "mabeam-agent-memory";

@@ -7,8 +7,8 @@ import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { readAgents, readServerState } from "../../platform/cluster/index.ts";
-import { provideTableReader } from "../../platform/mabeam/learning/index.ts";
-import { readTableTask } from "../../platform/mabeam/tables/index.ts";
+import { provideTableReader } from "../../ml/learning/index.ts";
+import { readTableTask } from "../../ml/tables/index.ts";
 import { readCopy, readTraffic, readVariables, readWorkers } from "./readings.ts";
 
 provideTableReader(readTableTask);
@@ -108,7 +108,7 @@ describe("agent-pools", { timeout: 120_000 }, () => {
   });
 
   test.each(["species", "body_mass_g"])("jobs run on the penguins' %s", (target) => {
-    const table = readFileSync(new URL("../../platform/mabeam/learning/data/penguins.csv", import.meta.url));
+    const table = readFileSync(new URL("../../ml/learning/data/penguins.csv", import.meta.url));
     const { traffic } = open("", { data: "table.csv", target }, { "table.csv": new Uint8Array(table) })(4);
     expect(traffic.completed).toBeGreaterThan(10);
     expect(traffic.evaluationLoss).toBeGreaterThan(0);

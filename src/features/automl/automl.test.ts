@@ -8,7 +8,7 @@ import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { taskOf } from "../../platform/cluster/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";
-import { readTableTask } from "../../platform/mabeam/tables/index.ts";
+import { readTableTask } from "../../ml/tables/index.ts";
 import { platformPreset } from "../dashboard/index.ts";
 import { FEATURE } from "./feature.ts";
 import { AUTOML } from "./model/names.ts";

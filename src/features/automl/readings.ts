@@ -2,7 +2,7 @@
 
 import type { Node } from "../../beam/kernel/index.ts";
 import { taskOf } from "../../platform/cluster/index.ts";
-import { type Metric, metricOf } from "../../platform/mabeam/learning/index.ts";
+import { type Metric, metricOf } from "../../ml/learning/index.ts";
 import { readRounds } from "../../platform/mabeam/rounds/index.ts";
 import { AUTOML, type Selection } from "./model/names.ts";
 import { describePipeline, fullSplitOf } from "./model/pipeline.ts";

@@ -3,8 +3,8 @@
 import type { Node } from "../../beam/kernel/index.ts";
 import type { SummaryInput } from "../../beam/world/scenario.ts";
 import { type PlatformParameters, readReport } from "../../platform/cluster/index.ts";
-import type { Dataset, ReadTrainedModel } from "../../platform/mabeam/learning/index.ts";
-import type { ModelReport } from "../../platform/mabeam/scoring/index.ts";
+import type { Dataset, ReadTrainedModel } from "../../ml/learning/index.ts";
+import type { ModelReport } from "../../ml/scoring/index.ts";
 import { getSplit } from "./model/splits.ts";
 import { type SearchSummary, summarizeSearch } from "./readings.ts";
 import { readBestPipeline } from "./trained-model.ts";

@@ -9,7 +9,7 @@ import {
   type Predictor,
   type ReadTrainedModel,
   takeRows,
-} from "../../platform/mabeam/learning/index.ts";
+} from "../../ml/learning/index.ts";
 import { type Agreed, readRounds } from "../../platform/mabeam/rounds/index.ts";
 import { manifest } from "./manifest.ts";
 import { AUTOML } from "./model/names.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { testSeeds } from "../../dev/testkit/seeds.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { drawFaults, sparingLastAgent } from "../../dev/testkit/sim/random-faults.ts";
-import { fitBoosting } from "../../platform/mabeam/boosting/index.ts";
+import { fitBoosting } from "../../ml/boosting/index.ts";
 import { readBoosting, readPhase } from "./readings.ts";
 
 const PHASES = { faultsUs: 6_000_000, healthyUs: 0, meanGapUs: 200_000 };

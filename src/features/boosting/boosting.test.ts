@@ -6,9 +6,9 @@ import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { installTableReader } from "../../host/table-reader.ts";
 import { readHealth, readProposals } from "../../platform/cluster/index.ts";
-import { fitBoosting } from "../../platform/mabeam/boosting/index.ts";
-import { provideTableReader } from "../../platform/mabeam/learning/index.ts";
-import { readTableTask } from "../../platform/mabeam/tables/index.ts";
+import { fitBoosting } from "../../ml/boosting/index.ts";
+import { provideTableReader } from "../../ml/learning/index.ts";
+import { readTableTask } from "../../ml/tables/index.ts";
 import { rowsBetween } from "./model/task.ts";
 import { readBoosting, readPhase } from "./readings.ts";
 

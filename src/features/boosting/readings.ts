@@ -7,8 +7,8 @@ import {
   bestRounds,
   type Hyperparameters,
   type Tree,
-} from "../../platform/mabeam/boosting/index.ts";
-import type { FrameTask } from "../../platform/mabeam/learning/index.ts";
+} from "../../ml/boosting/index.ts";
+import type { FrameTask } from "../../ml/learning/index.ts";
 import { agentOf, readVariables } from "../../platform/mabeam/variables/index.ts";
 import type { CoordinatorState } from "./model/drive.ts";
 import { bestModelOf, fingerprintOf } from "./model/events.ts";

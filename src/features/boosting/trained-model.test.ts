@@ -11,7 +11,7 @@ import { nextIndex } from "../../beam/numeric/index.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { exportOf } from "../../host/run-export.ts";
 import { taskOf } from "../../platform/cluster/index.ts";
-import { predictBoostedBatch } from "../../platform/mabeam/boosting/index.ts";
+import { predictBoostedBatch } from "../../ml/boosting/index.ts";
 import { modelFileOf } from "./model-file/of-run.ts";
 import { predictCsv } from "./model-file/predict-csv.ts";
 import { readBoosting, readPhase } from "./readings.ts";

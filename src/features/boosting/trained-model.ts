@@ -12,15 +12,15 @@ import {
   bestRounds,
   boostedLayerOf,
   type Tree,
-} from "../../platform/mabeam/boosting/index.ts";
+} from "../../ml/boosting/index.ts";
 import {
   type FrameTask,
   frameOfDataset,
   type Layer,
   type Predictor,
   type ReadTrainedModel,
-} from "../../platform/mabeam/learning/index.ts";
-import { type LinearModel, scoreOf } from "../../platform/mabeam/scoring/index.ts";
+} from "../../ml/learning/index.ts";
+import { type LinearModel, scoreOf } from "../../ml/scoring/index.ts";
 import { manifest } from "./manifest.ts";
 import { fingerprintOf } from "./model/events.ts";
 import type { Agreed } from "./model/machine.ts";

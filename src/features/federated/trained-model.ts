@@ -8,7 +8,7 @@ import {
   shapeFor,
   trainedModelOf,
 } from "../../platform/cluster/index.ts";
-import { layersOf, type ReadTrainedModel } from "../../platform/mabeam/learning/index.ts";
+import { layersOf, type ReadTrainedModel } from "../../ml/learning/index.ts";
 import type { Agreed } from "../../platform/mabeam/rounds/index.ts";
 import { manifest } from "./manifest.ts";
 import type { GlobalModel } from "./model/federation.ts";

@@ -13,7 +13,7 @@ import {
   scoreResult,
   taskOf,
 } from "../../platform/cluster/index.ts";
-import { applyLayers, layersOf, PIXEL_MAX } from "../../platform/mabeam/learning/index.ts";
+import { applyLayers, layersOf, PIXEL_MAX } from "../../ml/learning/index.ts";
 import { SHARING } from "./model/names.ts";
 import { SPECIALIST } from "./model/role.ts";
 import { classesIn, specialitiesOf } from "./model/specialities.ts";

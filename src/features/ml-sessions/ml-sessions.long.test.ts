@@ -4,14 +4,14 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { provideTableReader } from "../../platform/mabeam/learning/index.ts";
-import { readTableTask } from "../../platform/mabeam/tables/index.ts";
+import { provideTableReader } from "../../ml/learning/index.ts";
+import { readTableTask } from "../../ml/tables/index.ts";
 import { readSessions } from "./readings.ts";
 
 provideTableReader(readTableTask);
 
 const PENGUINS = readFileSync(
-  new URL("../../platform/mabeam/learning/data/penguins.csv", import.meta.url),
+  new URL("../../ml/learning/data/penguins.csv", import.meta.url),
   "utf8",
 );
 

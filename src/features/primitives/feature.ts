@@ -27,7 +27,7 @@ import {
   sharedDataChild,
   sharedDataModule,
 } from "../../platform/foundation/shared-data/index.ts";
-import { layersOf } from "../../platform/mabeam/learning/index.ts";
+import { layersOf } from "../../ml/learning/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKER_OF, CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

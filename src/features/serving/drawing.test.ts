@@ -6,8 +6,8 @@ import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
 import { scriptedDigits } from "../../dev/testkit/scripted-digits.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { readAccuracy, taskOf } from "../../platform/cluster/index.ts";
-import { pixelsOf } from "../../platform/drawing.ts";
-import { applyLayers, slanted } from "../../platform/mabeam/learning/index.ts";
+import { pixelsOf } from "../../ml/drawing.ts";
+import { applyLayers, slanted } from "../../ml/learning/index.ts";
 import { largestOf } from "./model/measurement.ts";
 
 const DRAWINGS = scriptedDigits(100);

@@ -12,7 +12,7 @@ import { readAccuracy, readAgents, readAlertHistory, readPredictions } from "../
 import { readRegistry } from "./readings.ts";
 import { createPredictionReading } from "./view/prediction.ts";
 
-const PENGUINS = fileURLToPath(new URL("../../platform/mabeam/learning/data/penguins.csv", import.meta.url));
+const PENGUINS = fileURLToPath(new URL("../../ml/learning/data/penguins.csv", import.meta.url));
 const SMALL = {
   nodes: 3,
   agentsPerNode: 1,

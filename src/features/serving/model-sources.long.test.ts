@@ -8,7 +8,7 @@ import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { exportOf } from "../../host/run-export.ts";
 import { taskOf } from "../../platform/cluster/index.ts";
-import { applyLayers, softmax } from "../../platform/mabeam/learning/index.ts";
+import { applyLayers, softmax } from "../../ml/learning/index.ts";
 import { inferenceResponse } from "./model/protocol.ts";
 import { readRegistry } from "./readings.ts";
 import { createServingView } from "./view/serving-view.ts";

@@ -12,7 +12,7 @@ import { giveInput } from "../../beam/world/give-input.ts";
 import { journalOf, parseJournal } from "../../beam/world/journal.ts";
 import { exportOf } from "../../host/run-export.ts";
 import { learningTaskOf, readServerState } from "../../platform/cluster/index.ts";
-import { applyLayers } from "../../platform/mabeam/learning/index.ts";
+import { applyLayers } from "../../ml/learning/index.ts";
 import { largestOf } from "./model/measurement.ts";
 import { parseRequest, requestBody } from "./model/protocol.ts";
 import { readExchanges, readRegistry, summarizeServing, takeServingSample } from "./readings.ts";

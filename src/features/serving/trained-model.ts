@@ -2,7 +2,7 @@
 
 import { err, ok } from "../../beam/base/index.ts";
 import { taskOf, trainedModelOf } from "../../platform/cluster/index.ts";
-import { metricOf, type ReadTrainedModel } from "../../platform/mabeam/learning/index.ts";
+import { metricOf, type ReadTrainedModel } from "../../ml/learning/index.ts";
 import { loadModel } from "./model/stored-model.ts";
 import { readRegistry } from "./readings.ts";
 

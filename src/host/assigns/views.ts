@@ -19,7 +19,7 @@ import type { Action } from "../../beam/world/input.ts";
 import type { OutcomeTone } from "../../beam/world/messages.ts";
 import type { ParameterSpec, Parameters } from "../../beam/world/scenario.ts";
 import type { FeatureSummary } from "../../platform/cluster/index.ts";
-import type { TableBaselines } from "../../platform/mabeam/scoring/index.ts";
+import type { TableBaselines } from "../../ml/scoring/index.ts";
 import type { InputFacts } from "../input-facts.ts";
 import type { ConsoleAssigns } from "./console.ts";
 import type { DiagnosisAssigns } from "./diagnosis.ts";

@@ -3,7 +3,7 @@
 import { decodeFile, ok, type Result } from "../../beam/base/index.ts";
 import { contentHashOf, fileNameOf } from "../../beam/world/attachments.ts";
 import type { Parameters } from "../../beam/world/scenario.ts";
-import { tidyTable } from "../../platform/mabeam/tables/index.ts";
+import { tidyTable } from "../../ml/tables/index.ts";
 import { attachmentOf } from "./reference.ts";
 import {
   fileTextOf,

@@ -2,7 +2,7 @@
 
 import { findEncoding } from "../../beam/base/index.ts";
 import { READING_SUFFIXES } from "../../beam/world/attachments.ts";
-import type { TableLines } from "../../platform/mabeam/tables/index.ts";
+import type { TableLines } from "../../ml/tables/index.ts";
 
 /** What the user has chosen about reading a table's file. */
 export interface ReadingChoice {

@@ -2,7 +2,7 @@
 
 import { expose, transfer } from "comlink";
 import { decodeBytes, err, ok, type Result } from "../../beam/base/index.ts";
-import type { TableSettings } from "../../platform/mabeam/learning/index.ts";
+import type { TableSettings } from "../../ml/learning/index.ts";
 import {
   linesFoundIn,
   previewOf,
@@ -10,7 +10,7 @@ import {
   type Table,
   type TableLines,
   type TablePreview,
-} from "../../platform/mabeam/tables/index.ts";
+} from "../../ml/tables/index.ts";
 import { type Attachment, attachmentOf } from "./reference.ts";
 import {
   skippedSheetNotes,

@@ -12,8 +12,8 @@ import { installTableReader } from "../table-reader.ts";
 
 /** Paths below src/. */
 const FILES: Readonly<Record<string, string>> = {
-  digits: "platform/mabeam/learning/data/digits.bin",
-  "penguins.csv": "platform/mabeam/learning/data/penguins.csv",
+  digits: "ml/learning/data/digits.bin",
+  "penguins.csv": "ml/learning/data/penguins.csv",
 };
 
 /** A bundle has copies of the files beside it (tools/build/node-bundle.mjs). */

@@ -2,7 +2,7 @@
 
 import { afterEach, expect, it } from "vitest";
 import { mixedFrame, NO_ROWS, rowsFrom } from "../../dev/testkit/boosting/frames.ts";
-import { accumulateIn, DEFAULT_HYPERPARAMETERS, fitBoosting } from "../../platform/mabeam/boosting/index.ts";
+import { accumulateIn, DEFAULT_HYPERPARAMETERS, fitBoosting } from "../../ml/boosting/index.ts";
 import { instantiate } from "./compute-in-simd.ts";
 import { simdAccumulator } from "./simd-accumulator.ts";
 

@@ -9,7 +9,7 @@ import {
   type BinnedFrame,
   CHUNK_ROWS,
   maskWordsOf,
-} from "../../platform/mabeam/boosting/index.ts";
+} from "../../ml/boosting/index.ts";
 
 /** What `assembly/histogram.ts` exports. Addresses are in bytes. */
 interface HistogramCode {

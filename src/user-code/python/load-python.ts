@@ -43,7 +43,7 @@ import {
 import { createPrng } from "../../beam/base/index.ts";
 import type { Scenario } from "../../beam/world/scenario.ts";
 import type { UserCode } from "../../host/user-code.ts";
-import type { Point } from "../../platform/mabeam/samplers/index.ts";
+import type { Point } from "../../ml/samplers/index.ts";
 import { CodeError, FatalCodeError } from "../code-error.ts";
 import { reportingFailures } from "../report-failures.ts";
 import type { Interpreter } from "./protocol.ts";

@@ -16,7 +16,7 @@ import {
   metricsOf,
   metricText,
   shortened,
-} from "../../platform/mabeam/scoring/index.ts";
+} from "../../ml/scoring/index.ts";
 import { Card, Grid } from "../parts/page.tsx";
 import { ValueAxis } from "../picture/axes.tsx";
 import { clampShare } from "../picture/geometry.ts";

@@ -1,6 +1,6 @@
 /** The dummy and linear baselines of a run on a user's table, for every page that shows a validation score. */
 import { useMemo } from "react";
-import type { TableBaselines } from "../../platform/mabeam/scoring/index.ts";
+import type { TableBaselines } from "../../ml/scoring/index.ts";
 import type { TimeSeriesData } from "../parts/time-series.tsx";
 import { useRun } from "../state/hooks.ts";
 

@@ -1,4 +1,4 @@
-"""Prints src/platform/mabeam/boosting/scikit-learn.json: scikit-learn's predictions on the table of scikit-learn.test.ts."""
+"""Prints src/ml/boosting/scikit-learn.json: scikit-learn's predictions on the table of scikit-learn.test.ts."""
 
 import json
 

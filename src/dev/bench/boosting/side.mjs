@@ -12,9 +12,9 @@ import {
   fitBoosting,
   LEAF,
   predictBoostedRows,
-} from "../../../platform/mabeam/boosting/index.ts";
+} from "../../../ml/boosting/index.ts";
 
-/** @typedef {import("../../../platform/mabeam/boosting/index.ts").BoostedModel} BoostedModel */
+/** @typedef {import("../../../ml/boosting/index.ts").BoostedModel} BoostedModel */
 
 const SLICE_US = 100_000;
 

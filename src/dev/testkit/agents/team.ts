@@ -39,7 +39,7 @@ import {
   readAgent,
 } from "../../../platform/mabeam/agents/index.ts";
 import type { VariablesArgs } from "../../../platform/mabeam/coordination/index.ts";
-import { DIGITS_SHAPE, decodeDigits, splitDigits } from "../../../platform/mabeam/learning/index.ts";
+import { DIGITS_SHAPE, decodeDigits, splitDigits } from "../../../ml/learning/index.ts";
 import type { VariableSpec } from "../../../platform/mabeam/variables/index.ts";
 import { readVariables, type VariablesView } from "./read-variables.ts";
 
@@ -104,7 +104,7 @@ const TEAM_BOOT: Module = {
 function digits() {
   const decoded = decodeDigits(
     new Uint8Array(
-      readFileSync(new URL("../../../platform/mabeam/learning/data/digits.bin", import.meta.url)),
+      readFileSync(new URL("../../../ml/learning/data/digits.bin", import.meta.url)),
     ),
   );
   if (!decoded.ok) throw new Error(decoded.error.kind);

@@ -6,7 +6,7 @@ import { Run, type RunOptions } from "../../../analysis/run/run.ts";
 import { findScenario, withFeaturesOf } from "../../../catalog/scenarios.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../../../beam/world/scenario.ts";
 
-const DIGITS = new URL("../../../platform/mabeam/learning/data/digits.bin", import.meta.url);
+const DIGITS = new URL("../../../ml/learning/data/digits.bin", import.meta.url);
 
 export function scenarioNamed(id: string, parameters: Parameters = {}): Scenario {
   const found = findScenario(id);

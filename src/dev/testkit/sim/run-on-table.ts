@@ -4,12 +4,12 @@ import { readFileSync } from "node:fs";
 import { Run } from "../../../analysis/run/run.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
 import { provideTableScorer } from "../../../platform/cluster/index.ts";
-import { provideTableReader } from "../../../platform/mabeam/learning/index.ts";
-import { TABLE_SCORER } from "../../../platform/mabeam/scoring/index.ts";
-import { readTableTask } from "../../../platform/mabeam/tables/index.ts";
+import { provideTableReader } from "../../../ml/learning/index.ts";
+import { TABLE_SCORER } from "../../../ml/scoring/index.ts";
+import { readTableTask } from "../../../ml/tables/index.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
-const PENGUINS = new URL("../../../platform/mabeam/learning/data/penguins.csv", import.meta.url);
+const PENGUINS = new URL("../../../ml/learning/data/penguins.csv", import.meta.url);
 
 export interface TableOptions {
   readonly csv?: string;

@@ -5,7 +5,7 @@ import type { Context } from "../../../beam/kernel/index.ts";
 import { cos, nextIndex } from "../../../beam/numeric/index.ts";
 import type { AgentState } from "../../../platform/cluster/index.ts";
 import { currentRows, getDataset, optionsOf } from "../../../platform/mabeam/agents/index.ts";
-import { type Dataset, evaluate, takeRows, trainOnRows } from "../../../platform/mabeam/learning/index.ts";
+import { type Dataset, evaluate, takeRows, trainOnRows } from "../../../ml/learning/index.ts";
 import type { Capability } from "./agent-types.ts";
 
 export type JobKind = "training" | "evaluation" | "trial";

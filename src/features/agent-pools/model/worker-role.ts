@@ -11,7 +11,7 @@ import {
   computeThen,
   roleState,
 } from "../../../platform/cluster/index.ts";
-import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
+import type { Dataset } from "../../../ml/learning/index.ts";
 import { PROFILES, typeOfAgent } from "./agent-types.ts";
 import { JOBS_MAX, REPORT_EVERY_US, type Report } from "./directory.ts";
 import { evaluationSets, type Job, LONGEST_JOB, nominalUs, rowsOf, runJob } from "./jobs.ts";

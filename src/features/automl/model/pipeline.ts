@@ -2,7 +2,7 @@
 
 import { createPrng } from "../../../beam/base/index.ts";
 import { sum } from "../../../beam/numeric/index.ts";
-import type { Dataset, Layer } from "../../../platform/mabeam/learning/index.ts";
+import type { Dataset, Layer } from "../../../ml/learning/index.ts";
 import { extraTrees } from "./families/extra-trees.ts";
 import type { Family, Prediction } from "./families/family.ts";
 import { gradientBoosting } from "./families/gradient-boosting.ts";

@@ -2,7 +2,7 @@
 
 import { createPrng } from "../../../beam/base/index.ts";
 import { dot, euclideanNorm, nextOpenUnit } from "../../../beam/numeric/index.ts";
-import { type Dataset, type Layer, linearLayer } from "../../../platform/mabeam/learning/index.ts";
+import { type Dataset, type Layer, linearLayer } from "../../../ml/learning/index.ts";
 import { columnMeans, columnVariances, crossProducts, scatterMatrix } from "./matrix.ts";
 
 export interface Transform {

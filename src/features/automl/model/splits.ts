@@ -9,7 +9,7 @@ import type { Context } from "../../../beam/kernel/index.ts";
 import { shuffledIndices, sum, type UniformSource } from "../../../beam/numeric/index.ts";
 import type { LearningTask } from "../../../platform/cluster/index.ts";
 import { getOriginalDataset } from "../../../platform/mabeam/agents/index.ts";
-import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
+import { type Dataset, takeRows } from "../../../ml/learning/index.ts";
 
 export interface Rows extends Dataset {
   readonly isTest: Uint8Array;

@@ -1,7 +1,7 @@
 /** Below the family tree: the report, what each round proposed, and the best error beside that of the previous search. */
 
 import { percentText } from "../../../beam/base/index.ts";
-import type { Metric } from "../../../platform/mabeam/learning/index.ts";
+import type { Metric } from "../../../ml/learning/index.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../web/page.ts";
 import { defineTable, formatCell, type PanelList, type Sections } from "../../../web/parts/panel-types.ts";

@@ -1,6 +1,6 @@
 /** What the search has achieved, and how that compares with random search, in one sentence. */
 
-import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
+import type { TableBaselines } from "../../../ml/scoring/index.ts";
 import { baselinesText, scoreText } from "../../../web/picture/score.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatCount } from "../../../web/widgets/format.ts";

@@ -4,7 +4,7 @@ import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
 import { featureSample } from "../../../platform/cluster/index.ts";
 import { readRounds } from "../../../platform/mabeam/rounds/index.ts";
-import type { ModelReport } from "../../../platform/mabeam/scoring/index.ts";
+import type { ModelReport } from "../../../ml/scoring/index.ts";
 import { manifest } from "../manifest.ts";
 import { AUTOML } from "../model/names.ts";
 import { FAMILIES, type Pipeline } from "../model/pipeline.ts";

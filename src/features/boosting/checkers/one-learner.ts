@@ -19,7 +19,7 @@ import {
   ShardWorkspace,
   type Training,
   type Tree,
-} from "../../../platform/mabeam/boosting/index.ts";
+} from "../../../ml/boosting/index.ts";
 import { variablesChecker } from "../../../platform/mabeam/checkers/index.ts";
 import { fingerprintOf } from "../model/events.ts";
 import { type Agreed, type Fit, openFit, roundsOf } from "../model/machine.ts";

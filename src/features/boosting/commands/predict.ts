@@ -5,8 +5,8 @@ import type { FeatureCommandBody } from "../../../host/node/feature-command.ts";
 import { outputPath } from "../../../host/node/files.ts";
 import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
 import { LINE_OPTIONS, parseReadingChoice } from "../../../host/node/table-text.ts";
-import { printable } from "../../../platform/mabeam/scoring/index.ts";
-import type { NewFileOptions } from "../../../platform/mabeam/tables/index.ts";
+import { printable } from "../../../ml/scoring/index.ts";
+import type { NewFileOptions } from "../../../ml/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../model-file/model-file.ts";
 import {
   forWorkbook,

@@ -31,7 +31,7 @@ import {
   otherSplitsText,
   printable,
   reportLines,
-} from "../../../platform/mabeam/scoring/index.ts";
+} from "../../../ml/scoring/index.ts";
 import { type TrainingResult, trainingResult } from "../model-file/of-run.ts";
 import { type BoostingReading, readBoosting } from "../readings.ts";
 import { progressText, runToEnd } from "../run-to-end.ts";

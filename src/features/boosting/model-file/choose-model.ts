@@ -15,7 +15,7 @@
  */
 
 import { sum } from "../../../beam/numeric/index.ts";
-import type { Frame, FrameTask } from "../../../platform/mabeam/learning/index.ts";
+import type { Frame, FrameTask } from "../../../ml/learning/index.ts";
 import { sampleOf } from "../model/training-data.ts";
 import { type Predictor, predictBatch, widthOf } from "./predictor.ts";
 

@@ -1,13 +1,13 @@
 /** A trained model with all that is needed to read a new file, as JSON. */
 
-import type { BoostedModel } from "../../../platform/mabeam/boosting/index.ts";
+import type { BoostedModel } from "../../../ml/boosting/index.ts";
 import type {
   ColumnRange,
   FrameSchema,
   Metric,
   ReaderVersion,
-} from "../../../platform/mabeam/learning/index.ts";
-import type { LinearModel } from "../../../platform/mabeam/scoring/index.ts";
+} from "../../../ml/learning/index.ts";
+import type { LinearModel } from "../../../ml/scoring/index.ts";
 
 export const MODEL_FORMAT = "mabeam-model";
 export const MODEL_VERSION = 1;

@@ -29,14 +29,14 @@
 
 import { escapeFormulas, quoteField } from "../../../analysis/exports/csv.ts";
 import { ok, type Result } from "../../../beam/base/index.ts";
-import { LEAF } from "../../../platform/mabeam/boosting/index.ts";
-import type { Metric, ReaderVersion } from "../../../platform/mabeam/learning/index.ts";
+import { LEAF } from "../../../ml/boosting/index.ts";
+import type { Metric, ReaderVersion } from "../../../ml/learning/index.ts";
 import {
   FrameReader,
   type NewFileOptions,
   type OutOfRange,
   type RowBatch,
-} from "../../../platform/mabeam/tables/index.ts";
+} from "../../../ml/tables/index.ts";
 import type { ModelFile } from "./model-file.ts";
 import { predictBatch, widthOf } from "./predictor.ts";
 

@@ -2,8 +2,8 @@
 
 import type { ParameterSpec, Parameters, ParametersOf } from "../../../beam/world/scenario.ts";
 import type { PlatformParameters } from "../../../platform/cluster/index.ts";
-import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "../../../platform/mabeam/boosting/index.ts";
-import type { Target } from "../../../platform/mabeam/learning/index.ts";
+import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "../../../ml/boosting/index.ts";
+import type { Target } from "../../../ml/learning/index.ts";
 
 /** The hyperparameters that the agents vote on. */
 export type Tuned = Pick<Hyperparameters, "depth" | "learningRate" | "l2">;

@@ -7,7 +7,7 @@ import {
   canComputeNow,
   computeThen,
 } from "../../../platform/cluster/index.ts";
-import type { Tree } from "../../../platform/mabeam/boosting/index.ts";
+import type { Tree } from "../../../ml/boosting/index.ts";
 import { type ProposeRequest, proposeAsync } from "../../../platform/mabeam/coordination/index.ts";
 import type { Agreed } from "./machine.ts";
 import { BOOSTING, STOPS_ON_TEST } from "./names.ts";

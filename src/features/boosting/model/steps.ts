@@ -10,7 +10,7 @@ import {
   isGrown,
   meanLoss,
   modelOf,
-} from "../../../platform/mabeam/boosting/index.ts";
+} from "../../../ml/boosting/index.ts";
 import type { VariablesState } from "../../../platform/mabeam/variables/index.ts";
 import { type Agreed, type Change, type Fit, openFit } from "./machine.ts";
 import { hyperparametersOf, isSameValues, type Tuned } from "./parameters.ts";

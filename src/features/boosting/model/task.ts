@@ -9,7 +9,7 @@ import {
   type FrameTask,
   frameOfDataset,
   frameTaskOf,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 
 const digitTasks = new WeakMap<Dataset, FrameTask>();
 

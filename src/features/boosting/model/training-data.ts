@@ -10,8 +10,8 @@ import {
   prepareTraining,
   ShardWorkspace,
   type Training,
-} from "../../../platform/mabeam/boosting/index.ts";
-import type { FrameTask, ReaderVersion } from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/boosting/index.ts";
+import type { FrameTask, ReaderVersion } from "../../../ml/learning/index.ts";
 import { type BoostingParameters, limitedFor } from "./parameters.ts";
 import { Recent } from "./recent.ts";
 import { rowsBetween } from "./task.ts";

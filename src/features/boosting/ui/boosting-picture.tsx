@@ -7,7 +7,7 @@ import {
   METRIC_TITLES,
   type ModelReport,
   metricText,
-} from "../../../platform/mabeam/scoring/index.ts";
+} from "../../../ml/scoring/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Bars } from "../../../web/picture/bars.tsx";
 import { translate } from "../../../web/picture/geometry.ts";

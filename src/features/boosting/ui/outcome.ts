@@ -3,7 +3,7 @@
 import { listed } from "../../../beam/base/index.ts";
 import type { InvariantLight } from "../../../host/assigns/views.ts";
 import type { Action } from "../../../host/protocol.ts";
-import { metricText } from "../../../platform/mabeam/scoring/index.ts";
+import { metricText } from "../../../ml/scoring/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { counted } from "../../../web/widgets/words.ts";
 import type { BoostingData, Takeover } from "../view/boosting-view.ts";

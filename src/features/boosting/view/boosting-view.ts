@@ -4,7 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
 import { type LiveView, numberParam } from "../../../host/live-view.ts";
 import { memberNodes } from "../../../platform/cluster/index.ts";
-import type { ModelReport } from "../../../platform/mabeam/scoring/index.ts";
+import type { ModelReport } from "../../../ml/scoring/index.ts";
 import { fingerprintOf } from "../model/events.ts";
 import { type Fit, openFit, roundsOf } from "../model/machine.ts";
 import { dataOf } from "../model/training-data.ts";

@@ -6,8 +6,8 @@ import {
   maskWordsOf,
   type Training,
   type Tree,
-} from "../../../platform/mabeam/boosting/index.ts";
-import type { Frame } from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/boosting/index.ts";
+import type { Frame } from "../../../ml/learning/index.ts";
 import type { CoordinatorState } from "../model/drive.ts";
 import type { TrainingData } from "../model/training-data.ts";
 import type { BoostingReading } from "../readings.ts";

@@ -19,7 +19,7 @@ import {
   layersOf,
   PIXEL_MAX,
   softmax,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import { agentsUp } from "../../../platform/mabeam/variables/index.ts";
 import { CLASSIFY, DIGIT_CLASSIFIER } from "./names.ts";
 

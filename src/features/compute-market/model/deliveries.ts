@@ -14,7 +14,7 @@ import {
   flopsOfForward,
   takeRows,
   withWeights,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import { agentOf } from "../../../platform/mabeam/variables/index.ts";
 import { SHARD_ROWS } from "../incentives/reviews.ts";
 import type { Review, ReviewReport } from "../incentives/state.ts";

@@ -17,7 +17,7 @@ import {
 } from "../../../platform/cluster/index.ts";
 import { currentRows } from "../../../platform/mabeam/agents/index.ts";
 import { runAsync, takeResult } from "../../../platform/mabeam/comms/index.ts";
-import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
+import type { Dataset } from "../../../ml/learning/index.ts";
 import { BUGS, ECONOMY } from "../names.ts";
 import { LISTING_ROUNDS } from "../rules/marketplace.ts";
 import { SLOTS_PER_BID } from "../rules/slot-auction.ts";

@@ -12,7 +12,7 @@ import {
   type PackedModel,
   takeRows,
   trainSteps,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import type { Demand } from "../../../scenarios/ml/auctions/index.ts";
 import type { Bundle } from "../rules/state.ts";
 import { creditsFor, SAMPLE_ROWS } from "../rules/value.ts";

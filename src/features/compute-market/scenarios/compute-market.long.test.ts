@@ -37,7 +37,7 @@ test.each([
 
 installTableReader();
 
-const PENGUINS = new Uint8Array(readFileSync("src/platform/mabeam/learning/data/penguins.csv"));
+const PENGUINS = new Uint8Array(readFileSync("src/ml/learning/data/penguins.csv"));
 
 test.each([
   { data: "table.csv", target: "species" },

@@ -5,14 +5,14 @@ import { describe, expect, it } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { type Parameters, resolveParameters } from "../../../beam/world/scenario.ts";
 import { readPredictions, summarizePlatform } from "../../../platform/cluster/index.ts";
-import { provideTableReader } from "../../../platform/mabeam/learning/index.ts";
-import { readTableTask } from "../../../platform/mabeam/tables/index.ts";
+import { provideTableReader } from "../../../ml/learning/index.ts";
+import { readTableTask } from "../../../ml/tables/index.ts";
 import { platform } from "./platform.ts";
 
 provideTableReader(readTableTask);
 
 const PENGUINS = readFileSync(
-  new URL("../../../platform/mabeam/learning/data/penguins.csv", import.meta.url),
+  new URL("../../../ml/learning/data/penguins.csv", import.meta.url),
   "utf8",
 );
 

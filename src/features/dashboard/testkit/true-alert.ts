@@ -8,7 +8,7 @@ import { memoizeByObject } from "../../../beam/base/index.ts";
 import { barsOf, type Histogram, subtractHistogram, sumBy } from "../../../beam/numeric/index.ts";
 import { readAgentStates, readTuning, VALIDATION_SET } from "../../../platform/cluster/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
-import { type PackedModel, validationOf } from "../../../platform/mabeam/learning/index.ts";
+import { type PackedModel, validationOf } from "../../../ml/learning/index.ts";
 import { readClients } from "../../serving/read-clients.ts";
 import type { watchHealth } from "./watch-health.ts";
 

@@ -4,7 +4,7 @@ import type { Term } from "../../../beam/kernel/index.ts";
 import { QUEUE_MAX_US, wireBytes } from "../../../beam/world/link-bandwidth.ts";
 import type { AgentState, RoleWork } from "../../../platform/cluster/index.ts";
 import { optionsOf, optionsWith } from "../../../platform/mabeam/agents/index.ts";
-import { flopsOfForward, type StepOptions, weightCount } from "../../../platform/mabeam/learning/index.ts";
+import { flopsOfForward, type StepOptions, weightCount } from "../../../ml/learning/index.ts";
 import type { EdgeParameters } from "../feature.ts";
 
 /** Devices take these classes in turn, and get this share of every budget. */

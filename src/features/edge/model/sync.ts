@@ -10,7 +10,7 @@ import { type Context, emit, isTagged, type Pid, type Term } from "../../../beam
 import { type AgentState, mayShareModel, observeAgentStep } from "../../../platform/cluster/index.ts";
 import { type CurrentRead, readCurrentAsync } from "../../../platform/foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
-import { averageWithPeer } from "../../../platform/mabeam/learning/index.ts";
+import { averageWithPeer } from "../../../ml/learning/index.ts";
 import { agentsUp, type VariablesState, variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { type Budget, SYNC_SHARE, syncBytesOf, syncUsOf } from "./budgets.ts";
 import { type Device, deviceOf, meterOf, shortageOf, spend, withDevice, withMeter } from "./device.ts";

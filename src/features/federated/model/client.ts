@@ -26,7 +26,7 @@ import {
   WEIGHT_MAX,
   weightsAtWidth,
   withWeights,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import { heldAnswer, type Request, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
 import {
   behaviourOf,

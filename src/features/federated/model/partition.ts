@@ -10,7 +10,7 @@ import {
   sum,
   type UniformSource,
 } from "../../../beam/numeric/index.ts";
-import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
+import { type Dataset, takeRows } from "../../../ml/learning/index.ts";
 
 /** For regression, the quantiles of the target take the place of classes. */
 const TARGET_BINS = 10;

@@ -12,7 +12,7 @@ import {
   shapeOfWeights,
   weightsAtWidth,
   withWeights,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import type { Agreed, Answer, RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
 import { aggregate, trimmedCount, updatesNeeded } from "./aggregators.ts";
 import {

@@ -5,7 +5,7 @@ import { isTagged, type Term } from "../../../beam/kernel/index.ts";
 import { shuffledIndices } from "../../../beam/numeric/index.ts";
 import { type AgentState, roleState } from "../../../platform/cluster/index.ts";
 import { optionsOf, type TrainingComparison } from "../../../platform/mabeam/agents/index.ts";
-import { compareLosses, PENDING, SAMPLE_ROWS } from "../../../platform/mabeam/learning/index.ts";
+import { compareLosses, PENDING, SAMPLE_ROWS } from "../../../ml/learning/index.ts";
 import { keyOfOptions, keyOfTrial, type TrialRequest, type TrialResult } from "./trials.ts";
 
 const ASK_FOR_TRIAL = "ask_for_trial";

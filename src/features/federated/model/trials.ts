@@ -9,7 +9,7 @@
  */
 
 import type { Plain } from "../../../platform/mabeam/agents/index.ts";
-import type { StepOptions } from "../../../platform/mabeam/learning/index.ts";
+import type { StepOptions } from "../../../ml/learning/index.ts";
 
 /** After a single round, the smaller step wins merely by having less noise. */
 const TRIAL_ROUNDS = 3;

@@ -16,7 +16,7 @@ import {
   type PackedModel,
   startBatches,
   trainSteps,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import { KEEPS_SHARING, SHARING } from "./names.ts";
 import { specialityName } from "./specialities.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { type ReactNode, useRef, useState } from "react";
-import { pixelsOf, type Stroke } from "../../../platform/drawing.ts";
+import { pixelsOf, type Stroke } from "../../../ml/drawing.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { DrawingPad } from "../../../web/widgets/drawing-pad.tsx";

@@ -15,7 +15,7 @@ import {
   softmax,
   takeRows,
   trainOnRows,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 
 export interface SessionData {
   readonly train: Dataset;

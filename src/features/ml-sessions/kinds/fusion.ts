@@ -2,7 +2,7 @@
 
 import { createPrng } from "../../../beam/base/index.ts";
 import { nextIndex } from "../../../beam/numeric/index.ts";
-import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
+import { type Dataset, takeRows } from "../../../ml/learning/index.ts";
 import { flopsOfScoring, formatScore, predict, scoreOf, trainNewModel } from "./data.ts";
 import { combine } from "./ensemble.ts";
 import type { Workflow } from "./workflow.ts";

@@ -5,7 +5,7 @@
 
 import { createPrng } from "../../../beam/base/index.ts";
 import { median, shuffledIndices, sum } from "../../../beam/numeric/index.ts";
-import { type Dataset, takeRows } from "../../../platform/mabeam/learning/index.ts";
+import { type Dataset, takeRows } from "../../../ml/learning/index.ts";
 import { flopsOfScoring, isRegression, predict, predictedClass } from "./data.ts";
 import { TOO_FEW_AGENTS, type Workflow } from "./workflow.ts";
 

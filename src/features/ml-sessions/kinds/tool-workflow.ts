@@ -4,7 +4,7 @@
  */
 
 import { deviationOf, EMPTY_MOMENTS, mergeMoments, momentsOf, sum } from "../../../beam/numeric/index.ts";
-import type { Dataset } from "../../../platform/mabeam/learning/index.ts";
+import type { Dataset } from "../../../ml/learning/index.ts";
 import type { Task, Workflow } from "./workflow.ts";
 
 const PARTS = 3;

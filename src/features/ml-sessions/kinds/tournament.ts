@@ -5,7 +5,7 @@
 
 import { createPrng } from "../../../beam/base/index.ts";
 import { shuffledIndices } from "../../../beam/numeric/index.ts";
-import { evaluate, type PackedModel, takeRows } from "../../../platform/mabeam/learning/index.ts";
+import { evaluate, type PackedModel, takeRows } from "../../../ml/learning/index.ts";
 import { ENTRANTS_MAX } from "../model/names.ts";
 import type { Step } from "../model/session.ts";
 import { flopsOfScoring } from "./data.ts";

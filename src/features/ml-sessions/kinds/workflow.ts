@@ -4,7 +4,7 @@
  */
 
 import type { Term } from "../../../beam/kernel/index.ts";
-import type { PackedModel } from "../../../platform/mabeam/learning/index.ts";
+import type { PackedModel } from "../../../ml/learning/index.ts";
 import type { Outcome, Session } from "../model/session.ts";
 import type { SessionData } from "./data.ts";
 

@@ -17,7 +17,7 @@ import {
   type PackedModel,
   shapeOfWeights,
   weightsAtWidth,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import { requestPermit } from "./budget-server.ts";
 import { type ModelEvent, RECEIVED, SHARED } from "./causality.ts";
 import { note } from "./facts.ts";

@@ -20,7 +20,7 @@ import { asService, HEALTHY } from "../../../platform/foundation/service/index.t
 import { mergeClocks, NO_CLOCK } from "../../../platform/foundation/shared-data/index.ts";
 import { record } from "../../../platform/foundation/telemetry/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
-import { shapeOfWeights, weightsAtWidth } from "../../../platform/mabeam/learning/index.ts";
+import { shapeOfWeights, weightsAtWidth } from "../../../ml/learning/index.ts";
 import { agentsUp } from "../../../platform/mabeam/variables/index.ts";
 import { note } from "./facts.ts";
 import type { Write } from "./model-store.ts";

@@ -12,7 +12,7 @@ import { cast, tryCall } from "../../../beam/otp/index.ts";
 import { submit } from "../../../platform/foundation/consensus/index.ts";
 import { acquireLock, awaitBarrier, releaseLock } from "../../../platform/foundation/primitives/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
-import { evaluate, type ModelShape } from "../../../platform/mabeam/learning/index.ts";
+import { evaluate, type ModelShape } from "../../../ml/learning/index.ts";
 import { note } from "./facts.ts";
 import type { PublishedModel } from "./model-store.ts";
 import { MODEL_STORE, ROUNDS, UPLOADER } from "./names.ts";

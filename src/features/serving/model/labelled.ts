@@ -27,7 +27,7 @@ import {
   type PackedModel,
   takeRows,
   trainOnRows,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import { parseRequest, requestBody } from "./protocol.ts";
 import { networkInputs } from "./served-rows.ts";
 

@@ -12,7 +12,7 @@ import {
   flopsOfForward,
   type PackedModel,
   withWeights,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import { totalLossOn, trainOnLabelled } from "./labelled.ts";
 import { MODEL_REGISTRY } from "./names.ts";
 import { type Candidate, type Registry, wantsScore, whyNotWanted } from "./registry.ts";

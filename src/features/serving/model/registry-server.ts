@@ -27,7 +27,7 @@ import {
   tickLog,
 } from "../../../platform/foundation/consensus/index.ts";
 import { hasDrifted } from "../../../platform/mabeam/agents/index.ts";
-import type { ModelShape } from "../../../platform/mabeam/learning/index.ts";
+import type { ModelShape } from "../../../ml/learning/index.ts";
 import { flawedCopy } from "./flaws.ts";
 import { parseLabelled } from "./labelled.ts";
 import { largestOf } from "./measurement.ts";

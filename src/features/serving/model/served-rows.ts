@@ -13,7 +13,7 @@ import {
   type Predictor,
   type Preprocessing,
   type RawValue,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 
 type Values = readonly (RawValue | boolean)[];
 

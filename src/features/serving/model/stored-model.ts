@@ -12,7 +12,7 @@ import {
   type Predictor,
   shapeOfWeights,
   weightCount,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 
 export type StoredModel =
   /** An agent's network. */

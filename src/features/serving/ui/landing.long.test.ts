@@ -9,7 +9,7 @@ import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { journalOf } from "../../../beam/world/journal.ts";
 import { readAccuracy, readAgentStates } from "../../../platform/cluster/index.ts";
-import { pixelsOf } from "../../../platform/drawing.ts";
+import { pixelsOf } from "../../../ml/drawing.ts";
 import { readLeader } from "../../../platform/foundation/consensus/index.ts";
 import { readRegistry, summarizeServing } from "../readings.ts";
 import { createPredictionReading } from "../view/prediction.ts";

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { percentText, pluralize } from "../../../beam/base/index.ts";
-import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
+import type { TableBaselines } from "../../../ml/scoring/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import {

@@ -1,5 +1,5 @@
 /**
- * Histograms for gradient boosting: what `src/platform/mabeam/boosting/accumulator.ts` does. A cell's gradient and mass are the two
+ * Histograms for gradient boosting: what `src/ml/boosting/accumulator.ts` does. A cell's gradient and mass are the two
  * lanes of one vector. The host lays out the memory and passes byte addresses.
  */
 

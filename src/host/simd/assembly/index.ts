@@ -1,5 +1,5 @@
 /**
- * The network's arithmetic in two-lane SIMD, bit-identical to `src/platform/mabeam/learning/network.ts`.
+ * The network's arithmetic in two-lane SIMD, bit-identical to `src/ml/learning/network.ts`.
  *
  * Written in AssemblyScript and compiled by the build. The host writes the model, the datasets and the rows of a batch into the
  * memory, and calls these functions. Only the memory keeps state between calls.

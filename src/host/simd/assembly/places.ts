@@ -1,6 +1,6 @@
 /**
  * The memory layout of the WebAssembly module, as byte addresses. Arrays of doubles come first, for 8-byte alignment. The model
- * has the layout of `src/platform/mabeam/learning/model.ts`.
+ * has the layout of `src/ml/learning/model.ts`.
  */
 
 /** Bytes of a double and of an integer, as shifts. */

@@ -1,7 +1,7 @@
 /** What opens below the Agents page's picture: the selected agent's predictions and its votes. */
 
 import type { ReactNode } from "react";
-import type { TableBaselines } from "../../../platform/mabeam/scoring/index.ts";
+import type { TableBaselines } from "../../../ml/scoring/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";

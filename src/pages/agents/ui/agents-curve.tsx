@@ -2,7 +2,7 @@
 
 import { memo, type ReactNode } from "react";
 import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
-import type { Metric } from "../../../platform/mabeam/learning/index.ts";
+import type { Metric } from "../../../ml/learning/index.ts";
 import { pathOf, type Scales } from "../../../web/charts/light-plot.tsx";
 import { CHAR_WIDTH_PX } from "../../../web/charts/ticks.ts";
 import { useBaselines } from "../../../web/report/use-baselines.ts";

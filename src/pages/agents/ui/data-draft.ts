@@ -16,8 +16,8 @@ import {
   READER_VERSION,
   type TableSettings,
   UNRECORDED_READER,
-} from "../../../platform/mabeam/learning/index.ts";
-import type { TableLines, TablePreview } from "../../../platform/mabeam/tables/index.ts";
+} from "../../../ml/learning/index.ts";
+import type { TableLines, TablePreview } from "../../../ml/tables/index.ts";
 import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 
 export type DataTab = "data" | "model" | "predict";

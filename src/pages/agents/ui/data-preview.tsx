@@ -2,8 +2,8 @@
 
 import type { ReactNode } from "react";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import type { TaskDescription } from "../../../platform/mabeam/learning/index.ts";
-import type { ColumnPreview, TablePreview } from "../../../platform/mabeam/tables/index.ts";
+import type { TaskDescription } from "../../../ml/learning/index.ts";
+import type { ColumnPreview, TablePreview } from "../../../ml/tables/index.ts";
 import { Choice } from "../../../web/parts/choice.tsx";
 import { Card } from "../../../web/parts/page.tsx";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";

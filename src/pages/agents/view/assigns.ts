@@ -2,7 +2,7 @@
 
 import type { AgentsAdditions, TeamData } from "../../../host/assigns/agents.ts";
 import type { AgentReading, ProposalReading, VoteReading } from "../../../platform/cluster/index.ts";
-import type { Metric } from "../../../platform/mabeam/learning/index.ts";
+import type { Metric } from "../../../ml/learning/index.ts";
 import type { PageAssigns, Predictions } from "../../shared/view/assigns.ts";
 import type { Offers } from "../../shared/view/offers.ts";
 import type { Verb } from "./lifecycle.ts";

@@ -2,7 +2,7 @@
 
 import type { LiveView } from "../../../host/live-view.ts";
 import { describeData } from "../../../platform/cluster/index.ts";
-import type { TaskDescription } from "../../../platform/mabeam/learning/index.ts";
+import type { TaskDescription } from "../../../ml/learning/index.ts";
 import { createAgentsView } from "./agents-view.ts";
 
 declare module "../../../host/assigns/views.ts" {

@@ -28,7 +28,7 @@ import {
   type StepOptions,
   startBatches,
   trainSteps,
-} from "../../../platform/mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 
 const RATES = { sgd: [0.01, 0.03, 0.1], adam: [0.06, 0.2, 0.6] };
 const SETTINGS = { momentum: 0.9, batchSize: 16 };

@@ -2,7 +2,7 @@
 
 import type { ClusterStatus, PredictionsReading } from "../../../platform/cluster/index.ts";
 import type { ErrorReading } from "../../../platform/foundation/errors/index.ts";
-import type { Metric } from "../../../platform/mabeam/learning/index.ts";
+import type { Metric } from "../../../ml/learning/index.ts";
 
 type Values = readonly (number | null)[];
 

@@ -2,7 +2,7 @@
 
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import type { ProposalReading, VoteReading } from "../../../platform/cluster/index.ts";
-import type { Metric } from "../../../platform/mabeam/learning/index.ts";
+import type { Metric } from "../../../ml/learning/index.ts";
 
 export function decimal(value: number | null): string {
   return value === null ? "–" : value.toFixed(3);

@@ -27,7 +27,7 @@ import type { StateMachine } from "../../foundation/consensus/index.ts";
 import type { Hook, HookValue } from "../../foundation/hooks/index.ts";
 import type { ServiceSpec } from "../../foundation/service/index.ts";
 import type { Catalogue, MetricDefinition } from "../../foundation/telemetry/index.ts";
-import type { ReadTrainedModel } from "../../mabeam/learning/index.ts";
+import type { ReadTrainedModel } from "../../../ml/learning/index.ts";
 import type { Interest, VariableDefinition } from "../../mabeam/variable-definition/index.ts";
 import type { Operation } from "../calls/hot-call.ts";
 import type { AgentSettings } from "../model/agent-state.ts";

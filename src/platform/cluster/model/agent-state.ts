@@ -5,7 +5,7 @@ import type { ConfigClient } from "../../foundation/config/index.ts";
 import type { EventBuffer } from "../../foundation/event-store/index.ts";
 import type { AgentSpec, LearnerState, Plain, SavedAgent } from "../../mabeam/agents/index.ts";
 import type { CommsClient } from "../../mabeam/comms/index.ts";
-import type { BatchCursor, Comparison, PackedModel } from "../../mabeam/learning/index.ts";
+import type { BatchCursor, Comparison, PackedModel } from "../../../ml/learning/index.ts";
 import type { Participant } from "../../mabeam/protocols/index.ts";
 import type { Proposal, VariableMetric, VariableValue } from "../../mabeam/variables/index.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";

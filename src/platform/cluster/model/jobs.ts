@@ -7,7 +7,7 @@
  */
 
 import type { Context } from "../../../beam/kernel/index.ts";
-import { virtualDurationUs } from "../../mabeam/learning/index.ts";
+import { virtualDurationUs } from "../../../ml/learning/index.ts";
 import type { AgentState, Job, JobResult } from "./agent-state.ts";
 
 /** The agent's message to itself at the end of a slice. */

@@ -3,7 +3,7 @@
 import type { Blocking, Context, Mfa, Module } from "../../../beam/kernel/index.ts";
 import { defineCoordinator, runIsolated } from "../../foundation/spawn-sites/index.ts";
 import { getDataset } from "../../mabeam/agents/index.ts";
-import { evaluate, flopsOfForward, virtualDurationUs } from "../../mabeam/learning/index.ts";
+import { evaluate, flopsOfForward, virtualDurationUs } from "../../../ml/learning/index.ts";
 import type { Checkpoint, PlatformAgentSpec } from "./agent-state.ts";
 import { replicasHere } from "./replicas.ts";
 

@@ -6,7 +6,7 @@
 import type { Context, Module, Term } from "../../../beam/kernel/index.ts";
 import { defineHook } from "../../foundation/hooks/index.ts";
 import type { AgentSpec } from "../../mabeam/agents/index.ts";
-import { virtualDurationUs } from "../../mabeam/learning/index.ts";
+import { virtualDurationUs } from "../../../ml/learning/index.ts";
 import type { Decision, Proposal } from "../../mabeam/variables/index.ts";
 import type { AgentState, Candidate, Checkpoint, Evaluation, RoleWork, TrialResult } from "./agent-state.ts";
 import { isHeld, queueJob, withJobFirst } from "./jobs.ts";

@@ -15,7 +15,7 @@ import {
   roundTo2Digits,
 } from "../../mabeam/agents/index.ts";
 import { localView, proposeAsync } from "../../mabeam/coordination/index.ts";
-import { type Comparison, isPending, type Optimiser, verdictOf } from "../../mabeam/learning/index.ts";
+import { type Comparison, isPending, type Optimiser, verdictOf } from "../../../ml/learning/index.ts";
 import {
   changeOf,
   checkValue,

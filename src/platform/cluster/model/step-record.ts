@@ -9,7 +9,7 @@
 
 import { SECOND_US } from "../../../beam/base/index.ts";
 import type { Context, ObservationLog, Term } from "../../../beam/kernel/index.ts";
-import type { Verdict } from "../../mabeam/learning/index.ts";
+import type { Verdict } from "../../../ml/learning/index.ts";
 import type { VariableValue } from "../../mabeam/variables/index.ts";
 import type { AgentState } from "./agent-state.ts";
 import { MEMBERS_MAX } from "./roster.ts";

@@ -15,7 +15,7 @@ import {
   type StepOptions,
   trainSteps,
   validationOf,
-} from "../../mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import { isScoreInDoubt } from "../slo/training.ts";
 import { trainingToken } from "../tuning/agent/last-good.ts";
 import type { AgentState, Track } from "./agent-state.ts";

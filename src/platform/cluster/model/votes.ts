@@ -6,7 +6,7 @@
 import type { Context } from "../../../beam/kernel/index.ts";
 import { castVote, judgementOf, sendVote, VOTES_KEPT } from "../../mabeam/agents/index.ts";
 import { RAFT_LOG, traceSent } from "../../mabeam/coordination/index.ts";
-import { type Comparison, verdictOf } from "../../mabeam/learning/index.ts";
+import { type Comparison, verdictOf } from "../../../ml/learning/index.ts";
 import {
   type Ballot,
   behaviourOf,

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../beam/kernel/index.ts";
 import { getDataset } from "../../mabeam/agents/index.ts";
-import type { Dataset } from "../../mabeam/learning/index.ts";
+import type { Dataset } from "../../../ml/learning/index.ts";
 import { readAgentStates } from "./team.ts";
 
 /** For regression, `label` and `predicted` are values in the target's units. */

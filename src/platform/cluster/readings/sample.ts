@@ -3,7 +3,7 @@
 import type { Node } from "../../../beam/kernel/index.ts";
 import { sum } from "../../../beam/numeric/index.ts";
 import { getDataset, initialModelOf } from "../../mabeam/agents/index.ts";
-import { evaluate, type Metric, metricOf } from "../../mabeam/learning/index.ts";
+import { evaluate, type Metric, metricOf } from "../../../ml/learning/index.ts";
 import { isTraining } from "../features/training-need.ts";
 import { MODEL_NAME, VALIDATION_SET } from "../setup/cluster.ts";
 import { shapeFor } from "../setup/task.ts";

@@ -5,8 +5,8 @@
 
 import type { Node } from "../../../beam/kernel/index.ts";
 import type { Scenario } from "../../../beam/world/scenario.ts";
-import type { Dataset, TrainedModel } from "../../mabeam/learning/index.ts";
-import type { ModelReport, ReportSubject, TABLE_SCORER, TableBaselines } from "../../mabeam/scoring/index.ts";
+import type { Dataset, TrainedModel } from "../../../ml/learning/index.ts";
+import type { ModelReport, ReportSubject, TABLE_SCORER, TableBaselines } from "../../../ml/scoring/index.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { taskOf } from "../setup/task.ts";
 
@@ -17,7 +17,7 @@ declare module "../../../beam/world/scenario.ts" {
   }
 }
 
-declare module "../../mabeam/learning/trained-model.ts" {
+declare module "../../../ml/learning/trained-model.ts" {
   interface TrainedModel {
     /** Present if its source knows better rows to score it on than the task's validation rows. */
     readonly report?: () => ModelReport | undefined;

@@ -7,7 +7,7 @@ import { columnFeeds, expectClose, pixelFeeds, runOnnx } from "../../../dev/test
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
 import { exportOf } from "../../../host/run-export.ts";
-import { applyLayers, emptyPredictions, evaluate, softmax } from "../../mabeam/learning/index.ts";
+import { applyLayers, emptyPredictions, evaluate, softmax } from "../../../ml/learning/index.ts";
 import { learningTaskOf } from "../setup/task.ts";
 import { readAgentStates } from "./team.ts";
 

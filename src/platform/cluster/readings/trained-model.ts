@@ -8,7 +8,7 @@ import {
   type ReadTrainedModel,
   shapeOfWeights,
   type TrainedModel,
-} from "../../mabeam/learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import { currentTaskOf } from "../setup/handwriting.ts";
 import { type LearningTask, shapeFor } from "../setup/task.ts";
 import { readAgentStates } from "./team.ts";

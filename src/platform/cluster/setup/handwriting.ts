@@ -3,7 +3,7 @@
 import { memoizeByObject } from "../../../beam/base/index.ts";
 import type { HookValue } from "../../foundation/hooks/index.ts";
 import { currentRows, type DataReader, DRIFT, hasDrifted } from "../../mabeam/agents/index.ts";
-import { type Dataset, slanted } from "../../mabeam/learning/index.ts";
+import { type Dataset, slanted } from "../../../ml/learning/index.ts";
 import { whyHandwritingIsFixed } from "./handwriting-actions.ts";
 import type { PlatformParameters } from "./parameters.ts";
 import { type LearningTask, taskOf } from "./task.ts";

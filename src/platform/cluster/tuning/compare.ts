@@ -10,7 +10,7 @@ import type { Context } from "../../../beam/kernel/index.ts";
 import { meanInterval, sum } from "../../../beam/numeric/index.ts";
 import { measureProposal } from "../../mabeam/agents/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
-import { type Comparison, SCORE_MAX } from "../../mabeam/learning/index.ts";
+import { type Comparison, SCORE_MAX } from "../../../ml/learning/index.ts";
 import type { TuningContext } from "../../mabeam/variable-definition/index.ts";
 import {
   type Change,

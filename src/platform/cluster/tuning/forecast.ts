@@ -13,7 +13,7 @@ import {
   roundTo2Digits,
   TRAINING_COMPARISON,
 } from "../../mabeam/agents/index.ts";
-import { type Comparison, compareValues } from "../../mabeam/learning/index.ts";
+import { type Comparison, compareValues } from "../../../ml/learning/index.ts";
 import {
   checkValue,
   decodeValue,

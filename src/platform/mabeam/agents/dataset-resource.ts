@@ -5,7 +5,7 @@
 
 import { assert, mistake } from "../../../beam/base/index.ts";
 import type { Context, Module } from "../../../beam/kernel/index.ts";
-import { type Dataset, shard } from "../learning/index.ts";
+import { type Dataset, shard } from "../../../ml/learning/index.ts";
 import { currentRows, type DataReader } from "./drift.ts";
 
 const PREFIX = "dataset:";

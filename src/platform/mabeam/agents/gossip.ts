@@ -9,7 +9,7 @@
 
 import type { Context, Pid, RemoteName, Term } from "../../../beam/kernel/index.ts";
 import { localView } from "../coordination/index.ts";
-import { areWeightsOf, averageWithPeer, shapeOfWeights } from "../learning/index.ts";
+import { areWeightsOf, averageWithPeer, shapeOfWeights } from "../../../ml/learning/index.ts";
 import { agentsUp, type VariablesState } from "../variables/index.ts";
 import type { LearnerState } from "./learner-state.ts";
 import { isEnrolled } from "./presence.ts";

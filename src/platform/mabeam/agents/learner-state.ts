@@ -13,7 +13,7 @@ import {
   type StepOptions,
   startBatches,
   type Training,
-} from "../learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import type { AgentSpec } from "./agent-spec.ts";
 import type { SavedAgent } from "./agent-states.ts";
 import { getDataset } from "./dataset-resource.ts";

@@ -14,7 +14,7 @@ import {
   type StepOptions,
   verdictOf,
   virtualDurationUs,
-} from "../learning/index.ts";
+} from "../../../ml/learning/index.ts";
 import type { Decision, Proposal } from "../variables/index.ts";
 import { getDataset } from "./dataset-resource.ts";
 import { type LearnerState, optionsOf, optionsWith, VOTES_KEPT } from "./learner-state.ts";

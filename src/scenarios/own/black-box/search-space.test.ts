@@ -3,7 +3,7 @@ import { exportRun } from "../../../analysis/exports/exports.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { loadFeatureFormat } from "../../../catalog/load-format.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
-import { checkSpace, pointAt, SAMPLERS, search } from "../../../platform/mabeam/samplers/index.ts";
+import { checkSpace, pointAt, SAMPLERS, search } from "../../../ml/samplers/index.ts";
 import { studyOf } from "./index.ts";
 
 const format = await loadFeatureFormat("trials-csv");

@@ -4,7 +4,7 @@
  */
 
 import { nextIndex, nextOpenUnit, type UniformSource } from "../../../../beam/numeric/index.ts";
-import type { Dataset, DecisionTree } from "../../../../platform/mabeam/learning/index.ts";
+import type { Dataset, DecisionTree } from "../../../../ml/learning/index.ts";
 import { decide, type Family, predictRows } from "./family.ts";
 
 type Cut = { readonly column: number; readonly threshold: number };

@@ -7,7 +7,7 @@ import {
   solveLowerInPlace,
   solveUpperInPlace,
 } from "../../../../beam/numeric/index.ts";
-import { linearLayer } from "../../../../platform/mabeam/learning/index.ts";
+import { linearLayer } from "../../../../ml/learning/index.ts";
 import { columnMeans, crossProducts, scatterMatrix } from "../matrix.ts";
 import { decide, type Family, predictRows } from "./family.ts";
 

@@ -3,7 +3,7 @@
 import type { ComponentProps, ReactNode } from "react";
 import { referencesIn } from "../../../../beam/world/attachments.ts";
 import { storedBytes } from "../../../../host/attachments/store.ts";
-import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../platform/mabeam/scoring/index.ts";
+import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../ml/scoring/index.ts";
 import { ModelReportView } from "../../../../web/report/model-report.tsx";
 import { saveFile } from "../../../../web/shell/save-file.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";

@@ -9,7 +9,7 @@ import {
   skippedSheetNotes,
 } from "../../../../host/attachments/table-file.ts";
 import { progressReporter } from "../../../../host/remote-worker.ts";
-import type { NewFileOptions, TableLines } from "../../../../platform/mabeam/tables/index.ts";
+import type { NewFileOptions, TableLines } from "../../../../ml/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../../model-file/model-file.ts";
 import { forWorkbook, predictCsv, sheetRequestOf } from "../../model-file/predict-csv.ts";
 import { readModelFile } from "../../model-file/read-model.ts";

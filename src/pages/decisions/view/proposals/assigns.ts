@@ -16,7 +16,7 @@ import type {
   VoteReading,
 } from "../../../../platform/cluster/index.ts";
 import type { TracedMessage } from "../../../../platform/mabeam/coordination/index.ts";
-import type { Metric } from "../../../../platform/mabeam/learning/index.ts";
+import type { Metric } from "../../../../ml/learning/index.ts";
 import type {
   Behaviour,
   ProtocolName,

@@ -6,7 +6,7 @@
 
 import type { Context } from "../../../../beam/kernel/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
-import { SCORE_MAX } from "../../../mabeam/learning/index.ts";
+import { SCORE_MAX } from "../../../../ml/learning/index.ts";
 import { keyOfValues, stateOf, valuesOf } from "../../../mabeam/protocols/index.ts";
 import { findProposal, type Proposal, stanceOf } from "../../../mabeam/variables/index.ts";
 import { findInterest, stanceText } from "../../../tuning/interests/index.ts";

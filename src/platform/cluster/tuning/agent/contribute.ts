@@ -10,7 +10,7 @@ import {
   isPending,
   type PackedModel,
   validationOf,
-} from "../../../mabeam/learning/index.ts";
+} from "../../../../ml/learning/index.ts";
 import { type Behaviour, behaviourOf, DELAY_US } from "../../../mabeam/protocols/index.ts";
 import { findProposal, variableOf } from "../../../mabeam/variables/index.ts";
 import { ROUND_US } from "../../../tuning/log/index.ts";

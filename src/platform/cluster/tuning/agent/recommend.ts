@@ -10,7 +10,7 @@ import {
   sumBy,
   type UniformSource,
 } from "../../../../beam/numeric/index.ts";
-import { expectAt, processOf } from "../../../mabeam/samplers/index.ts";
+import { expectAt, processOf } from "../../../../ml/samplers/index.ts";
 import type { VariableSpec } from "../../../mabeam/variables/index.ts";
 import { includesValues, type Observation, type Sample, type Values } from "../../../tuning/model/index.ts";
 import { isNumeric, placeOf, valuesAt } from "../../../tuning/search/index.ts";

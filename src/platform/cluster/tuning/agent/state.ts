@@ -2,7 +2,7 @@
 
 import type { Context, Term } from "../../../../beam/kernel/index.ts";
 import type { Plain } from "../../../mabeam/agents/index.ts";
-import type { PackedModel } from "../../../mabeam/learning/index.ts";
+import type { PackedModel } from "../../../../ml/learning/index.ts";
 import type { Proposal } from "../../../mabeam/variables/index.ts";
 import type { Report, Sample } from "../../../tuning/model/index.ts";
 import type { AgentState } from "../../model/agent-state.ts";

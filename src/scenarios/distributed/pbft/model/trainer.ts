@@ -21,7 +21,7 @@ import {
   packModel,
   startBatches,
   trainSteps,
-} from "../../../../platform/mabeam/learning/index.ts";
+} from "../../../../ml/learning/index.ts";
 import {
   type ClientRequest,
   createRequest,

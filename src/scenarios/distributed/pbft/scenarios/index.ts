@@ -11,7 +11,7 @@ import {
 import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../beam/world/root.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
-import { digitsOf } from "../../../../platform/mabeam/learning/index.ts";
+import { digitsOf } from "../../../../ml/learning/index.ts";
 import { BEHAVIOURS } from "../../../../platform/mabeam/pbft/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { SAFETY_CHECKERS } from "../checkers.ts";

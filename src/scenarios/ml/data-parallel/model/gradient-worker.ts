@@ -9,7 +9,7 @@ import {
   type ModelShape,
   pushOf,
   startBatches,
-} from "../../../../platform/mabeam/learning/index.ts";
+} from "../../../../ml/learning/index.ts";
 import { PARAMETER_SERVER, workerName } from "./parameter-server.ts";
 
 const GRADIENT_WORKER = "gradient_worker";

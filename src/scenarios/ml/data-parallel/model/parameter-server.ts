@@ -18,7 +18,7 @@ import {
   initModel,
   type ModelShape,
   withPushes,
-} from "../../../../platform/mabeam/learning/index.ts";
+} from "../../../../ml/learning/index.ts";
 import { type Delivery, type Gathered, type Gathering, gather } from "./gathering.ts";
 
 export const PARAMETER_SERVER = "parameter_server";

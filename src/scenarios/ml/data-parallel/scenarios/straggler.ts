@@ -22,7 +22,7 @@ import type {
   ScenarioChart,
 } from "../../../../beam/world/scenario.ts";
 import { createDatasetModule, createShardModules } from "../../../../platform/mabeam/agents/index.ts";
-import { DIGITS_SHAPE, digitsOf } from "../../../../platform/mabeam/learning/index.ts";
+import { DIGITS_SHAPE, digitsOf } from "../../../../ml/learning/index.ts";
 import { manifest } from "../manifest.ts";
 import {
   type Gathering,

@@ -6,9 +6,9 @@
 
 import { mistake } from "../../../../beam/base/index.ts";
 import { LEARNER_PACE } from "../../../../platform/mabeam/agents/index.ts";
-import type { ModelShape, StepOptions } from "../../../../platform/mabeam/learning/index.ts";
-import { DIGITS_SHAPE } from "../../../../platform/mabeam/learning/index.ts";
-import type { Point, Space } from "../../../../platform/mabeam/samplers/index.ts";
+import type { ModelShape, StepOptions } from "../../../../ml/learning/index.ts";
+import { DIGITS_SHAPE } from "../../../../ml/learning/index.ts";
+import type { Point, Space } from "../../../../ml/samplers/index.ts";
 
 const DIGITS_SPACE: Space = [
   { name: "learning_rate", type: "float", low: 0.001, high: 1, log: true },

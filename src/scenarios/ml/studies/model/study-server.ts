@@ -36,7 +36,7 @@ import {
   SAMPLERS,
   type Space,
   type TrialState,
-} from "../../../../platform/mabeam/samplers/index.ts";
+} from "../../../../ml/samplers/index.ts";
 import { COUNTS_LATE_REPORTS, FORGETS_RESULTS, PROPOSES_NEWEST } from "./bugs.ts";
 import { spaceOf } from "./digits-space.ts";
 import { STUDY } from "./names.ts";

@@ -8,8 +8,8 @@
  */
 
 import type { Pid } from "../../../../beam/kernel/index.ts";
-import type { Place, Trial, TrialState } from "../../../../platform/mabeam/samplers/index.ts";
-import { byMerit, isTold } from "../../../../platform/mabeam/samplers/index.ts";
+import type { Place, Trial, TrialState } from "../../../../ml/samplers/index.ts";
+import { byMerit, isTold } from "../../../../ml/samplers/index.ts";
 
 export type StudyTrial = Trial & {
   readonly number: number;

@@ -21,8 +21,8 @@ import {
   startBatches,
   trainSteps,
   virtualDurationUs,
-} from "../../../../platform/mabeam/learning/index.ts";
-import type { Point } from "../../../../platform/mabeam/samplers/index.ts";
+} from "../../../../ml/learning/index.ts";
+import type { Point } from "../../../../ml/samplers/index.ts";
 import { optionsAt, shapeAt } from "./digits-space.ts";
 import { TUNER } from "./names.ts";
 import type { Advice, Assignment } from "./study-server.ts";

@@ -2,7 +2,7 @@
 
 import type { TrialRecord } from "../../../../analysis/exports/trials.ts";
 import type { Node } from "../../../../beam/kernel/index.ts";
-import { pointAt, type Space } from "../../../../platform/mabeam/samplers/index.ts";
+import { pointAt, type Space } from "../../../../ml/samplers/index.ts";
 import { readStudy } from "./study.ts";
 
 declare module "../../../../beam/world/scenario.ts" {

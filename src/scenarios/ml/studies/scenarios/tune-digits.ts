@@ -17,8 +17,8 @@ import type {
   ScenarioChart,
 } from "../../../../beam/world/scenario.ts";
 import { createDatasetModule } from "../../../../platform/mabeam/agents/index.ts";
-import { digitsOf } from "../../../../platform/mabeam/learning/index.ts";
-import { SAMPLERS } from "../../../../platform/mabeam/samplers/index.ts";
+import { digitsOf } from "../../../../ml/learning/index.ts";
+import { SAMPLERS } from "../../../../ml/samplers/index.ts";
 import { STUDY_CHECKERS } from "../checkers/index.ts";
 import { manifest } from "../manifest.ts";
 import { spaceOf } from "../model/digits-space.ts";

@@ -10,8 +10,8 @@ import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/wor
 import { rolloutPreset } from "../../../../features/distributed-training/index.ts";
 import type { PlatformFeature, PlatformParameters } from "../../../../platform/cluster/index.ts";
 import { createDatasetModule } from "../../../../platform/mabeam/agents/index.ts";
-import { digitsOf } from "../../../../platform/mabeam/learning/index.ts";
-import { pointAt } from "../../../../platform/mabeam/samplers/index.ts";
+import { digitsOf } from "../../../../ml/learning/index.ts";
+import { pointAt } from "../../../../ml/samplers/index.ts";
 import { proposesBest, STUDY_CHECKERS } from "../checkers/index.ts";
 import { manifest } from "../manifest.ts";
 import {

@@ -3,7 +3,7 @@
 import type { StudyData } from "../../../../analysis/tuning/study-data.ts";
 import type { Node } from "../../../../beam/kernel/index.ts";
 import type { World } from "../../../../beam/world/world.ts";
-import { type Point, pointAt, type TrialState } from "../../../../platform/mabeam/samplers/index.ts";
+import { type Point, pointAt, type TrialState } from "../../../../ml/samplers/index.ts";
 import { bestTrial, readStudy, type StudyTrial, type TrialLog } from "../../../ml/studies/index.ts";
 import { type Problem, problemIn, signOf } from "./problem.ts";
 

@@ -2,7 +2,7 @@
 
 import { ensure } from "../../../../beam/base/index.ts";
 import type { Scenario } from "../../../../beam/world/scenario.ts";
-import { OBJECTIVES } from "../../../../platform/mabeam/samplers/index.ts";
+import { OBJECTIVES } from "../../../../ml/samplers/index.ts";
 import { studyOf } from "./study.ts";
 
 const branin = ensure(

@@ -11,7 +11,7 @@ import {
 import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../beam/world/root.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
-import { pointAt, SAMPLERS } from "../../../../platform/mabeam/samplers/index.ts";
+import { pointAt, SAMPLERS } from "../../../../ml/samplers/index.ts";
 import {
   bestTrial,
   readStudy,

@@ -1,7 +1,7 @@
 /** Draw a digit: the agents classify the students' drawings, and a wall shows the recent ones. */
 
 import { memo, type ReactNode } from "react";
-import { SIDE } from "../../../../../platform/drawing.ts";
+import { SIDE } from "../../../../../ml/drawing.ts";
 import { Button } from "../../../../../web/widgets/button.tsx";
 import { answerText, inksOf } from "../../../model/activities/digit.ts";
 import { type ActivityContext, defineActivity } from "../activity.ts";
