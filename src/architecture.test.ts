@@ -280,18 +280,18 @@ describe("the codebase", () => {
   it("loads the worker's first download with only these parts of the platform", () => {
     expect(eagerImportsFrom("src/host/sim.worker.ts", "src/platform/")).toMatchInlineSnapshot(`
       [
-        "src/analysis/faults/aftermath.ts imports src/platform/foundation/consensus/index.ts",
-        "src/analysis/faults/aftermath.ts imports src/platform/foundation/election/index.ts",
-        "src/analysis/run/elections.ts imports src/platform/foundation/consensus/index.ts",
-        "src/analysis/run/input-note.ts imports src/platform/foundation/consensus/index.ts",
-        "src/analysis/run/input-note.ts imports src/platform/foundation/distributed-supervision/index.ts",
-        "src/analysis/run/name-recorder.ts imports src/platform/foundation/registry/process/index.ts",
-        "src/analysis/run/name-recorder.ts imports src/platform/foundation/registry/service/index.ts",
-        "src/analysis/run/run.ts imports src/platform/foundation/telemetry/index.ts",
-        "src/analysis/run/samples.ts imports src/platform/foundation/consensus/index.ts",
-        "src/analysis/run/samples.ts imports src/platform/foundation/telemetry/index.ts",
-        "src/analysis/run/successor.ts imports src/platform/foundation/consensus/index.ts",
-        "src/host/views/run-facts.ts imports src/platform/foundation/consensus/index.ts",
+        "src/analysis/faults/aftermath.ts imports src/foundation/consensus/index.ts",
+        "src/analysis/faults/aftermath.ts imports src/foundation/election/index.ts",
+        "src/analysis/run/elections.ts imports src/foundation/consensus/index.ts",
+        "src/analysis/run/input-note.ts imports src/foundation/consensus/index.ts",
+        "src/analysis/run/input-note.ts imports src/foundation/distributed-supervision/index.ts",
+        "src/analysis/run/name-recorder.ts imports src/foundation/registry/index.ts",
+        "src/analysis/run/name-recorder.ts imports src/foundation/service-discovery/index.ts",
+        "src/analysis/run/run.ts imports src/foundation/telemetry/index.ts",
+        "src/analysis/run/samples.ts imports src/foundation/consensus/index.ts",
+        "src/analysis/run/samples.ts imports src/foundation/telemetry/index.ts",
+        "src/analysis/run/successor.ts imports src/foundation/consensus/index.ts",
+        "src/host/views/run-facts.ts imports src/foundation/consensus/index.ts",
       ]
     `);
   });

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { featureWith, openTuned, workFeature } from "../dev/testkit/sim/tuned-platform.ts";
-import { readLeader } from "../platform/foundation/consensus/index.ts";
+import { readLeader } from "../foundation/consensus/index.ts";
 
 const parameters = { nodes: 3 };
 const isSettled = ({ states }) => states[0] === "settled";

@@ -4,26 +4,26 @@ import { BOOT } from "../dev/testkit/boot.ts";
 import { type Context, createCode, Node, receive } from "../beam/kernel/index.ts";
 import { defineSupervisor, OTP_MODULES } from "../beam/otp/index.ts";
 import { CLIENT_EVENTS } from "../beam/world/client-events.ts";
-import { ALERT_EVENTS } from "../platform/foundation/alerts/index.ts";
-import { FOUNDATION_EVENTS } from "../platform/foundation/catalogue.ts";
-import { CIRCUIT_EVENTS } from "../platform/foundation/circuit-breaker/index.ts";
-import { CONFIG_EVENTS } from "../platform/foundation/config/index.ts";
-import { DETECTOR_EVENTS } from "../platform/foundation/detectors/index.ts";
-import { PLACEMENT_EVENTS } from "../platform/foundation/distributed-supervision/index.ts";
-import { ELECTION_EVENTS } from "../platform/foundation/election/index.ts";
-import { eventStoreChild, eventStoreModule } from "../platform/foundation/event-store/index.ts";
-import { HEALTH_EVENTS } from "../platform/foundation/health/index.ts";
-import { MEMBERSHIP_EVENTS } from "../platform/foundation/membership/index.ts";
-import { PRIMITIVE_EVENTS } from "../platform/foundation/primitives/index.ts";
-import { MANAGED_REGISTRY_EVENTS } from "../platform/foundation/registry/managed/index.ts";
+import { ALERT_EVENTS } from "../foundation/alerts/index.ts";
+import { FOUNDATION_EVENTS } from "../foundation/catalogue.ts";
+import { CIRCUIT_EVENTS } from "../foundation/circuit-breaker/index.ts";
+import { CONFIG_EVENTS } from "../foundation/config/index.ts";
+import { DETECTOR_EVENTS } from "../foundation/detectors/index.ts";
+import { PLACEMENT_EVENTS } from "../foundation/distributed-supervision/index.ts";
+import { ELECTION_EVENTS } from "../foundation/election/index.ts";
+import { eventStoreChild, eventStoreModule } from "../foundation/event-store/index.ts";
+import { HEALTH_EVENTS } from "../foundation/health/index.ts";
+import { MEMBERSHIP_EVENTS } from "../foundation/membership/index.ts";
+import { PRIMITIVE_EVENTS } from "../foundation/primitives/index.ts";
+import { MANAGED_REGISTRY_EVENTS } from "../foundation/registry/switching/index.ts";
 import {
   REGISTRY_MODULES,
   readRegistry,
   register,
   registryChild,
-} from "../platform/foundation/registry/process/index.ts";
-import { SERVICE_EVENTS } from "../platform/foundation/service/index.ts";
-import { SHARED_DATA_EVENTS } from "../platform/foundation/shared-data/index.ts";
+} from "../foundation/registry/index.ts";
+import { SERVICE_EVENTS } from "../foundation/service/index.ts";
+import { SHARED_DATA_EVENTS } from "../foundation/shared-data/index.ts";
 import {
   type Catalogue,
   composeCatalogue,
@@ -32,7 +32,7 @@ import {
   STANDARD_METRICS,
   telemetryChild,
   telemetryModule,
-} from "../platform/foundation/telemetry/index.ts";
+} from "../foundation/telemetry/index.ts";
 
 /** Events of the coordination services, which a platform starts as needed: membership, leadership and placement. */
 const COORDINATION_EVENTS: Catalogue = composeCatalogue(

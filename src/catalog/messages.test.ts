@@ -10,7 +10,7 @@ import { LEVELS } from "../analysis/narration/level.ts";
 import { isNarrated, tellEvent } from "../analysis/narration/narrate.ts";
 import type { DomainEvent } from "../beam/world/domain-log.ts";
 import type { Messages } from "../beam/world/messages.ts";
-import type { Catalogue } from "../platform/foundation/telemetry/index.ts";
+import type { Catalogue } from "../foundation/telemetry/index.ts";
 import { PLATFORM_FEATURES } from "./generated/features.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";

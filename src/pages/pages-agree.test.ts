@@ -15,7 +15,7 @@ import {
   readStatus,
   takePlatformSample,
 } from "../platform/cluster/index.ts";
-import { readQuorumStatus } from "../platform/foundation/consensus/index.ts";
+import { readQuorumStatus } from "../foundation/consensus/index.ts";
 import { readVariables } from "../platform/mabeam/variables/index.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

@@ -47,7 +47,7 @@ export const workerChunks = [
   {
     name: "services",
     test: anyOf(
-      /^src\/platform\/foundation\/(?!election\/)/,
+      /^src\/foundation\/(?!election\/)/,
       /^src\/platform\/mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables)\//,
       /^src\/(analysis\/exports\/(scrape|prometheus-names)|host\/simd\/compute-in-simd)\./,
     ),

@@ -3,7 +3,7 @@ import { platformModulesOf } from "./feature-modules.mjs";
 
 it("finds the modules that a feature imports, and no others", () => {
   const modules = platformModulesOf("rate-limiting");
-  expect(modules).toContain("src/platform/foundation/rate-limiter/");
+  expect(modules).toContain("src/foundation/rate-limiter/");
   expect(modules).not.toContain("src/platform/mabeam/pbft/");
   expect(modules).not.toContain("src/platform/cluster/");
   expect(platformModulesOf("pbft")).toContain("src/platform/mabeam/pbft/");
@@ -13,8 +13,8 @@ it("follows imports through the features that it is built on", () => {
   expect(platformModulesOf("security")).toEqual(
     expect.arrayContaining([
       "src/platform/cluster/",
-      "src/platform/security/audit/",
-      "src/platform/foundation/event-store/",
+      "src/foundation/security/audit/",
+      "src/foundation/event-store/",
     ]),
   );
 });

@@ -4,7 +4,7 @@ import { nodeName } from "../../beam/base/index.ts";
 import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
 import type { Action } from "../../beam/world/input.ts";
 import { isAboutOwnSystem } from "../../platform/cluster/index.ts";
-import type { Hook } from "../../platform/foundation/hooks/index.ts";
+import type { Hook } from "../../foundation/hooks/index.ts";
 import type { Offer, Offers, Toggle } from "../cluster/offers.ts";
 import type { ClusterPictureData } from "../cluster/picture-data.ts";
 import { listStanding } from "../faults/fault.ts";

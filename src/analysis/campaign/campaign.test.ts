@@ -4,15 +4,15 @@ import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { runThatFinds } from "../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
-import * as alertBugs from "../../platform/foundation/alerts/bugs.ts";
-import { RAFT_BUGS } from "../../platform/foundation/consensus/index.ts";
-import { DETECTOR_BUGS } from "../../platform/foundation/detectors/index.ts";
-import { PLACEMENT_BUGS } from "../../platform/foundation/distributed-supervision/index.ts";
-import { ELECTION_BUGS } from "../../platform/foundation/election/index.ts";
-import { SWIM_BUGS } from "../../platform/foundation/membership/index.ts";
-import { LOCK_IGNORES_LEASE } from "../../platform/foundation/primitives/index.ts";
-import { DEAD_HOLDERS, TWO_HOLDERS } from "../../platform/foundation/registry/process/index.ts";
-import { KEEPS_LOST_NAME, MISSES_CHANGE } from "../../platform/foundation/registry/replicated/index.ts";
+import * as alertBugs from "../../foundation/alerts/bugs.ts";
+import { RAFT_BUGS } from "../../foundation/consensus/index.ts";
+import { DETECTOR_BUGS } from "../../foundation/detectors/index.ts";
+import { PLACEMENT_BUGS } from "../../foundation/distributed-supervision/index.ts";
+import { ELECTION_BUGS } from "../../foundation/election/index.ts";
+import { SWIM_BUGS } from "../../foundation/membership/index.ts";
+import { LOCK_IGNORES_LEASE } from "../../foundation/primitives/index.ts";
+import { DEAD_HOLDERS, TWO_HOLDERS } from "../../foundation/registry/index.ts";
+import { KEEPS_LOST_NAME, MISSES_CHANGE } from "../../foundation/registry/backends/replicated/index.ts";
 import {
   FORGETS_INCARNATION,
   KEEPS_OLD_VERSION,

@@ -17,14 +17,14 @@ import { readTree } from "../../beam/world/read-tree.ts";
 import { readTraffic } from "../../beam/world/traffic.ts";
 import type { World } from "../../beam/world/world.ts";
 import { wouldForfeitVote } from "../../platform/cluster/index.ts";
-import { readServices } from "../../platform/foundation/checkers/index.ts";
+import { readServices } from "../../foundation/checkers/index.ts";
 import {
   consensusModule,
   isQuorum,
   isVoter,
   readLeader,
   readServer,
-} from "../../platform/foundation/consensus/index.ts";
+} from "../../foundation/consensus/index.ts";
 import { readAgent, readDirectory } from "../../platform/mabeam/agents/index.ts";
 import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
 import {

@@ -15,7 +15,7 @@ import {
   readLeader,
   readServer,
   type ServerReading,
-} from "../../platform/foundation/consensus/index.ts";
+} from "../../foundation/consensus/index.ts";
 import { atOnce, type Injection, type Step } from "./injection.ts";
 import { bounce, companionOf, ELECTION_US, HEAL, nameOf, onSuccession, proposals, wait } from "./steps.ts";
 

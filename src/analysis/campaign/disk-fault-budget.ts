@@ -8,7 +8,7 @@
 import type { Node, StorageFate } from "../../beam/kernel/index.ts";
 import { clusterNodes } from "../../beam/world/scenario.ts";
 import type { World } from "../../beam/world/world.ts";
-import { readServer } from "../../platform/foundation/consensus/index.ts";
+import { readServer } from "../../foundation/consensus/index.ts";
 
 /** The outcomes of a crash that lose no synced data. */
 const HARMLESS: readonly StorageFate[] = ["lost_unsynced", "kept"];

@@ -14,7 +14,7 @@ import { bridge, chain, deafOrMute, majoritiesRing } from "../../beam/world/faul
 import { writeSetting } from "../../beam/world/faults/settings.ts";
 import { findProcess } from "../../beam/world/find-process.ts";
 import type { World } from "../../beam/world/world.ts";
-import { readLeader } from "../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../foundation/consensus/index.ts";
 import type { DiskFaultBudget } from "./disk-fault-budget.ts";
 import { drawLevel, proposalAt, proposedVariable } from "./proposal.ts";
 

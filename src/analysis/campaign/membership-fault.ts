@@ -13,7 +13,7 @@ import {
   readLeader,
   readServer,
   type ServerReading,
-} from "../../platform/foundation/consensus/index.ts";
+} from "../../foundation/consensus/index.ts";
 import { atOnce, type Injection, type Step } from "./injection.ts";
 import { ELECTION_US, HEAL, nameOf, wait } from "./steps.ts";
 

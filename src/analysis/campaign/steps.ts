@@ -4,7 +4,7 @@ import type { Prng } from "../../beam/base/index.ts";
 import type { Node } from "../../beam/kernel/index.ts";
 import type { Action } from "../../beam/world/input.ts";
 import type { World } from "../../beam/world/world.ts";
-import { readLeader, type ServerReading } from "../../platform/foundation/consensus/index.ts";
+import { readLeader, type ServerReading } from "../../foundation/consensus/index.ts";
 import { atOnce, type Step } from "./injection.ts";
 import { drawLevel, proposalAt } from "./proposal.ts";
 

@@ -19,7 +19,7 @@ import {
   readRaft,
   readServer,
   type ServerReading,
-} from "../../platform/foundation/consensus/index.ts";
+} from "../../foundation/consensus/index.ts";
 import { readBehaviour } from "../../platform/mabeam/protocols/index.ts";
 import { listMarksOn } from "../faults/fault.ts";
 import { eventsOfNames } from "../run/event-index.ts";

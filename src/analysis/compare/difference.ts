@@ -5,7 +5,7 @@
  */
 
 import { SECOND_US } from "../../beam/base/index.ts";
-import { quantilesOf } from "../../platform/foundation/telemetry/index.ts";
+import { quantilesOf } from "../../foundation/telemetry/index.ts";
 import { readTrafficSeconds } from "../cluster/traffic.ts";
 import { countCost } from "../incident/impact.ts";
 import type { Run } from "../run/run.ts";

@@ -9,7 +9,7 @@ import type { EventName } from "../../beam/kernel/index.ts";
 import { describeAction } from "../../beam/world/input.ts";
 import type { Resources, Scenario } from "../../beam/world/scenario.ts";
 import { hidesModel } from "../../platform/cluster/index.ts";
-import { readServer } from "../../platform/foundation/consensus/index.ts";
+import { readServer } from "../../foundation/consensus/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
 import { readMistakes } from "../run/mistakes.ts";
 import { readResults } from "../run/results.ts";

@@ -5,7 +5,7 @@ import type { DomainEvent } from "../../beam/world/domain-log.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import type { Action } from "../../beam/world/input.ts";
 import { storyOf } from "../../host/views/why-rows.ts";
-import { readLeader } from "../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../foundation/consensus/index.ts";
 import { textOf } from "../narration/facts.ts";
 import { isNotable } from "../narration/narrate.ts";
 import { Run } from "../run/run.ts";

@@ -10,7 +10,7 @@ import {
 import type { ByEvent, DomainEvent, EventWith } from "../../beam/world/domain-log.ts";
 import { nodeIndexOf } from "../../beam/world/input.ts";
 import { readServices } from "../../platform/cluster/index.ts";
-import { lostDependencyReason } from "../../platform/foundation/health/index.ts";
+import { lostDependencyReason } from "../../foundation/health/index.ts";
 import { numberOf, textOf } from "../narration/facts.ts";
 import { isNotable } from "../narration/narrate.ts";
 import { type ReadRecord, readWithCause } from "../narration/why.ts";

@@ -12,7 +12,7 @@ import {
   RESTARTS,
   UNKNOWN_EVENTS,
   UNUSABLE_VALUES,
-} from "../../platform/foundation/telemetry/index.ts";
+} from "../../foundation/telemetry/index.ts";
 import { inBaseUnit, inRecordedUnit } from "./prometheus-names.ts";
 
 type Metric = Pick<MetricDefinition, "id" | "unit" | "kind">;

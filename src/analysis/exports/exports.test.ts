@@ -10,7 +10,7 @@ import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { EVENT_KIND, INPUT_NODE, type TraceRecord } from "../../beam/kernel/index.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { parseJournal } from "../../beam/world/journal.ts";
-import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
+import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
 import type { Run } from "../run/run.ts";
 import { EXPORTS, exportRun } from "./exports.ts";
 import { replayData } from "./html-replay.ts";

@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { METRICS_TABLE, SERIES_ROW } from "../../platform/foundation/telemetry/metric-table.ts";
-import { fedSeries } from "../../platform/foundation/telemetry/series.ts";
+import { METRICS_TABLE, SERIES_ROW } from "../../foundation/telemetry/metric-table.ts";
+import { fedSeries } from "../../foundation/telemetry/series.ts";
 import { EXPORT_FORMATS } from "./formats.ts";
 import { writeOtlpMetrics } from "./otlp-metrics.ts";
 import { writePrometheus } from "./prometheus.ts";

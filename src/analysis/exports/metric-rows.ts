@@ -9,7 +9,7 @@ import {
   mergeMetrics,
   quantilesOf,
   readMetrics,
-} from "../../platform/foundation/telemetry/index.ts";
+} from "../../foundation/telemetry/index.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";
 import { readExportedId } from "./exported-ids.ts";

@@ -6,7 +6,7 @@
  */
 
 import type { ByEvent, DomainEvent } from "../../beam/world/domain-log.ts";
-import { readLeader } from "../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../foundation/consensus/index.ts";
 import type { Run } from "../run/run.ts";
 
 export type Phase = "up" | "leader" | "candidate" | "paused" | "down";

@@ -6,7 +6,7 @@
  */
 
 import type { World } from "../../beam/world/world.ts";
-import { readConditions } from "../../platform/foundation/health/index.ts";
+import { readConditions } from "../../foundation/health/index.ts";
 import type { WorldSeries } from "./exported-ids.ts";
 import { bucketsOf } from "./histogram-buckets.ts";
 import { type MetricRow, uniqueSeriesByNode } from "./metric-rows.ts";

@@ -15,8 +15,8 @@ import {
   readQuorum,
   readQuorumStatus,
   readServer,
-} from "../../platform/foundation/consensus/index.ts";
-import { readElectionOn } from "../../platform/foundation/election/index.ts";
+} from "../../foundation/consensus/index.ts";
+import { readElectionOn } from "../../foundation/election/index.ts";
 import { spanText, textOf } from "../narration/facts.ts";
 import type { Run } from "../run/run.ts";
 import type { Fault } from "./fault.ts";

@@ -6,7 +6,7 @@ import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { type Action, describeAction } from "../../beam/world/input.ts";
 import { readTree } from "../../beam/world/read-tree.ts";
-import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
+import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
 import { Run } from "../run/run.ts";
 import { describeOutcome } from "./outcome.ts";
 

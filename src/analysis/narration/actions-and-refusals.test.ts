@@ -5,7 +5,7 @@ import { ALL_ACTIONS } from "../../catalog/actions.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import type { Action } from "../../beam/world/input.ts";
-import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
+import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
 import { en } from "../../scenarios/ml/parallel-search/text/en.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { describeInput } from "./action-descriptions.ts";

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { EVENT_KIND, Pid, type TraceRecord } from "../../beam/kernel/index.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readLeader } from "../../platform/foundation/consensus/readings/cluster.ts";
+import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { foldChain, foldOf, UNFOLD_STEP } from "./fold-chain.ts";
 import { LEVELS } from "./level.ts";

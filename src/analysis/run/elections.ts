@@ -2,7 +2,7 @@
 
 import type { DomainEvent } from "../../beam/world/domain-log.ts";
 import type { World } from "../../beam/world/world.ts";
-import { readServer } from "../../platform/foundation/consensus/index.ts";
+import { readServer } from "../../foundation/consensus/index.ts";
 
 export interface Election {
   readonly term: number;

@@ -15,8 +15,8 @@ import {
   readLeader,
   readOpenEntries,
   readServer,
-} from "../../platform/foundation/consensus/index.ts";
-import { readPlacedNodes } from "../../platform/foundation/distributed-supervision/index.ts";
+} from "../../foundation/consensus/index.ts";
+import { readPlacedNodes } from "../../foundation/distributed-supervision/index.ts";
 import { contextOf, type InputContext } from "../console/input-context.ts";
 
 export interface KillNote {

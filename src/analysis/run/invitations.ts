@@ -3,7 +3,7 @@
 import { nodeName } from "../../beam/base/index.ts";
 import type { Action } from "../../beam/world/faults/action.ts";
 import type { World } from "../../beam/world/world.ts";
-import { readLeader } from "../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../foundation/consensus/index.ts";
 
 declare module "../../beam/world/scenario.ts" {
   interface Scenario {

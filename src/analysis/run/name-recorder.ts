@@ -5,8 +5,8 @@ import { isOrderly } from "../../beam/otp/index.ts";
 import { tryReading } from "../../beam/world/console-errors.ts";
 import type { DomainEvent } from "../../beam/world/domain-log.ts";
 import type { World } from "../../beam/world/world.ts";
-import { PROCESS_REGISTRY, readRegistry } from "../../platform/foundation/registry/process/index.ts";
-import { SERVICE_NAMES } from "../../platform/foundation/registry/service/index.ts";
+import { PROCESS_REGISTRY, readRegistry } from "../../foundation/registry/index.ts";
+import { SERVICE_NAMES } from "../../foundation/service-discovery/index.ts";
 import type { OwnershipLog } from "./ownership-log.ts";
 
 export class NameRecorder {

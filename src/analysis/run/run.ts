@@ -28,7 +28,7 @@ import {
   mergeMetrics,
   readMetrics,
   totalsOf,
-} from "../../platform/foundation/telemetry/index.ts";
+} from "../../foundation/telemetry/index.ts";
 import { CrashLog } from "../crash/crash-log.ts";
 import type { Fault } from "../faults/fault.ts";
 import { FaultLog } from "../faults/fault-log.ts";

@@ -3,8 +3,8 @@
 import type { RunResult } from "../../beam/world/run-result.ts";
 import type { EventTotalsByNode } from "../../beam/world/telemetry-totals.ts";
 import type { World } from "../../beam/world/world.ts";
-import { readServer } from "../../platform/foundation/consensus/index.ts";
-import { METRICS_TABLE, readMetrics, totalsOf } from "../../platform/foundation/telemetry/index.ts";
+import { readServer } from "../../foundation/consensus/index.ts";
+import { METRICS_TABLE, readMetrics, totalsOf } from "../../foundation/telemetry/index.ts";
 import type { ApplicationStates } from "../application/states.ts";
 import type { Scrape } from "../exports/scrape.ts";
 import type { Accuracy } from "./scoreboard.ts";

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { readSupervisor, type Strategy } from "../../beam/otp/index.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readLeader } from "../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../foundation/consensus/index.ts";
 import { Timeline } from "../timeline/timeline.ts";
 import { successorOf, whyMissed } from "./successor.ts";
 

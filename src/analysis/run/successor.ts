@@ -4,7 +4,7 @@ import type { DeclaredEvents } from "../../beam/kernel/index.ts";
 import { parsePid } from "../../beam/world/faults/targets.ts";
 import { findProcess } from "../../beam/world/find-process.ts";
 import type { Action } from "../../beam/world/input.ts";
-import { readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
+import { readQuorumStatus } from "../../foundation/consensus/index.ts";
 import type { Run } from "./run.ts";
 
 /** The fields of a supervisor's event about a child that exited or was restarted. */

@@ -3,14 +3,14 @@
 import { whyBadEventName } from "../../analysis/narration/event-names.ts";
 import type { Node } from "../../beam/kernel/index.ts";
 import type { ScenarioChart } from "../../beam/world/scenario.ts";
-import { defineHook } from "../../platform/foundation/hooks/index.ts";
+import { defineHook } from "../../foundation/hooks/index.ts";
 import {
   type MetricDefinition,
   type MetricReading,
   mergeMetrics,
   quantilesOf,
   readMetrics,
-} from "../../platform/foundation/telemetry/index.ts";
+} from "../../foundation/telemetry/index.ts";
 import { readableUnit } from "../../platform/tuning/model/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { MetricOption } from "../feature-options.ts";

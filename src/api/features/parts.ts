@@ -19,8 +19,8 @@ import {
   summarizePlatform,
   TEAM_RESULTS,
 } from "../../platform/cluster/index.ts";
-import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "../../platform/foundation/checkers/index.ts";
-import { CONSENSUS, type StateMachine } from "../../platform/foundation/consensus/index.ts";
+import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "../../foundation/checkers/index.ts";
+import { CONSENSUS, type StateMachine } from "../../foundation/consensus/index.ts";
 import {
   BARRIER_MACHINE,
   LOCK_MACHINE,
@@ -28,13 +28,13 @@ import {
   PRIMITIVES,
   primitivesChild,
   primitivesModule,
-} from "../../platform/foundation/primitives/index.ts";
+} from "../../foundation/primitives/index.ts";
 import {
   SHARED_DATA,
   SHARED_DATA_EVENTS,
   sharedDataChild,
   sharedDataModule,
-} from "../../platform/foundation/shared-data/index.ts";
+} from "../../foundation/shared-data/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { PartOptions, Service, ServiceObjectiveOption } from "../feature-options.ts";
 import { actionSpecs, requestIn } from "./actions.ts";

@@ -9,7 +9,7 @@ import {
   type PlatformFeature,
   readConfig,
 } from "../../platform/cluster/index.ts";
-import { METRIC_OBSERVERS } from "../../platform/foundation/telemetry/index.ts";
+import { METRIC_OBSERVERS } from "../../foundation/telemetry/index.ts";
 import type { VariableDefinition } from "../../platform/mabeam/variable-definition/index.ts";
 import { readableUnit } from "../../platform/tuning/model/index.ts";
 import { refuseUnknown } from "../arguments.ts";

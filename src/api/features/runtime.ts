@@ -17,7 +17,7 @@ import {
   offerEvent,
   type StoreEvent,
   syncEvents,
-} from "../../platform/foundation/event-store/index.ts";
+} from "../../foundation/event-store/index.ts";
 import { serverChild } from "../supervisors.ts";
 import { agentProposalsModule } from "./agent-proposals.ts";
 import { RUN_PARAMETERS } from "./values.ts";

@@ -1,7 +1,7 @@
 /** Completes a feature's variables that are bound to settings. */
 
 import { nearestName } from "../../beam/base/index.ts";
-import type { SettingSpec } from "../../platform/foundation/config/index.ts";
+import type { SettingSpec } from "../../foundation/config/index.ts";
 import type {
   Interest,
   SettingVariable,

@@ -2,7 +2,7 @@
 
 import { Run } from "../../analysis/run/run.ts";
 import type { Scenario } from "../../beam/world/scenario.ts";
-import { readLeader } from "../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../foundation/consensus/index.ts";
 import { readVariables } from "../../platform/mabeam/variables/index.ts";
 import { openScenario, settingsOf } from "../options.ts";
 import { reportOf } from "../run-report.ts";

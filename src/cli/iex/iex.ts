@@ -25,7 +25,7 @@ import {
   type ParsedOptions,
   parseOptions,
 } from "../../host/node/subcommand.ts";
-import { readLeader, readServer } from "../../platform/foundation/consensus/index.ts";
+import { readLeader, readServer } from "../../foundation/consensus/index.ts";
 import { NOTHING_TO_RUN } from "../../user-code/code-error.ts";
 import { isProjectPath } from "../code-file.ts";
 import { type FailedGuess, failedGuessOf } from "../failed-guess.ts";

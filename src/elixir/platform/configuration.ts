@@ -8,14 +8,14 @@ import {
   createConfigClient,
   type ElixirRequests,
   readSettings,
-} from "../../platform/foundation/config/index.ts";
-import { lookupService } from "../../platform/foundation/registry/service/index.ts";
+} from "../../foundation/config/index.ts";
+import { lookupService } from "../../foundation/service-discovery/index.ts";
 import {
   CONFIG_SERVER,
   keepOnNode,
   keptOnNode,
   type Settings,
-} from "../../platform/foundation/service/index.ts";
+} from "../../foundation/service/index.ts";
 import { localView } from "../../platform/mabeam/coordination/index.ts";
 import type { Functions } from "../natives/native-module.ts";
 import { textOf } from "../terms/binaries.ts";

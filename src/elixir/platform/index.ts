@@ -13,7 +13,7 @@
  * | `Foundation.Config.get/0,1` | `{:ok, value}`, from the server or else the cache |
  * | `get_cached_config/0` | `{:ok, settings}`. While the server is down they come from this node's cache, until `config.cache_ttl_ms` has passed. |
  * | `MABEAM.Events.emit_agent_event/3` | `:ok`. The event is on the Events page and in the event store. While the store is down, the node keeps the newest {@value events.ts#EVENTS_BUFFERED}. |
- * | `MABEAM.Events.query_agent_history/1` | `{:ok, events}`, the agent's newest {@value ../../platform/foundation/event-store/query.ts#PAGE} in this node's store |
+ * | `MABEAM.Events.query_agent_history/1` | `{:ok, events}`, the agent's newest {@value ../../foundation/event-store/query.ts#PAGE} in this node's store |
  * | `MABEAM.Coordination.propose_variable_change/2,3` | `{:ok, consensus}` for a decided vote, also a rejection. It waits for at most `timeout:` ms, or by default {@value variables.ts#DECISION_TIMEOUT_US}. |
  * | `MABEAM.Coordination.get_variable/1`, `list_variables/0`, `list_agents/0` | `{:ok, value}`, a map and a list, as this node knows them |
  *
@@ -24,8 +24,8 @@ import { installNotes } from "../../analysis/console/transcript.ts";
 import { installExchanges } from "../../analysis/timeline/exchanges.ts";
 import type { Module } from "../../beam/kernel/index.ts";
 import type { ConsoleRuntime } from "../../beam/world/console.ts";
-import { CONSOLE_REQUESTS, PROGRAM_REQUESTS } from "../../platform/foundation/config/index.ts";
-import { hookModules } from "../../platform/foundation/hooks/index.ts";
+import { CONSOLE_REQUESTS, PROGRAM_REQUESTS } from "../../foundation/config/index.ts";
+import { hookModules } from "../../foundation/hooks/index.ts";
 import { nativeDefinition } from "../compiler/definitions.ts";
 import { createLibrary } from "../compiler/library.ts";
 import { observeExchanges } from "../exchanges/observe-exchanges.ts";

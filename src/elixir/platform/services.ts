@@ -1,10 +1,10 @@
 /** Finding the platform's processes from Elixir. */
 
 import { receiveWithin, type Term } from "../../beam/kernel/index.ts";
-import { listEntries, lookup } from "../../platform/foundation/registry/process/index.ts";
-import { lookupService, SERVICE_NAMES } from "../../platform/foundation/registry/service/index.ts";
-import { isService } from "../../platform/foundation/service/index.ts";
-import { TELEMETRY } from "../../platform/foundation/telemetry/index.ts";
+import { listEntries, lookup } from "../../foundation/registry/index.ts";
+import { lookupService, SERVICE_NAMES } from "../../foundation/service-discovery/index.ts";
+import { isService } from "../../foundation/service/index.ts";
+import { TELEMETRY } from "../../foundation/telemetry/index.ts";
 import { AGENT_NAMES } from "../../platform/mabeam/agents/index.ts";
 import type { Functions } from "../natives/native-module.ts";
 import { listOf } from "../terms/lists.ts";

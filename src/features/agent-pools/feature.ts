@@ -8,7 +8,7 @@ import {
   type PlatformFeature,
   RESERVED_AGENTS,
 } from "../../platform/cluster/index.ts";
-import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
+import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

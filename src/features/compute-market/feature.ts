@@ -2,7 +2,7 @@
 
 import { defineSupervisor, namedServer, namedSupervisor } from "../../beam/otp/index.ts";
 import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../platform/cluster/index.ts";
-import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
+import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers/index.ts";
 import { manifest } from "./manifest.ts";

@@ -5,7 +5,7 @@ import type { Checker } from "../../beam/world/checkers/checker.ts";
 import { Cell, type Memory } from "../../beam/world/checkers/memory/memory.ts";
 import { turnsOf } from "../../beam/world/checkers/turns.ts";
 import { watch } from "../../beam/world/checkers/watch.ts";
-import { readServer } from "../../platform/foundation/consensus/index.ts";
+import { readServer } from "../../foundation/consensus/index.ts";
 import { type Cluster, type DeletionCause, isAvailable, type Pod, podOf } from "./model/cluster.ts";
 import { CONTROL_PLANE, podName } from "./model/names.ts";
 import { quorumOf, scaledUs } from "./model/settings.ts";

@@ -5,7 +5,7 @@
 
 import type { World } from "../../beam/world/world.ts";
 import { featureMeasure, OUTSIDE_CLIENTS } from "../../platform/cluster/index.ts";
-import { type QuorumStatus, readQuorumStatus } from "../../platform/foundation/consensus/index.ts";
+import { type QuorumStatus, readQuorumStatus } from "../../foundation/consensus/index.ts";
 import { KUBERNETES } from "./model/names.ts";
 import { isMemberRunning, type QuorumReading, readCluster } from "./readings.ts";
 import { extendTimelines, type Timeline } from "./timeline.ts";

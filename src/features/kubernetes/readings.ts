@@ -2,7 +2,7 @@
 
 import { isDamaged, type Node } from "../../beam/kernel/index.ts";
 import { extraNodeOf, readServerState } from "../../platform/cluster/index.ts";
-import { readServer } from "../../platform/foundation/consensus/index.ts";
+import { readServer } from "../../foundation/consensus/index.ts";
 import { usageOf } from "./model/autoscaler.ts";
 import { type Cluster, isAvailable, type Operation, type Pod } from "./model/cluster.ts";
 import { type ControlPlane, STORE_KEY } from "./model/control-plane.ts";

@@ -8,7 +8,7 @@ import type {
   PlatformParameters,
   PlatformSetup,
 } from "../../platform/cluster/index.ts";
-import { CONSENSUS } from "../../platform/foundation/consensus/index.ts";
+import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { sessionDataOf } from "./kinds/data.ts";

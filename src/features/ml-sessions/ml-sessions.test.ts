@@ -5,7 +5,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readLeader } from "../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../foundation/consensus/index.ts";
 import { SESSIONS_MACHINE } from "./model/machine.ts";
 import { KINDS } from "./model/names.ts";
 import { readSessions } from "./readings.ts";

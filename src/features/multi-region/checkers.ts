@@ -9,7 +9,7 @@ import type { ChangeDetector } from "../../beam/world/checkers/subscriptions.ts"
 import { turnsOf } from "../../beam/world/checkers/turns.ts";
 import { watch } from "../../beam/world/checkers/watch.ts";
 import { type AgentState, readServerState } from "../../platform/cluster/index.ts";
-import { CONSENSUS, type ConsensusState } from "../../platform/foundation/consensus/index.ts";
+import { CONSENSUS, type ConsensusState } from "../../foundation/consensus/index.ts";
 import { LEARNER } from "../../platform/mabeam/agents/index.ts";
 import { billedTotalUs } from "./model/dispatcher.ts";
 import { writesMachine } from "./model/gateway.ts";

@@ -13,7 +13,7 @@ import {
   type PlatformParameters,
   RESERVED_AGENTS,
 } from "../../platform/cluster/index.ts";
-import type { HookValue } from "../../platform/foundation/hooks/index.ts";
+import type { HookValue } from "../../foundation/hooks/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { domainsOf, type Layout, linksOf, nearestFirst, readLayout, roundTripUsOf } from "./layout.ts";

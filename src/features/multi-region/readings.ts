@@ -4,7 +4,7 @@ import type { Node } from "../../beam/kernel/index.ts";
 import { type Histogram, quantileOfHistogram } from "../../beam/numeric/index.ts";
 import type { Network } from "../../beam/world/network.ts";
 import { extraNodeOf, memberNodes } from "../../platform/cluster/index.ts";
-import { readLeader } from "../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../foundation/consensus/index.ts";
 import type { Layout } from "./layout.ts";
 import { billedTotalUs, type Dispatch, NO_DISPATCH } from "./model/dispatcher.ts";
 import { DISPATCHER, MULTI_REGION, WRITE_CLIENT } from "./model/names.ts";

@@ -7,7 +7,7 @@ import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
 import { type Seen, sharedReaders } from "../../beam/world/checkers/shared-reader.ts";
 import { type ChangeWatchOptions, watchChanges } from "../../beam/world/checkers/watch.ts";
 import type { AgentState } from "../../platform/cluster/index.ts";
-import { compareClocks } from "../../platform/foundation/shared-data/index.ts";
+import { compareClocks } from "../../foundation/shared-data/index.ts";
 import { LEARNER } from "../../platform/mabeam/agents/index.ts";
 import { variablesChecker } from "../../platform/mabeam/checkers/index.ts";
 import { ancestorsOf, type ModelEvent, RECEIVED } from "./model/causality.ts";

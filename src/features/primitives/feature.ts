@@ -11,8 +11,8 @@ import {
   type PlatformFeature,
   shapeFor,
 } from "../../platform/cluster/index.ts";
-import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "../../platform/foundation/checkers/index.ts";
-import { CONSENSUS, type StateMachine } from "../../platform/foundation/consensus/index.ts";
+import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "../../foundation/checkers/index.ts";
+import { CONSENSUS, type StateMachine } from "../../foundation/consensus/index.ts";
 import {
   BARRIER_MACHINE,
   LOCK_MACHINE,
@@ -20,13 +20,13 @@ import {
   PRIMITIVES,
   primitivesChild,
   primitivesModule,
-} from "../../platform/foundation/primitives/index.ts";
+} from "../../foundation/primitives/index.ts";
 import {
   SHARED_DATA,
   SHARED_DATA_EVENTS,
   sharedDataChild,
   sharedDataModule,
-} from "../../platform/foundation/shared-data/index.ts";
+} from "../../foundation/shared-data/index.ts";
 import { layersOf } from "../../ml/learning/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKER_OF, CHECKERS } from "./checkers.ts";

@@ -8,7 +8,7 @@ import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { readOffers } from "../../pages/shared/view/offers.ts";
 import { readAgentStates, readStoredEvents } from "../../platform/cluster/index.ts";
-import { compareClocks } from "../../platform/foundation/shared-data/index.ts";
+import { compareClocks } from "../../foundation/shared-data/index.ts";
 import { CHECKER_OF } from "./checkers.ts";
 import { FEATURE } from "./feature.ts";
 import { RECEIVED, SHARED } from "./model/causality.ts";

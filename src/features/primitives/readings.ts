@@ -11,7 +11,7 @@ import {
   readSharedData,
   SHARED_DATA,
   type VectorClock,
-} from "../../platform/foundation/shared-data/index.ts";
+} from "../../foundation/shared-data/index.ts";
 import type { Budget } from "./model/budget-machine.ts";
 import { TASKS_SPENT } from "./model/budget-server.ts";
 import type { ModelEvent } from "./model/causality.ts";

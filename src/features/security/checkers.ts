@@ -9,14 +9,14 @@ import type { ChangeDetector } from "../../beam/world/checkers/subscriptions.ts"
 import { watch } from "../../beam/world/checkers/watch.ts";
 import { processAt } from "../../beam/world/process-at.ts";
 import { readServerState } from "../../platform/cluster/index.ts";
-import { CONSENSUS, consensusStateOf, machineOf } from "../../platform/foundation/consensus/index.ts";
+import { CONSENSUS, consensusStateOf, machineOf } from "../../foundation/consensus/index.ts";
 import { firstProblem } from "../../platform/mabeam/checkers/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../platform/mabeam/coordination/index.ts";
 import { QUORUM_VOTED, uncastVoteIn, VOTES_WERE_CAST } from "../../platform/mabeam/protocols/index.ts";
 import { type Answer, coordinatorOn, openStepsIn } from "../../platform/mabeam/rounds/index.ts";
 import { machineNameFor } from "../../platform/mabeam/variables/index.ts";
-import { type AuditEntry, hashOfEntry, NO_HASH } from "../../platform/security/audit/index.ts";
-import { isSignedBy, publicKeyOf } from "../../platform/security/signatures/index.ts";
+import { type AuditEntry, hashOfEntry, NO_HASH } from "../../foundation/security/audit/index.ts";
+import { isSignedBy, publicKeyOf } from "../../foundation/security/signatures/index.ts";
 import { readLocalPolicy } from "./model/local-policy.ts";
 import { CLUSTER, type Role, SEND_BALLOT } from "./model/names.ts";
 import { isPermitted } from "./model/policy.ts";

@@ -7,7 +7,7 @@ import {
   type PlatformFeature,
   type PlatformParameters,
 } from "../../platform/cluster/index.ts";
-import { COMMAND_RULES, CONSENSUS } from "../../platform/foundation/consensus/index.ts";
+import { COMMAND_RULES, CONSENSUS } from "../../foundation/consensus/index.ts";
 import { VOTE_RULES } from "../../platform/mabeam/agents/index.ts";
 import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
 import { BALLOT_RULES } from "../../platform/mabeam/protocols/index.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { platformAfter } from "../../dev/testkit/sim/run-with-features.ts";
-import { COMMAND_RULES } from "../../platform/foundation/consensus/index.ts";
+import { COMMAND_RULES } from "../../foundation/consensus/index.ts";
 import { BALLOT_RULES, PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
 import { signed } from "./model/requests.ts";
 import { readSecured } from "./model/state.ts";

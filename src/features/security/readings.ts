@@ -2,7 +2,7 @@
 
 import type { Node } from "../../beam/kernel/index.ts";
 import type { Proposal } from "../../platform/mabeam/variables/index.ts";
-import type { AuditEntry } from "../../platform/security/audit/index.ts";
+import type { AuditEntry } from "../../foundation/security/audit/index.ts";
 import { NOT_PERMITTED } from "./model/access.ts";
 import { FALSE_REASONS } from "./model/attacks.ts";
 import { FORGER } from "./model/names.ts";

@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/run-with-features.ts";
 import { readServerState } from "../../platform/cluster/index.ts";
-import { breakerOn } from "../../platform/foundation/circuit-breaker/index.ts";
-import { readMetrics } from "../../platform/foundation/telemetry/index.ts";
+import { breakerOn } from "../../foundation/circuit-breaker/index.ts";
+import { readMetrics } from "../../foundation/telemetry/index.ts";
 import { countsBetween, latencyQuantileMs, readClients } from "./read-clients.ts";
 import { readRegistry } from "./readings.ts";
 import { createServingView } from "./view/serving-view.ts";

@@ -10,7 +10,7 @@ import { Timeline } from "../../analysis/timeline/timeline.ts";
 import { wander } from "../../analysis/timeline/wander.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { MARK_SETS, SECOND_US } from "../../beam/base/index.ts";
-import { consensusStateOf, readServer } from "../../platform/foundation/consensus/index.ts";
+import { consensusStateOf, readServer } from "../../foundation/consensus/index.ts";
 import { openTemporaryFile } from "../node/temporary-file.ts";
 import { CACHE_BYTES_MAX, PAGE_BYTES } from "./cache-file.ts";
 import { CaptureStore } from "./capture-store.ts";

@@ -5,7 +5,7 @@ import {
   type QuorumStatus,
   readLeader,
   readQuorumStatus,
-} from "../../platform/foundation/consensus/index.ts";
+} from "../../foundation/consensus/index.ts";
 import type { History } from "./history.ts";
 import type { ConfigurationReading, Lane } from "./reading.ts";
 

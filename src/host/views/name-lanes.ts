@@ -13,7 +13,7 @@ import {
 } from "../../beam/kernel/index.ts";
 import { PARTITION_SUFFIX, termKey } from "../../beam/otp/index.ts";
 import type { World } from "../../beam/world/world.ts";
-import { backendsIn } from "../../platform/foundation/registry/process/index.ts";
+import { backendsIn } from "../../foundation/registry/index.ts";
 import { AGENT_NAMES } from "../../platform/mabeam/agents/index.ts";
 import type { NameLane, NamePeriod } from "../assigns/registry.ts";
 

@@ -4,7 +4,7 @@ import { formatTerm, type Process } from "../../beam/kernel/index.ts";
 import { callbackStateOf, isSupervisor } from "../../beam/otp/index.ts";
 import type { World } from "../../beam/world/world.ts";
 import { isAboutOwnSystem } from "../../platform/cluster/index.ts";
-import { FOUNDATION_PURPOSES } from "../../platform/foundation/purposes.ts";
+import { FOUNDATION_PURPOSES } from "../../foundation/purposes.ts";
 import { AGENT_LAYER_PURPOSES } from "../../platform/mabeam/purposes.ts";
 
 /** The engine's own modules. */

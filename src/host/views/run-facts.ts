@@ -3,7 +3,7 @@
 import type { Run } from "../../analysis/run/run.ts";
 import { nodeName } from "../../beam/base/index.ts";
 import { tryReading } from "../../beam/world/console-errors.ts";
-import { readNamedLeader } from "../../platform/foundation/consensus/index.ts";
+import { readNamedLeader } from "../../foundation/consensus/index.ts";
 import type { RunAssigns } from "../assigns/views.ts";
 import type { Driving } from "../live-view.ts";
 

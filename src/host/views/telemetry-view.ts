@@ -13,12 +13,12 @@ import { metricDescription } from "../../analysis/tuning/wording.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { labelOf } from "../../beam/world/messages.ts";
 import { shownMetrics } from "../../platform/cluster/index.ts";
-import { type AlertsReading, readAlertServers } from "../../platform/foundation/alerts/index.ts";
+import { type AlertsReading, readAlertServers } from "../../foundation/alerts/index.ts";
 import {
   type MetricDefinition,
   type MetricReading,
   quantilesOf,
-} from "../../platform/foundation/telemetry/index.ts";
+} from "../../foundation/telemetry/index.ts";
 import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../assigns/alerts.ts";
 import type { MetricCard, MetricSeries, Subsystem, TelemetryAssigns } from "../assigns/views.ts";
 import { measurementBoard } from "../board/measurement-board.ts";

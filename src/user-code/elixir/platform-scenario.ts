@@ -51,7 +51,7 @@ import {
   keptOnNode,
   readKeptOnNode,
   type Settings,
-} from "../../platform/foundation/service/index.ts";
+} from "../../foundation/service/index.ts";
 import { messagesOf } from "./application-views.ts";
 import { reportSpanEnd } from "./clients/gateway.ts";
 import { GATEWAY } from "./clients/protocol.ts";

@@ -8,7 +8,7 @@ import {
   quantileOfHistogram,
   subtractHistogram,
 } from "../../../beam/numeric/index.ts";
-import { mergeMetrics, readMetrics } from "../../../platform/foundation/telemetry/index.ts";
+import { mergeMetrics, readMetrics } from "../../../foundation/telemetry/index.ts";
 import { CALM_FROM_S, FAULT_KINDS, LOAD_KINDS, levelAt, NODES } from "./conditions.ts";
 import { GOAL_METRIC, SERVICE_LEVEL } from "./feature.ts";
 import { describeProblem, generateProblem, type Problem } from "./generate.ts";

@@ -15,7 +15,7 @@ import {
   REGISTRY_MODULES,
   register,
   registryChild,
-} from "../../../platform/foundation/registry/process/index.ts";
+} from "../../../foundation/registry/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const NAMES = 1_000;

@@ -6,7 +6,7 @@ import { startAimd } from "../../../features/serving/aimd.ts";
 import { GATEWAY } from "../../../features/serving/model/names.ts";
 import { countsBetween, latencyQuantileMs } from "../../../features/serving/read-clients.ts";
 import { readAll } from "../../../features/serving/readings.ts";
-import { readLeader } from "../../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../../foundation/consensus/index.ts";
 import { act, advance, enter, openLanding, schedule, showMs } from "./landing-run.mjs";
 import { measureGrid, NEAR_BEST } from "./rows/grid.mjs";
 

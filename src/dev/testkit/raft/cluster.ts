@@ -27,7 +27,7 @@ import {
   consensusModule,
   type StateMachine,
   submit,
-} from "../../../platform/foundation/consensus/index.ts";
+} from "../../../foundation/consensus/index.ts";
 
 export interface NetworkProfile {
   readonly minUs: number;

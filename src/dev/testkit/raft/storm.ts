@@ -10,7 +10,7 @@ import {
   META_KEY,
   type RaftView,
   readRaft,
-} from "../../../platform/foundation/consensus/index.ts";
+} from "../../../foundation/consensus/index.ts";
 import { Cluster, type ClusterOptions, type NetworkProfile } from "./cluster.ts";
 
 /** Observes every event of a storm, and ends the storm when `isOver` returns true. */

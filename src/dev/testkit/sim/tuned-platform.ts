@@ -8,7 +8,7 @@ import { reportOf } from "../../../api/run-report.ts";
 import type { RunOptions, RunReport } from "../../../api/run-scenario.ts";
 import { defineFeature, defineServer, noreply, type Service, started } from "../../../index.ts";
 import { readTeam, summarizePlatform } from "../../../platform/cluster/index.ts";
-import { type ConfigState, configStateOf } from "../../../platform/foundation/config/index.ts";
+import { type ConfigState, configStateOf } from "../../../foundation/config/index.ts";
 import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
 
 type Feature = ReturnType<typeof defineFeature>;

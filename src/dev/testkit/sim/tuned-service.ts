@@ -14,7 +14,7 @@ import {
 } from "../../../beam/numeric/index.ts";
 import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
 import { readTuning, summarizePlatform } from "../../../platform/cluster/index.ts";
-import { type MetricReading, readMetrics } from "../../../platform/foundation/telemetry/index.ts";
+import { type MetricReading, readMetrics } from "../../../foundation/telemetry/index.ts";
 import type { Trial, Values } from "../../../platform/tuning/model/index.ts";
 import { loadCode } from "../../../user-code/load.ts";
 

@@ -13,7 +13,7 @@ import {
 import { ln, sum } from "../../../beam/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { connectedMembers } from "../../../platform/cluster/index.ts";
-import { asService, HEALTHY, tryPersist } from "../../../platform/foundation/service/index.ts";
+import { asService, HEALTHY, tryPersist } from "../../../foundation/service/index.ts";
 import type { Balancer, Batches, Demand } from "./balancer-state.ts";
 import {
   type DirectoryEntry,

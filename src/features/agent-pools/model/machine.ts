@@ -5,7 +5,7 @@
  */
 
 import type { Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import type { StateMachine } from "../../../foundation/consensus/index.ts";
 import { type QuotaLevel, type RestartPolicy, type VariableId, WORKLOAD } from "./names.ts";
 import {
   type AgentRecord,

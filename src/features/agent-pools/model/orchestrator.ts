@@ -25,8 +25,8 @@ import {
   type Task,
   taskSupervisor,
 } from "../../../beam/otp/index.ts";
-import { traceEnd } from "../../../platform/foundation/call-trace/index.ts";
-import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
+import { traceEnd } from "../../../foundation/call-trace/index.ts";
+import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
 import type { OrchestrationError } from "./coordination.ts";
 import { tell } from "./messages.ts";
 import {

@@ -14,7 +14,7 @@ import {
 } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { ROSTER, recordHotCall, statusOf, type TeamState } from "../../../platform/cluster/index.ts";
-import { traceBegin } from "../../../platform/foundation/call-trace/index.ts";
+import { traceBegin } from "../../../foundation/call-trace/index.ts";
 import {
   handleLogMessage,
   type LogClient,
@@ -25,9 +25,9 @@ import {
   submitInOrder,
   submitOnce,
   tickLog,
-} from "../../../platform/foundation/consensus/index.ts";
-import { childOf } from "../../../platform/foundation/distributed-supervision/index.ts";
-import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
+} from "../../../foundation/consensus/index.ts";
+import { childOf } from "../../../foundation/distributed-supervision/index.ts";
+import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
 import { typeOfAgent } from "./agent-types.ts";
 import { emitOutcome } from "./events.ts";
 import type { Command } from "./machine.ts";

@@ -12,7 +12,7 @@ import type { ChangeDetector } from "../../../beam/world/checkers/subscriptions.
 import { watch } from "../../../beam/world/checkers/watch.ts";
 import { processAt } from "../../../beam/world/process-at.ts";
 import { type AgentState, readServerState } from "../../../platform/cluster/index.ts";
-import { CONSENSUS, readLeader } from "../../../platform/foundation/consensus/index.ts";
+import { CONSENSUS, readLeader } from "../../../foundation/consensus/index.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { agentsUp, isUndecidedOrPending, readVariables } from "../../../platform/mabeam/variables/index.ts";
 import { BOOSTING } from "../model/names.ts";

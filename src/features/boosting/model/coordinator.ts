@@ -10,8 +10,8 @@ import {
   type LogStep,
   openLog,
   tickLog,
-} from "../../../platform/foundation/consensus/index.ts";
-import { asService, HEALTHY } from "../../../platform/foundation/service/index.ts";
+} from "../../../foundation/consensus/index.ts";
+import { asService, HEALTHY } from "../../../foundation/service/index.ts";
 import { COMMIT_TIMEOUT_US, type CoordinatorState, drive, IDLE, isActive, onAnswer } from "./drive.ts";
 import { announce } from "./events.ts";
 import type { Agreed } from "./machine.ts";

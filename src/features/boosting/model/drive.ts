@@ -1,7 +1,7 @@
 /** What the active coordinator does after each message: open a job, ask for its parts, close it, or commit a change. */
 
 import type { Context } from "../../../beam/kernel/index.ts";
-import { type LogClient, submitOnce } from "../../../platform/foundation/consensus/index.ts";
+import { type LogClient, submitOnce } from "../../../foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import {
   type AgentRecord,

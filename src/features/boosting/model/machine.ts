@@ -8,7 +8,7 @@
  */
 
 import { isTagged, type Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import type { StateMachine } from "../../../foundation/consensus/index.ts";
 import { type BoostedModel, shouldStop, type Tree } from "../../../ml/boosting/index.ts";
 import { BOOSTING } from "./names.ts";
 import type { Trial } from "./search.ts";

@@ -11,7 +11,7 @@ import {
 import { sum } from "../../../beam/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { type AgentState, computeNow } from "../../../platform/cluster/index.ts";
-import { record } from "../../../platform/foundation/telemetry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import {
   applyLayers,

@@ -11,7 +11,7 @@ import {
   type Evaluation,
   roleState,
 } from "../../../platform/cluster/index.ts";
-import { record } from "../../../platform/foundation/telemetry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import type { Decision } from "../../../platform/mabeam/variables/index.ts";
 import { IGNORES_STUDENTS, majorityOf, STUDENTS_VOTE, type StudentVotes } from "./names.ts";
 

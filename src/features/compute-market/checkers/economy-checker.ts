@@ -4,7 +4,7 @@ import type { Node, Pid, Process } from "../../../beam/kernel/index.ts";
 import type { Checker } from "../../../beam/world/checkers/checker.ts";
 import { type Seen, sharedReaders } from "../../../beam/world/checkers/shared-reader.ts";
 import { watchChanges } from "../../../beam/world/checkers/watch.ts";
-import { CONSENSUS, consensusStateOf } from "../../../platform/foundation/consensus/index.ts";
+import { CONSENSUS, consensusStateOf } from "../../../foundation/consensus/index.ts";
 import { economyIn } from "../rules/machine.ts";
 import type { Economy } from "../rules/state.ts";
 

@@ -10,7 +10,7 @@ import {
   type Term,
 } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started, stop } from "../../../beam/otp/index.ts";
-import type { CommandId } from "../../../platform/foundation/consensus/index.ts";
+import type { CommandId } from "../../../foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import {
   agentsUp,

@@ -8,7 +8,7 @@ import {
   openLog,
   submitAsync,
   tickLog,
-} from "../../../platform/foundation/consensus/index.ts";
+} from "../../../foundation/consensus/index.ts";
 import { ECONOMY } from "../names.ts";
 import { type Command, economyIn } from "../rules/machine.ts";
 import type { Economy } from "../rules/state.ts";

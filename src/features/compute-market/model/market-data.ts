@@ -3,9 +3,9 @@
 import type { Context, Module } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import type { Operation } from "../../../platform/cluster/index.ts";
-import { traceEnd } from "../../../platform/foundation/call-trace/index.ts";
-import { handleLogMessage, type LogClient } from "../../../platform/foundation/consensus/index.ts";
-import { asService, HEALTHY } from "../../../platform/foundation/service/index.ts";
+import { traceEnd } from "../../../foundation/call-trace/index.ts";
+import { handleLogMessage, type LogClient } from "../../../foundation/consensus/index.ts";
+import { asService, HEALTHY } from "../../../foundation/service/index.ts";
 import type { Review } from "../incentives/state.ts";
 import { ECONOMY, MARKET_DATA } from "../names.ts";
 import type { Contract, Economy, Trader } from "../rules/state.ts";

@@ -25,7 +25,7 @@ import {
   tryCall,
 } from "../../../beam/otp/index.ts";
 import { waitUnlessCured } from "../../../platform/cluster/index.ts";
-import { traceCall } from "../../../platform/foundation/call-trace/index.ts";
+import { traceCall } from "../../../foundation/call-trace/index.ts";
 import type { Demand } from "../../../scenarios/ml/auctions/index.ts";
 import { type Bugs, PRICING_CALCULATOR } from "../names.ts";
 import { clearingPrice, type Lot, priceAuction } from "../rules/slot-auction.ts";

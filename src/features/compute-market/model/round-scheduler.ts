@@ -13,8 +13,8 @@ import {
 } from "../../../beam/kernel/index.ts";
 import { sum } from "../../../beam/numeric/index.ts";
 import { defineServer, type NoreplyResult, noreply, reply, started } from "../../../beam/otp/index.ts";
-import { handleLogMessage, type LogClient, reserveId } from "../../../platform/foundation/consensus/index.ts";
-import { isFlagOff } from "../../../platform/foundation/feature-flags/index.ts";
+import { handleLogMessage, type LogClient, reserveId } from "../../../foundation/consensus/index.ts";
+import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { agentsUp } from "../../../platform/mabeam/variables/index.ts";
 import { AUCTION_MANAGER } from "../names.ts";

@@ -6,7 +6,7 @@
  */
 
 import type { Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import type { StateMachine } from "../../../foundation/consensus/index.ts";
 import { countRound, withDeviation, withSettings } from "../incentives/scoreboard.ts";
 import { beginRound, settleMechanisms } from "../incentives/settle.ts";
 import { NO_INCENTIVES } from "../incentives/state.ts";

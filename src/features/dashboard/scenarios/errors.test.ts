@@ -6,7 +6,7 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { sendFromOutside } from "../../../beam/kernel/index.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { inspectError, readErrorRows } from "../../../pages/shared/view/errors.ts";
-import { ERROR_CODES, readErrors } from "../../../platform/foundation/errors/index.ts";
+import { ERROR_CODES, readErrors } from "../../../foundation/errors/index.ts";
 import { platform } from "./platform.ts";
 
 const SMALL = { nodes: 1, agentsPerNode: 1, trialEveryTasks: 0 };

@@ -38,25 +38,25 @@ import {
   stateOn,
   withServiceBehaviour,
 } from "../../../platform/cluster/index.ts";
-import { REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
-import { readSettings } from "../../../platform/foundation/config/config-client.ts";
+import { REGISTRY_CHECKERS } from "../../../foundation/checkers/index.ts";
+import { readSettings } from "../../../foundation/config/config-client.ts";
 import {
   CONFIG_NOT_PERSISTED,
   CONFIG_NOT_VALIDATED,
   type ConfigClient,
   createConfigClient,
   handleConfigMessage,
-} from "../../../platform/foundation/config/index.ts";
-import { CONSENSUS_ACTIONS } from "../../../platform/foundation/consensus/index.ts";
+} from "../../../foundation/config/index.ts";
+import { CONSENSUS_ACTIONS } from "../../../foundation/consensus/index.ts";
 import {
   createEvent,
   createEventBuffer,
   type EventBuffer,
   offerEvent,
-} from "../../../platform/foundation/event-store/index.ts";
-import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";
-import type { SettingValue } from "../../../platform/foundation/service/index.ts";
-import { readMetrics } from "../../../platform/foundation/telemetry/index.ts";
+} from "../../../foundation/event-store/index.ts";
+import { readRegistry } from "../../../foundation/registry/index.ts";
+import type { SettingValue } from "../../../foundation/service/index.ts";
+import { readMetrics } from "../../../foundation/telemetry/index.ts";
 import { AGENT_MODULES, agentNodeChildren } from "../../../platform/mabeam/agents/index.ts";
 import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
 

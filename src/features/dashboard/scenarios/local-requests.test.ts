@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { openRun, scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { CONFIG_SERVER } from "../../../platform/foundation/service/index.ts";
+import { CONFIG_SERVER } from "../../../foundation/service/index.ts";
 
 function play(untilS: number, ...plan: string[]) {
   const run = openRun("platform", 1, {

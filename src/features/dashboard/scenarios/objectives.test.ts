@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { readAgents, readTeam } from "../../../platform/cluster/index.ts";
-import { readLeader } from "../../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../../foundation/consensus/index.ts";
 import { watchHealth } from "../testkit/watch-health.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, taskEveryMs: 500, trialEveryTasks: 0 };

@@ -19,7 +19,7 @@ import {
   summarizePlatform,
   takePlatformSample,
 } from "../../../platform/cluster/index.ts";
-import { readConfiguration } from "../../../platform/foundation/consensus/index.ts";
+import { readConfiguration } from "../../../foundation/consensus/index.ts";
 import { variablesOf } from "../../../platform/mabeam/variables/index.ts";
 import { platform } from "./platform.ts";
 

@@ -42,10 +42,10 @@ import {
   takeTelemetrySample,
   whyExpected,
 } from "../../../platform/cluster/index.ts";
-import { ALERT_ACTIONS } from "../../../platform/foundation/alerts/index.ts";
-import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../platform/foundation/checkers/index.ts";
-import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../platform/foundation/consensus/index.ts";
-import { copiesMatchOwner, keepsMetadata } from "../../../platform/foundation/registry/managed/index.ts";
+import { ALERT_ACTIONS } from "../../../foundation/alerts/index.ts";
+import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../foundation/checkers/index.ts";
+import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../foundation/consensus/index.ts";
+import { copiesMatchOwner, keepsMetadata } from "../../../foundation/registry/switching/index.ts";
 import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
 import {
   MINORITY_CHECKERS,

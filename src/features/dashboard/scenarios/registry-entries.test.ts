@@ -5,8 +5,8 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import { readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
-import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";
+import { readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
+import { readRegistry } from "../../../foundation/registry/index.ts";
 import { platform } from "../index.ts";
 
 const SMALL = { nodes: 1, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs: 5_000 };

@@ -9,8 +9,8 @@ import { LEGACY_FAULTS, REGISTRY_FLAGS } from "../../../platform/cluster/index.t
 import {
   type RegistryStatus,
   readRegistryStatus,
-} from "../../../platform/foundation/registry/managed/index.ts";
-import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";
+} from "../../../foundation/registry/switching/index.ts";
+import { readRegistry } from "../../../foundation/registry/index.ts";
 import { platform } from "../index.ts";
 
 const SMALL = { nodes: 1, agentsPerNode: 2, trialEveryTasks: 0, taskEveryMs: 1_000 };

@@ -3,9 +3,9 @@
 import { field } from "../../../analysis/narration/facts.ts";
 import type { DeclaredMessages, EventMessages, MessagesFor } from "../../../beam/world/messages.ts";
 import { REGISTRY_MESSAGES } from "../../../platform/cluster/index.ts";
-import type { CONFIG_EVENTS } from "../../../platform/foundation/config/index.ts";
-import type { HEALTH_EVENTS } from "../../../platform/foundation/health/index.ts";
-import type { SERVICE_EVENTS } from "../../../platform/foundation/service/index.ts";
+import type { CONFIG_EVENTS } from "../../../foundation/config/index.ts";
+import type { HEALTH_EVENTS } from "../../../foundation/health/index.ts";
+import type { SERVICE_EVENTS } from "../../../foundation/service/index.ts";
 import type { COORDINATION_HEALTH_EVENTS } from "../../../platform/mabeam/coordination/index.ts";
 
 const SERVICE_MESSAGES = {

@@ -2,7 +2,7 @@
 
 import type { Context, Pid, RemoteName, Term } from "../../../beam/kernel/index.ts";
 import type { AgentState } from "../../../platform/cluster/index.ts";
-import type { HookValue } from "../../../platform/foundation/hooks/index.ts";
+import type { HookValue } from "../../../foundation/hooks/index.ts";
 import { deliverVote, VOTE_TRANSPORTS } from "../../../platform/mabeam/agents/index.ts";
 import type { AgentVote } from "../../../platform/mabeam/coordination/index.ts";
 import { SESSION_TRANSPORTS } from "../../../platform/mabeam/protocols/index.ts";

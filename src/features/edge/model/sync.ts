@@ -8,7 +8,7 @@
 
 import { type Context, emit, isTagged, type Pid, type Term } from "../../../beam/kernel/index.ts";
 import { type AgentState, mayShareModel, observeAgentStep } from "../../../platform/cluster/index.ts";
-import { type CurrentRead, readCurrentAsync } from "../../../platform/foundation/consensus/index.ts";
+import { type CurrentRead, readCurrentAsync } from "../../../foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { averageWithPeer } from "../../../ml/learning/index.ts";
 import { agentsUp, type VariablesState, variablesOf } from "../../../platform/mabeam/variables/index.ts";

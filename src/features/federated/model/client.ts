@@ -17,7 +17,7 @@ import {
   roleOf,
   roleState,
 } from "../../../platform/cluster/index.ts";
-import { record } from "../../../platform/foundation/telemetry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { getDataset, optionsOf, saveAgent } from "../../../platform/mabeam/agents/index.ts";
 import {
   type StepOptions,

@@ -17,7 +17,7 @@ import {
   type LocalRead,
   readCurrent,
   transferLeadership,
-} from "../../../platform/foundation/consensus/index.ts";
+} from "../../../foundation/consensus/index.ts";
 import type { PodStatus } from "./cluster.ts";
 import { POD_SPEC } from "./containers.ts";
 import { POD_STATUS } from "./control-plane.ts";

@@ -1,7 +1,7 @@
 /** The events of this feature, and which of them a committed command stands for. */
 
 import { type Context, type EventsOf, emit, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import type { Answered } from "../../../platform/foundation/consensus/index.ts";
+import type { Answered } from "../../../foundation/consensus/index.ts";
 import type { Command } from "./machine.ts";
 import { inWords } from "./names.ts";
 

@@ -6,7 +6,7 @@
  */
 
 import type { Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import type { StateMachine } from "../../../foundation/consensus/index.ts";
 import { ENDS_AGAIN, ML_SESSIONS } from "./names.ts";
 import type { Outcome, Session, SessionsState, Step } from "./session.ts";
 

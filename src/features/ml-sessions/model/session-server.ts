@@ -16,8 +16,8 @@ import {
   pollLog,
   submitOnce,
   tickLog,
-} from "../../../platform/foundation/consensus/index.ts";
-import { childOf } from "../../../platform/foundation/distributed-supervision/index.ts";
+} from "../../../foundation/consensus/index.ts";
+import { childOf } from "../../../foundation/distributed-supervision/index.ts";
 import type { SessionData } from "../kinds/data.ts";
 import { progressOf, WORKFLOWS } from "../kinds/index.ts";
 import { type Assignment, assignSteps, type DueStep, type Worker, withDeclined } from "./assignments.ts";

@@ -13,7 +13,7 @@ import {
 } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { readServerState } from "../../../platform/cluster/index.ts";
-import { mayWrite } from "../../../platform/foundation/service/index.ts";
+import { mayWrite } from "../../../foundation/service/index.ts";
 
 const TICK_US = 200_000;
 

@@ -4,7 +4,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import type { InputRecord } from "../../../beam/world/input.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { type QuorumStatus, readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
+import { type QuorumStatus, readQuorumStatus } from "../../../foundation/consensus/index.ts";
 import {
   candidatePlacements,
   type Layout,

@@ -11,7 +11,7 @@
  */
 
 import type { Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import type { StateMachine } from "../../../foundation/consensus/index.ts";
 import { BUDGET } from "./names.ts";
 import { ALL_ON, type Switches, withSwitches } from "./switches.ts";
 

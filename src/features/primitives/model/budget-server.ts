@@ -19,8 +19,8 @@ import {
   openLog,
   submitOnce,
   tickLog,
-} from "../../../platform/foundation/consensus/index.ts";
-import { count, readOwnCount } from "../../../platform/foundation/shared-data/index.ts";
+} from "../../../foundation/consensus/index.ts";
+import { count, readOwnCount } from "../../../foundation/shared-data/index.ts";
 import type { Budget, ShareRequest } from "./budget-machine.ts";
 import { BUDGET, PERIOD_US } from "./names.ts";
 import { isOff } from "./switches.ts";

@@ -7,7 +7,7 @@ import {
   type Causality,
   compareClocks,
   type VectorClock,
-} from "../../../platform/foundation/shared-data/index.ts";
+} from "../../../foundation/shared-data/index.ts";
 
 export const SHARED = "sync.weights_shared";
 export const RECEIVED = "sync.average_received";

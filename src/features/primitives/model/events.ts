@@ -1,7 +1,7 @@
 /** Domain events of the synchronous rounds, the model store and the compute budget. */
 
 import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../../platform/foundation/telemetry/index.ts";
+import type { Catalogue } from "../../../foundation/telemetry/index.ts";
 
 export const SYNC_EVENTS = {
   "sync.weights_shared": {

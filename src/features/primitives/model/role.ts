@@ -10,8 +10,8 @@ import {
   publishAsAgent,
   roleState,
 } from "../../../platform/cluster/index.ts";
-import { countOf, mergeClocks, NO_CLOCK, tick } from "../../../platform/foundation/shared-data/index.ts";
-import { record } from "../../../platform/foundation/telemetry/index.ts";
+import { countOf, mergeClocks, NO_CLOCK, tick } from "../../../foundation/shared-data/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import {
   areWeightsOf,
   type PackedModel,

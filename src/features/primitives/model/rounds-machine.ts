@@ -5,7 +5,7 @@
  */
 
 import type { Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import type { StateMachine } from "../../../foundation/consensus/index.ts";
 import { ROUNDS } from "./names.ts";
 import { ALL_ON, type Switches, withSwitches } from "./switches.ts";
 

@@ -15,10 +15,10 @@ import {
   openLog,
   submitOnce,
   tickLog,
-} from "../../../platform/foundation/consensus/index.ts";
-import { asService, HEALTHY } from "../../../platform/foundation/service/index.ts";
-import { mergeClocks, NO_CLOCK } from "../../../platform/foundation/shared-data/index.ts";
-import { record } from "../../../platform/foundation/telemetry/index.ts";
+} from "../../../foundation/consensus/index.ts";
+import { asService, HEALTHY } from "../../../foundation/service/index.ts";
+import { mergeClocks, NO_CLOCK } from "../../../foundation/shared-data/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import { shapeOfWeights, weightsAtWidth } from "../../../ml/learning/index.ts";
 import { agentsUp } from "../../../platform/mabeam/variables/index.ts";

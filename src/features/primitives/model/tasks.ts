@@ -9,8 +9,8 @@ import {
   type Term,
 } from "../../../beam/kernel/index.ts";
 import { cast, tryCall } from "../../../beam/otp/index.ts";
-import { submit } from "../../../platform/foundation/consensus/index.ts";
-import { acquireLock, awaitBarrier, releaseLock } from "../../../platform/foundation/primitives/index.ts";
+import { submit } from "../../../foundation/consensus/index.ts";
+import { acquireLock, awaitBarrier, releaseLock } from "../../../foundation/primitives/index.ts";
 import { getDataset } from "../../../platform/mabeam/agents/index.ts";
 import { evaluate, type ModelShape } from "../../../ml/learning/index.ts";
 import { note } from "./facts.ts";

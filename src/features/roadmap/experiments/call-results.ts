@@ -2,8 +2,8 @@
 
 import type { Node, Term } from "../../../beam/kernel/index.ts";
 import { sameTerm } from "../../../beam/otp/index.ts";
-import { readCallTrace, type TracedCall } from "../../../platform/foundation/call-trace/index.ts";
-import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
+import { readCallTrace, type TracedCall } from "../../../foundation/call-trace/index.ts";
+import { CONSENSUS } from "../../../foundation/consensus/index.ts";
 import type { ObservedRun, Readings } from "../criteria/criterion.ts";
 
 type ResultFigure = "worstMs" | "operations" | "failures" | "wrong";

@@ -6,8 +6,8 @@ import { sameTerm, serverModuleOf, serverStateOf } from "../../../beam/otp/index
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { readTree } from "../../../beam/world/read-tree.ts";
 import { readBacklog, readCalls, type TeamState } from "../../../platform/cluster/index.ts";
-import { readEvents } from "../../../platform/foundation/event-store/index.ts";
-import type { WatchedAgent } from "../../../platform/foundation/health/index.ts";
+import { readEvents } from "../../../foundation/event-store/index.ts";
+import type { WatchedAgent } from "../../../foundation/health/index.ts";
 import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
 import { COMMS, COMMS_HELPER, type HubState } from "../../../platform/mabeam/comms/index.ts";
 import {

@@ -2,8 +2,8 @@
 
 import type { DeclaredEvents, EventName, Node } from "../../../beam/kernel/index.ts";
 import { LEGACY_FAULTS, SWITCHABLE_BACKENDS } from "../../../platform/cluster/index.ts";
-import { readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
-import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";
+import { readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
+import { readRegistry } from "../../../foundation/registry/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 import { named, schedule } from "./observe.ts";
 

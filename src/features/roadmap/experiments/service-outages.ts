@@ -7,8 +7,8 @@
 
 import type { EventName } from "../../../beam/kernel/index.ts";
 import { readAccuracy, SEARCH_STALLED } from "../../../platform/cluster/index.ts";
-import { CONSENSUS } from "../../../platform/foundation/consensus/index.ts";
-import { HEALTH_MONITOR } from "../../../platform/foundation/health/index.ts";
+import { CONSENSUS } from "../../../foundation/consensus/index.ts";
+import { HEALTH_MONITOR } from "../../../foundation/health/index.ts";
 import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
 import { TUNER } from "../../../platform/tuning/model/index.ts";
 import type { Experiment, ObservedRun, RunSetup } from "../criteria/criterion.ts";

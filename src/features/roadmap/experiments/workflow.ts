@@ -10,7 +10,7 @@ import {
   readProposals,
   readStoredEvents,
 } from "../../../platform/cluster/index.ts";
-import { readMetrics } from "../../../platform/foundation/telemetry/index.ts";
+import { readMetrics } from "../../../foundation/telemetry/index.ts";
 import type { Experiment, ObservedRun, Readings } from "../criteria/criterion.ts";
 import { fieldOf, named, THREE_AGENTS } from "./observe.ts";
 

@@ -5,8 +5,8 @@ import type { Node } from "../../../beam/kernel/index.ts";
 import { sum } from "../../../beam/numeric/index.ts";
 import type { InputRecord } from "../../../beam/world/input.ts";
 import { readAgents, readCensus, readStage } from "../../../platform/cluster/index.ts";
-import { HEALTH_MONITOR } from "../../../platform/foundation/health/index.ts";
-import { countLegacyNames, readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
+import { HEALTH_MONITOR } from "../../../foundation/health/index.ts";
+import { countLegacyNames, readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
 import type { ObservedRun, ShownAt } from "../criteria/criterion.ts";
 import { copiesOf, named } from "../experiments/observe.ts";
 import type {

@@ -15,7 +15,7 @@ import {
   NO_HASH,
   verifyAuditFile,
   writeAuditFile,
-} from "../../../platform/security/audit/index.ts";
+} from "../../../foundation/security/audit/index.ts";
 import { manifest } from "../manifest.ts";
 import { readAuditLog } from "./read-audit-log.ts";
 

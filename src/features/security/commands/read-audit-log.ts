@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../beam/kernel/index.ts";
 import { readVariables } from "../../../platform/mabeam/variables/index.ts";
-import type { AuditEntry } from "../../../platform/security/audit/index.ts";
+import type { AuditEntry } from "../../../foundation/security/audit/index.ts";
 
 /** Its field in the replicated state. */
 const AUDIT_LOG = "audit";

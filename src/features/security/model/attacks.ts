@@ -4,7 +4,7 @@
  */
 
 import type { Term } from "../../../beam/kernel/index.ts";
-import type { CommandRule } from "../../../platform/foundation/consensus/index.ts";
+import type { CommandRule } from "../../../foundation/consensus/index.ts";
 import type { BallotRule } from "../../../platform/mabeam/protocols/index.ts";
 import type { AnswerRule } from "../../../platform/mabeam/rounds/index.ts";
 import { localPolicy } from "./local-policy.ts";

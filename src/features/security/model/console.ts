@@ -18,7 +18,7 @@ import {
   type SubmitResult,
   submitAsync,
   tickLog,
-} from "../../../platform/foundation/consensus/index.ts";
+} from "../../../foundation/consensus/index.ts";
 import { localView } from "../../../platform/mabeam/coordination/index.ts";
 import {
   agentsUp,
@@ -26,7 +26,7 @@ import {
   isUndecidedOrPending,
   type VariablesState,
 } from "../../../platform/mabeam/variables/index.ts";
-import { type AuditEntry, describeRequest } from "../../../platform/security/audit/index.ts";
+import { type AuditEntry, describeRequest } from "../../../foundation/security/audit/index.ts";
 import type { Decided } from "./access.ts";
 import { commandFor, proposalIdOf, type Voting } from "./console-commands.ts";
 import { keepPolicy } from "./local-policy.ts";

@@ -10,11 +10,11 @@ import {
   type AppliedEntry,
   DEFERRED,
   type StateMachine,
-} from "../../../platform/foundation/consensus/index.ts";
+} from "../../../foundation/consensus/index.ts";
 import type { BallotTopic } from "../../../platform/mabeam/protocols/index.ts";
 import { openStepsIn } from "../../../platform/mabeam/rounds/index.ts";
 import { findProposal, parseCommand, variablesOf } from "../../../platform/mabeam/variables/index.ts";
-import { type AuditEntry, appendEntry } from "../../../platform/security/audit/index.ts";
+import { type AuditEntry, appendEntry } from "../../../foundation/security/audit/index.ts";
 import { type Decided, decide, isDecided, recordOf } from "./access.ts";
 import {
   ADMIN,

@@ -3,7 +3,7 @@
 import { isTagged, type Term } from "../../../beam/kernel/index.ts";
 import { ROSTER } from "../../../platform/cluster/index.ts";
 import { findProposal, parseCommand, type VariablesState } from "../../../platform/mabeam/variables/index.ts";
-import { publicKeyOf, signAs } from "../../../platform/security/signatures/index.ts";
+import { publicKeyOf, signAs } from "../../../foundation/security/signatures/index.ts";
 import { CLUSTER, SECURITY } from "./names.ts";
 
 export type Body = { readonly [field: string]: Term };

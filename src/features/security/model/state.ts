@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../beam/kernel/index.ts";
 import { readTeam, type TeamState } from "../../../platform/cluster/index.ts";
-import type { AuditEntry } from "../../../platform/security/audit/index.ts";
+import type { AuditEntry } from "../../../foundation/security/audit/index.ts";
 import type { Role } from "./names.ts";
 import type { Policy } from "./policy.ts";
 

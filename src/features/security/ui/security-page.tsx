@@ -10,7 +10,7 @@ import {
   type Verdict,
   verifyAuditFile,
   writeAuditFile,
-} from "../../../platform/security/audit/index.ts";
+} from "../../../foundation/security/audit/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import {

@@ -11,7 +11,7 @@ import {
   admitCall,
   type BreakerConfig,
   settleCall,
-} from "../../../platform/foundation/circuit-breaker/index.ts";
+} from "../../../foundation/circuit-breaker/index.ts";
 import { ATTEMPTS_MAX, type Attempt, guardName, type Route } from "./attempts.ts";
 import { batchCostUs } from "./batch-cost.ts";
 import { REPLICAS } from "./names.ts";

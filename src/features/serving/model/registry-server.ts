@@ -25,7 +25,7 @@ import {
   submitInOrder,
   submitOnce,
   tickLog,
-} from "../../../platform/foundation/consensus/index.ts";
+} from "../../../foundation/consensus/index.ts";
 import { hasDrifted } from "../../../platform/mabeam/agents/index.ts";
 import type { ModelShape } from "../../../ml/learning/index.ts";
 import { flawedCopy } from "./flaws.ts";

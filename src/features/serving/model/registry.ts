@@ -5,7 +5,7 @@
 
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { type DeclaredEvents, type EventName, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import type { Applied, AppliedEntry, StateMachine } from "../../../platform/foundation/consensus/index.ts";
+import type { Applied, AppliedEntry, StateMachine } from "../../../foundation/consensus/index.ts";
 import type { ModelShape } from "../../../ml/learning/index.ts";
 import {
   addTally,

@@ -14,8 +14,8 @@
 
 import { memoizeByObject } from "../../../beam/base/index.ts";
 import type { Context } from "../../../beam/kernel/index.ts";
-import { type ConfigSchema, SETTINGS_ROW } from "../../../platform/foundation/config/index.ts";
-import { CONFIG_SERVER, type Settings } from "../../../platform/foundation/service/index.ts";
+import { type ConfigSchema, SETTINGS_ROW } from "../../../foundation/config/index.ts";
+import { CONFIG_SERVER, type Settings } from "../../../foundation/service/index.ts";
 
 export const SETTINGS = {
   batchSize: { path: "serving.batch_size", title: "Inference batch size", type: "integer", min: 1, max: 32 },

@@ -12,7 +12,7 @@ import {
   openLog,
   submitOnce,
   tickLog,
-} from "../../../platform/foundation/consensus/index.ts";
+} from "../../../foundation/consensus/index.ts";
 import { MODEL_REGISTRY, SOURCE_PUBLISHER } from "./names.ts";
 import { type Candidate, type Registry, whyNotWanted } from "./registry.ts";
 

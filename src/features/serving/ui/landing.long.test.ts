@@ -10,7 +10,7 @@ import { giveInput } from "../../../beam/world/give-input.ts";
 import { journalOf } from "../../../beam/world/journal.ts";
 import { readAccuracy, readAgentStates } from "../../../platform/cluster/index.ts";
 import { pixelsOf } from "../../../ml/drawing.ts";
-import { readLeader } from "../../../platform/foundation/consensus/index.ts";
+import { readLeader } from "../../../foundation/consensus/index.ts";
 import { readRegistry, summarizeServing } from "../readings.ts";
 import { createPredictionReading } from "../view/prediction.ts";
 import { statusOf } from "./prediction-card.tsx";

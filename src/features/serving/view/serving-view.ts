@@ -11,7 +11,7 @@ import {
   type RequestFigures,
   readServerState,
 } from "../../../platform/cluster/index.ts";
-import { breakerOn } from "../../../platform/foundation/circuit-breaker/index.ts";
+import { breakerOn } from "../../../foundation/circuit-breaker/index.ts";
 import type { ServingParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import { type Attempt, guardName } from "../model/attempts.ts";

@@ -15,8 +15,8 @@ import {
 } from "../../../host/assigns/views.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { mailboxTotalOf, processFacts, statusOf } from "../../../host/views/process-facts.ts";
-import { readServer, type ServerReading } from "../../../platform/foundation/consensus/index.ts";
-import type { ElectionView } from "../../../platform/foundation/election/index.ts";
+import { readServer, type ServerReading } from "../../../foundation/consensus/index.ts";
+import type { ElectionView } from "../../../foundation/election/index.ts";
 
 /** A message that has arrived stays visible as a trail for this much wall time. */
 const TRAIL_WALL_US = 220_000;

@@ -6,7 +6,7 @@ import { eventIdText } from "../../../analysis/narration/why.ts";
 import { nodeName } from "../../../beam/base/index.ts";
 import type { Context } from "../../../host/raft-log/context.ts";
 import type { Lane } from "../../../host/raft-log/reading.ts";
-import { OPEN_MAX } from "../../../platform/foundation/consensus/index.ts";
+import { OPEN_MAX } from "../../../foundation/consensus/index.ts";
 import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
 import type { InterruptedVote, LogServer, LogStory } from "./consensus-assigns.ts";
 import { termAt } from "./consensus-columns.ts";

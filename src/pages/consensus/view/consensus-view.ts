@@ -21,7 +21,7 @@ import {
 } from "../../../host/raft-log/reading.ts";
 import { readElection, type SettledElection, termsOf } from "../../../host/raft-log/story.ts";
 import { proposerName, readProposals } from "../../../platform/cluster/index.ts";
-import { isServerHung } from "../../../platform/foundation/consensus/index.ts";
+import { isServerHung } from "../../../foundation/consensus/index.ts";
 import {
   changeOf,
   isTerminal,

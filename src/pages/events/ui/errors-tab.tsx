@@ -1,6 +1,6 @@
 /** The Errors tab of the Events page: what the services have reported, with code and severity. */
 import type { ReactNode } from "react";
-import { ERRORS_KEPT } from "../../../platform/foundation/errors/index.ts";
+import { ERRORS_KEPT } from "../../../foundation/errors/index.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";

@@ -4,7 +4,7 @@ import type { ApplicationPictureData } from "../../../analysis/application/state
 import type { ClusterPictureData, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
 import type { Change } from "../../../analysis/incident/incident.ts";
 import type { OverviewAdditions } from "../../../host/assigns/overview.ts";
-import type { QuorumStatus } from "../../../platform/foundation/consensus/index.ts";
+import type { QuorumStatus } from "../../../foundation/consensus/index.ts";
 import type { HealthFigure, PageAssigns, Predictions } from "../../shared/view/assigns.ts";
 import type { Offers } from "../../shared/view/offers.ts";
 import type { SearchReading } from "../../shared/view/search-reading.ts";

@@ -18,7 +18,7 @@ import {
   readStatus,
   sizeOf,
 } from "../../../platform/cluster/index.ts";
-import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
+import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { readOffers } from "../../shared/view/offers.ts";
 import { healthFigure, predictionsOf } from "../../shared/view/rows.ts";

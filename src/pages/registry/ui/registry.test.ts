@@ -5,7 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import type { Action } from "../../../host/protocol.ts";
 import { lanesFor } from "../../../host/views/name-lanes.ts";
-import { readRegistry } from "../../../platform/foundation/registry/process/index.ts";
+import { readRegistry } from "../../../foundation/registry/index.ts";
 import { createRegistryView } from "../view/registry-view.ts";
 import { cardsOf, describeGap, findLatestGap } from "./name-cards.ts";
 

@@ -32,12 +32,12 @@ import {
 } from "../../../host/views/name-lanes.ts";
 import { purposeOf } from "../../../host/views/process-purpose.ts";
 import { withSessionPids } from "../../../host/views/session-pids.ts";
-import { readClusterNames, readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
+import { readClusterNames, readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
 import {
   backendsIn,
   type RegistryEntry,
   readRegistry,
-} from "../../../platform/foundation/registry/process/index.ts";
+} from "../../../foundation/registry/index.ts";
 
 const LANES = { initial: 20, max: 500, inLine: 4 } as const;
 const NOTES_MAX = 20;

@@ -2,7 +2,7 @@
 
 import type { CriterionKind, Job, Phase, Readings, ShownRun } from "../../../features/roadmap/index.ts";
 import type { CallsReading, Flag, StageReading, Suite, TestResult } from "../../../platform/cluster/index.ts";
-import type { RegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
+import type { RegistryStatus } from "../../../foundation/registry/switching/index.ts";
 import type { RoadmapPageId } from "./steps.ts";
 
 /** The parameters of the view: two stages to compare, and the readings so far by job key. */

@@ -29,7 +29,7 @@ import {
   SUITES,
   TEST_RUNNER,
 } from "../../../platform/cluster/index.ts";
-import { readRegistryStatus } from "../../../platform/foundation/registry/managed/index.ts";
+import { readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
 import type { Bench, Cell, Measurement, RegistryData, Report, TestsData } from "./assigns.ts";
 import { findStep, type RoadmapPageId, type StepId } from "./steps.ts";
 

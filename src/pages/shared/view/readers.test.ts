@@ -13,7 +13,7 @@ import {
   readStatus,
   takePlatformSample,
 } from "../../../platform/cluster/index.ts";
-import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
+import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
 
 let run: Run;
 let start: RunCapture;

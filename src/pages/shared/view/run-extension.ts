@@ -17,8 +17,8 @@ import {
   readClientFigures,
   readCurrentGoals,
 } from "../../../platform/cluster/index.ts";
-import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
-import { readAlertBook } from "../../../platform/foundation/health/index.ts";
+import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
+import { readAlertBook } from "../../../foundation/health/index.ts";
 import { hasPlatform } from "./has-platform.ts";
 
 export function createRunExtension(): ViewExtension<"run"> {

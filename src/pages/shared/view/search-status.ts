@@ -21,7 +21,7 @@ import {
   readTeam,
   readTuning,
 } from "../../../platform/cluster/index.ts";
-import { readQuorumStatus } from "../../../platform/foundation/consensus/index.ts";
+import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
 import { awaitsProbation, variableOf } from "../../../platform/mabeam/variables/index.ts";
 import { holdsLease, type Trial } from "../../../platform/tuning/model/index.ts";
 import { capitalised, rounded, STATE_WORDS } from "./messages.ts";

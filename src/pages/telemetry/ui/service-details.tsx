@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import type { Census, ConfigReading, ServiceRow } from "../../../platform/cluster/index.ts";
-import { checkUpdate } from "../../../platform/foundation/config/index.ts";
+import { checkUpdate } from "../../../foundation/config/index.ts";
 import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Form, type FormProps } from "../../../web/parts/form.tsx";

@@ -23,7 +23,7 @@ import {
   TEAM_RESULTS,
   type TelemetrySample,
 } from "../../../platform/cluster/index.ts";
-import type { MetricDefinition } from "../../../platform/foundation/telemetry/index.ts";
+import type { MetricDefinition } from "../../../foundation/telemetry/index.ts";
 import { METRICS } from "../../shared/view/messages.ts";
 
 interface Total {

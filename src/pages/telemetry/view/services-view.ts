@@ -17,8 +17,8 @@ import {
   readServerState,
   readStatus,
 } from "../../../platform/cluster/index.ts";
-import type { ConfigClient } from "../../../platform/foundation/config/index.ts";
-import { readNodeCounter } from "../../../platform/foundation/service/index.ts";
+import type { ConfigClient } from "../../../foundation/config/index.ts";
+import { readNodeCounter } from "../../../foundation/service/index.ts";
 import { FALLBACK_TURNS } from "../../../platform/mabeam/agents/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { healthFigure } from "../../shared/view/rows.ts";

@@ -6,7 +6,7 @@ import {
   defineAction,
   numberField,
 } from "../../../beam/world/faults/action-spec.ts";
-import { deployFlags, takesFlags } from "../../foundation/feature-flags/index.ts";
+import { deployFlags, takesFlags } from "../../../foundation/feature-flags/index.ts";
 import { DATA_ERROR_PERCENT, DATA_LATENCY_MS, USUAL_LATENCY_MS } from "./names.ts";
 
 declare module "../../../beam/world/faults/action.ts" {

@@ -2,11 +2,11 @@
 
 import type { Blocking, Context, RemoteName, Term } from "../../../beam/kernel/index.ts";
 import { taskStart } from "../../../beam/otp/index.ts";
-import { traceBegin, traceCall } from "../../foundation/call-trace/index.ts";
-import { isStoreAvailable, type StoreEvent, storeEvents } from "../../foundation/event-store/index.ts";
-import { isFlagOff } from "../../foundation/feature-flags/index.ts";
-import { shouldBypass } from "../../foundation/service/index.ts";
-import { recordMetrics } from "../../foundation/telemetry/index.ts";
+import { traceBegin, traceCall } from "../../../foundation/call-trace/index.ts";
+import { isStoreAvailable, type StoreEvent, storeEvents } from "../../../foundation/event-store/index.ts";
+import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
+import { shouldBypass } from "../../../foundation/service/index.ts";
+import { recordMetrics } from "../../../foundation/telemetry/index.ts";
 import { choosePeer } from "../../mabeam/agents/index.ts";
 import { type AsyncResult, COMMS, notify, requestAsync, runAsync } from "../../mabeam/comms/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";

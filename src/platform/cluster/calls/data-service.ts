@@ -13,11 +13,11 @@ import {
   receiveWithin,
   type Term,
 } from "../../../beam/kernel/index.ts";
-import { flagValue } from "../../foundation/feature-flags/index.ts";
-import { afterRateCheck, type GuardConfig } from "../../foundation/guard/index.ts";
-import { withSlot } from "../../foundation/pool/index.ts";
-import { checkRate } from "../../foundation/rate-limiter/index.ts";
-import { shouldBypass } from "../../foundation/service/index.ts";
+import { flagValue } from "../../../foundation/feature-flags/index.ts";
+import { afterRateCheck, type GuardConfig } from "../../../foundation/guard/index.ts";
+import { withSlot } from "../../../foundation/pool/index.ts";
+import { checkRate } from "../../../foundation/rate-limiter/index.ts";
+import { shouldBypass } from "../../../foundation/service/index.ts";
 import { hotCall, type Operation } from "./hot-call.ts";
 import { DATA_ERROR_PERCENT, DATA_LATENCY_MS, DATA_POOL, DATA_SERVICE, USUAL_LATENCY_MS } from "./names.ts";
 

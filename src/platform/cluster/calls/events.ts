@@ -1,7 +1,7 @@
 /** Events of the hot calls and of data loading. They are frequent, so they feed metrics only. */
 
 import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../foundation/telemetry/index.ts";
+import type { Catalogue } from "../../../foundation/telemetry/index.ts";
 
 export const CALL_EVENTS = {
   "hot_call.finished": {

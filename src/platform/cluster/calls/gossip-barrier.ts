@@ -15,7 +15,7 @@ import {
   type Term,
 } from "../../../beam/kernel/index.ts";
 import { defineServer, namedServer, started } from "../../../beam/otp/index.ts";
-import { traceBegin, traceEnd } from "../../foundation/call-trace/index.ts";
+import { traceBegin, traceEnd } from "../../../foundation/call-trace/index.ts";
 import { listAgents } from "../../mabeam/agents/index.ts";
 import type { ClusterExtension } from "../features/feature.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";

@@ -10,9 +10,9 @@ import {
   type Term,
 } from "../../../beam/kernel/index.ts";
 import { type From, reply, type ServerCallbacks, tryCall } from "../../../beam/otp/index.ts";
-import { traceCall } from "../../foundation/call-trace/index.ts";
-import { isFlagOff } from "../../foundation/feature-flags/index.ts";
-import { recordMetrics } from "../../foundation/telemetry/index.ts";
+import { traceCall } from "../../../foundation/call-trace/index.ts";
+import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
+import { recordMetrics } from "../../../foundation/telemetry/index.ts";
 import { HOT_CALLS, type HotCallId } from "../stages/call-flags.ts";
 import { CALL_BUGS } from "./bugs.ts";
 

@@ -2,11 +2,11 @@
 
 import type { Module } from "../../../beam/kernel/index.ts";
 import { type ChildSpec, defineSupervisor, namedSupervisor } from "../../../beam/otp/index.ts";
-import { CIRCUIT_EVENTS, circuitChild, circuitModule } from "../../foundation/circuit-breaker/index.ts";
-import { type PoolConfig, poolModule } from "../../foundation/pool/index.ts";
-import { RATE_LIMITS, rateLimiterChild, rateLimiterModule } from "../../foundation/rate-limiter/index.ts";
-import type { ServiceSpec } from "../../foundation/service/index.ts";
-import type { Catalogue, DeclaredMetric, MetricDefinition } from "../../foundation/telemetry/index.ts";
+import { CIRCUIT_EVENTS, circuitChild, circuitModule } from "../../../foundation/circuit-breaker/index.ts";
+import { type PoolConfig, poolModule } from "../../../foundation/pool/index.ts";
+import { RATE_LIMITS, rateLimiterChild, rateLimiterModule } from "../../../foundation/rate-limiter/index.ts";
+import type { ServiceSpec } from "../../../foundation/service/index.ts";
+import type { Catalogue, DeclaredMetric, MetricDefinition } from "../../../foundation/telemetry/index.ts";
 import {
   COMMS,
   COMMS_EVENTS,

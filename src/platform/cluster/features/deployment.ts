@@ -5,7 +5,7 @@
 
 import type { Blocking, Context, Module, Node } from "../../../beam/kernel/index.ts";
 import { type ChildSpec, defineSupervisor } from "../../../beam/otp/index.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { defineHook } from "../../../foundation/hooks/index.ts";
 
 type Where = Pick<Context, "code">;
 

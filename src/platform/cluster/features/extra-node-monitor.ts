@@ -24,9 +24,9 @@ import {
   REPORT_TTL_INTERVALS,
   RESTART_WINDOW_US,
   timesOf,
-} from "../../foundation/health/index.ts";
-import { asService, CONFIG_SERVER, type Condition, HEALTHY } from "../../foundation/service/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "../../../foundation/health/index.ts";
+import { asService, CONFIG_SERVER, type Condition, HEALTHY } from "../../../foundation/service/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { connectedMembers, EXTRA_NODE_MONITOR, EXTRA_NODES } from "./extra-nodes.ts";
 import type { ClusterExtension } from "./feature.ts";
 

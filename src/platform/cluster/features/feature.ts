@@ -22,11 +22,11 @@ import type {
   SummaryInput,
 } from "../../../beam/world/scenario.ts";
 import type { World } from "../../../beam/world/world.ts";
-import type { ConfigSchema } from "../../foundation/config/index.ts";
-import type { StateMachine } from "../../foundation/consensus/index.ts";
-import type { Hook, HookValue } from "../../foundation/hooks/index.ts";
-import type { ServiceSpec } from "../../foundation/service/index.ts";
-import type { Catalogue, MetricDefinition } from "../../foundation/telemetry/index.ts";
+import type { ConfigSchema } from "../../../foundation/config/index.ts";
+import type { StateMachine } from "../../../foundation/consensus/index.ts";
+import type { Hook, HookValue } from "../../../foundation/hooks/index.ts";
+import type { ServiceSpec } from "../../../foundation/service/index.ts";
+import type { Catalogue, MetricDefinition } from "../../../foundation/telemetry/index.ts";
 import type { ReadTrainedModel } from "../../../ml/learning/index.ts";
 import type { Interest, VariableDefinition } from "../../mabeam/variable-definition/index.ts";
 import type { Operation } from "../calls/hot-call.ts";

@@ -12,7 +12,7 @@
  */
 
 import type { Term } from "../../../beam/kernel/index.ts";
-import { defineHook, type Hook } from "../../foundation/hooks/index.ts";
+import { defineHook, type Hook } from "../../../foundation/hooks/index.ts";
 import type { Predictor } from "../../../ml/learning/index.ts";
 
 export interface ModelOffer<Artifact extends Term = Term> {

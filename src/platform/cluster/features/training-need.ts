@@ -1,7 +1,7 @@
 /** Decides whether the built-in agents train their classifier. Beside a user's service they do so only if the run has a use for it. */
 
 import type { Context } from "../../../beam/kernel/index.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { defineHook } from "../../../foundation/hooks/index.ts";
 import type { LiveMetric } from "../../mabeam/variable-definition/index.ts";
 import type { DeclaredInterests, FeatureVariable } from "../../tuning/model/index.ts";
 import { PARAMETERS, type PlatformParameters } from "../setup/parameters.ts";

@@ -10,8 +10,8 @@ import {
   type NodeHealth,
   type ServiceHealth,
   statusOfScore,
-} from "../../foundation/health/index.ts";
-import { HEALTHY, type HealthStatus, readRestarts } from "../../foundation/service/index.ts";
+} from "../../../foundation/health/index.ts";
+import { HEALTHY, type HealthStatus, readRestarts } from "../../../foundation/service/index.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
 
 export interface HealthReading {

@@ -6,9 +6,9 @@
  */
 
 import type { Context } from "../../../beam/kernel/index.ts";
-import { CONSENSUS } from "../../foundation/consensus/index.ts";
-import type { NodeHealth } from "../../foundation/health/index.ts";
-import type { Condition } from "../../foundation/service/index.ts";
+import { CONSENSUS } from "../../../foundation/consensus/index.ts";
+import type { NodeHealth } from "../../../foundation/health/index.ts";
+import type { Condition } from "../../../foundation/service/index.ts";
 import { localView, VARIABLES } from "../../mabeam/coordination/index.ts";
 import { isUndecidedOrPending } from "../../mabeam/variables/index.ts";
 import { isBeingMeasured } from "../tuning/progress.ts";

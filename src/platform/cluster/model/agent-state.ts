@@ -1,8 +1,8 @@
 /** The state of a platform agent: a learner's, plus the control model and what it needs of the Foundation services. */
 
 import type { Ref, Term } from "../../../beam/kernel/index.ts";
-import type { ConfigClient } from "../../foundation/config/index.ts";
-import type { EventBuffer } from "../../foundation/event-store/index.ts";
+import type { ConfigClient } from "../../../foundation/config/index.ts";
+import type { EventBuffer } from "../../../foundation/event-store/index.ts";
 import type { AgentSpec, LearnerState, Plain, SavedAgent } from "../../mabeam/agents/index.ts";
 import type { CommsClient } from "../../mabeam/comms/index.ts";
 import type { BatchCursor, Comparison, PackedModel } from "../../../ml/learning/index.ts";

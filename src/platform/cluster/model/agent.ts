@@ -24,9 +24,9 @@ import {
   started,
   stopInit,
 } from "../../../beam/otp/index.ts";
-import { createConfigClient, handleConfigMessage, pushedSettingsIn } from "../../foundation/config/index.ts";
-import { createEventBuffer, syncEvents } from "../../foundation/event-store/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { createConfigClient, handleConfigMessage, pushedSettingsIn } from "../../../foundation/config/index.ts";
+import { createEventBuffer, syncEvents } from "../../../foundation/event-store/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import {
   AGENT_DIRECTORY,
   applyVersions,

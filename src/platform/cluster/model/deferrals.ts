@@ -1,6 +1,6 @@
 /** Users' requests that the log defers, because they would fail or do harm now and will fit the state shortly. */
 
-import { childOf } from "../../foundation/distributed-supervision/index.ts";
+import { childOf } from "../../../foundation/distributed-supervision/index.ts";
 import { nextStatus } from "../../mabeam/agents/index.ts";
 import { agentOf, agentsUp, type VariablesState } from "../../mabeam/variables/index.ts";
 import type { LifecycleRequest } from "./requests.ts";

@@ -11,8 +11,8 @@ import {
   compactedEvents,
   isStoreAvailable,
   type StoreEvent,
-} from "../../foundation/event-store/index.ts";
-import { hookModules } from "../../foundation/hooks/index.ts";
+} from "../../../foundation/event-store/index.ts";
+import { hookModules } from "../../../foundation/hooks/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
 import { variablesOf } from "../../mabeam/variables/index.ts";
 import { connectedMembers } from "../features/extra-nodes.ts";

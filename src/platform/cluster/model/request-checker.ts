@@ -4,7 +4,7 @@ import { nodeName } from "../../../beam/base/index.ts";
 import type { Term } from "../../../beam/kernel/index.ts";
 import type { Checker } from "../../../beam/world/checkers/checker.ts";
 import type { Action } from "../../../beam/world/input.ts";
-import { lastRequestWins } from "../../foundation/consensus/index.ts";
+import { lastRequestWins } from "../../../foundation/consensus/index.ts";
 import { variableOf } from "../../mabeam/variables/index.ts";
 import { type Member, memberOf, type TeamState } from "./roster.ts";
 

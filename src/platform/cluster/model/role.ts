@@ -4,7 +4,7 @@
  */
 
 import type { Context, Module, Term } from "../../../beam/kernel/index.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { defineHook } from "../../../foundation/hooks/index.ts";
 import type { AgentSpec } from "../../mabeam/agents/index.ts";
 import { virtualDurationUs } from "../../../ml/learning/index.ts";
 import type { Decision, Proposal } from "../../mabeam/variables/index.ts";

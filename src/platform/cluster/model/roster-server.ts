@@ -19,8 +19,8 @@ import {
   noreply,
   started,
 } from "../../../beam/otp/index.ts";
-import { traceBegin, traceEnd } from "../../foundation/call-trace/index.ts";
-import { type ConfigClient, createConfigClient, handleConfigMessage } from "../../foundation/config/index.ts";
+import { traceBegin, traceEnd } from "../../../foundation/call-trace/index.ts";
+import { type ConfigClient, createConfigClient, handleConfigMessage } from "../../../foundation/config/index.ts";
 import {
   type Answered,
   CONSENSUS,
@@ -30,10 +30,10 @@ import {
   openLog,
   submitInOrder,
   tickLog,
-} from "../../foundation/consensus/index.ts";
-import { reportError } from "../../foundation/errors/index.ts";
-import { createEventBuffer, type EventBuffer, syncEvents } from "../../foundation/event-store/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "../../../foundation/consensus/index.ts";
+import { reportError } from "../../../foundation/errors/index.ts";
+import { createEventBuffer, type EventBuffer, syncEvents } from "../../../foundation/event-store/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { publishTo } from "../../mabeam/comms/index.ts";
 import { localView } from "../../mabeam/coordination/index.ts";
 import { type Notice, variablesOf } from "../../mabeam/variables/index.ts";

@@ -4,7 +4,7 @@ import {
   childOf,
   type Placement,
   type PlacementState,
-} from "../../foundation/distributed-supervision/index.ts";
+} from "../../../foundation/distributed-supervision/index.ts";
 import type { AgentStatus } from "../../mabeam/agents/index.ts";
 import type { VariablesState, VariableValue } from "../../mabeam/variables/index.ts";
 

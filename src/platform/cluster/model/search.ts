@@ -6,7 +6,7 @@
  */
 
 import type { Context } from "../../../beam/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import {
   compareUntimed,
   optionsOf,

@@ -13,9 +13,9 @@ import {
   subscribeToSettings,
   withLiveSettings,
   writeSetting,
-} from "../../foundation/config/index.ts";
-import type { Settings, SettingValue } from "../../foundation/service/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "../../../foundation/config/index.ts";
+import type { Settings, SettingValue } from "../../../foundation/service/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { postponed } from "../../mabeam/agents/index.ts";
 import type { AgentSettings, AgentState } from "./agent-state.ts";
 

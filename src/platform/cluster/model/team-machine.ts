@@ -11,14 +11,14 @@ import {
   type AppliedEntry,
   DEFERRED,
   type StateMachine,
-} from "../../foundation/consensus/index.ts";
+} from "../../../foundation/consensus/index.ts";
 import {
   type ClusterChild,
   initialPlacements,
   PLACEMENT,
   PLACEMENT_MACHINE,
-} from "../../foundation/distributed-supervision/index.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+} from "../../../foundation/distributed-supervision/index.ts";
+import { defineHook } from "../../../foundation/hooks/index.ts";
 import { nextStatus } from "../../mabeam/agents/index.ts";
 import {
   type ConclusionReview,

@@ -7,7 +7,7 @@
 
 import { createPrng } from "../../../beam/base/index.ts";
 import type { Context, Term } from "../../../beam/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { endTask, getDataset, hasDrifted, optionsOf, takeModel } from "../../mabeam/agents/index.ts";
 import {
   averageWithPeer,

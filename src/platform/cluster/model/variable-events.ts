@@ -6,7 +6,7 @@
  */
 
 import type { Context } from "../../../beam/kernel/index.ts";
-import { queryEvents, type StoreEvent } from "../../foundation/event-store/index.ts";
+import { queryEvents, type StoreEvent } from "../../../foundation/event-store/index.ts";
 import {
   type Notice,
   type Proposal,

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../beam/kernel/index.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import { definedMetrics, type MetricDefinition } from "../../foundation/telemetry/index.ts";
+import { definedMetrics, type MetricDefinition } from "../../../foundation/telemetry/index.ts";
 import type { Dataset } from "../../../ml/learning/index.ts";
 import { isTraining, TRAINING_METRICS } from "../features/training-need.ts";
 import { TUNING_PARAMETER } from "../setup/parameters.ts";

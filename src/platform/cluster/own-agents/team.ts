@@ -2,7 +2,7 @@
 
 import type { Context, Term } from "../../../beam/kernel/index.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { defineHook } from "../../../foundation/hooks/index.ts";
 
 /** What pages and exports show of an agent's state, by name. */
 export type Fields = Readonly<Record<string, number | string | boolean>>;

@@ -7,7 +7,7 @@ import {
   defineAction,
 } from "../../../beam/world/faults/action-spec.ts";
 import { unknownName } from "../../../beam/world/faults/unknown-name.ts";
-import { deployFlags, takesFlags } from "../../foundation/feature-flags/index.ts";
+import { deployFlags, takesFlags } from "../../../foundation/feature-flags/index.ts";
 import {
   AGENT_BEHAVIOURS,
   BALLOT_HANDLINGS,

@@ -3,7 +3,7 @@
 import type { Node } from "../../../beam/kernel/index.ts";
 import type { Action } from "../../../beam/world/input.ts";
 import type { World } from "../../../beam/world/world.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { defineHook } from "../../../foundation/hooks/index.ts";
 import type { LiveStudy } from "../../tuning/model/index.ts";
 import { hasOwnOutsideClients } from "../features/deployment.ts";
 

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../beam/kernel/index.ts";
 import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { EVENT_STORE } from "../../foundation/event-store/index.ts";
+import { EVENT_STORE } from "../../../foundation/event-store/index.ts";
 import { AGENT_DIRECTORY } from "../../mabeam/agents/index.ts";
 import { variablesChecker } from "../../mabeam/checkers/index.ts";
 import type { AgentState } from "../model/agent-state.ts";

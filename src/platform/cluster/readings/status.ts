@@ -10,8 +10,8 @@
 
 import { nodeName, percentText } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
-import { type Reach, readQuorumStatus } from "../../foundation/consensus/index.ts";
-import { readAlertBook } from "../../foundation/health/index.ts";
+import { type Reach, readQuorumStatus } from "../../../foundation/consensus/index.ts";
+import { readAlertBook } from "../../../foundation/health/index.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
 import { readHealth, readServices, SEARCH_STALLED, type ServiceRow } from "../foundation/index.ts";
 import { objectivesIn } from "../slo/objective.ts";

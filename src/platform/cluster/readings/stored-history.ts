@@ -2,7 +2,7 @@
 
 import { groupBy, nodeName } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
-import { type CompactedEvent, readCompactedEvents } from "../../foundation/event-store/index.ts";
+import { type CompactedEvent, readCompactedEvents } from "../../../foundation/event-store/index.ts";
 import { type VariableValue, variablesOf } from "../../mabeam/variables/index.ts";
 import { type NodeEvent, readStoredEvents } from "../foundation/index.ts";
 import { stoppedAgentsIn } from "../model/durable-history.ts";

@@ -2,7 +2,7 @@
 
 import type { Node, Term } from "../../../beam/kernel/index.ts";
 import { readTree } from "../../../beam/world/read-tree.ts";
-import { type ErrorReading, readErrors } from "../../foundation/errors/index.ts";
+import { type ErrorReading, readErrors } from "../../../foundation/errors/index.ts";
 import type { ProtocolResult } from "../../mabeam/protocols/index.ts";
 import {
   decodeValue,

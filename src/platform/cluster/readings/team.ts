@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../beam/kernel/index.ts";
 import { serverStateOf } from "../../../beam/otp/index.ts";
-import { NO_PLACEMENTS } from "../../foundation/distributed-supervision/index.ts";
+import { NO_PLACEMENTS } from "../../../foundation/distributed-supervision/index.ts";
 import { readVariables } from "../../mabeam/variables/index.ts";
 import type { AgentState } from "../model/agent-state.ts";
 import type { TeamState } from "../model/roster.ts";

@@ -2,7 +2,7 @@
 
 import { nodeName } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
-import { hasLease } from "../../foundation/config/index.ts";
+import { hasLease } from "../../../foundation/config/index.ts";
 import { findProposal } from "../../mabeam/variables/index.ts";
 import {
   criteriaOf,

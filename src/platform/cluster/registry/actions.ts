@@ -9,7 +9,7 @@ import {
   defineAction,
 } from "../../../beam/world/faults/action-spec.ts";
 import { nodeNamed } from "../../../beam/world/faults/node-actions.ts";
-import { BACKEND_MONITOR, type Order, orderMessage } from "../../foundation/registry/managed/index.ts";
+import { BACKEND_MONITOR, type Order, orderMessage } from "../../../foundation/registry/switching/index.ts";
 import type { Job } from "./bench.ts";
 import { DRILL_TITLES, LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "./faults.ts";
 import { REGISTRY_BENCH } from "./fixture.ts";

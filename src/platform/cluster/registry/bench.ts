@@ -16,9 +16,9 @@ import {
   taskStart,
 } from "../../../beam/otp/index.ts";
 import { reportRefused } from "../../../beam/world/outcomes.ts";
-import { cleanUpNamespace } from "../../foundation/registry/managed/index.ts";
-import { startLinkVia } from "../../foundation/registry/process/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { cleanUpNamespace } from "../../../foundation/registry/switching/index.ts";
+import { startLinkVia } from "../../../foundation/registry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { DRILL } from "./drills.ts";
 import type { LegacyFault } from "./faults.ts";
 import { FIXTURE, REGISTRY_BENCH, report } from "./fixture.ts";

@@ -8,7 +8,7 @@ import {
   receiveWithin,
 } from "../../../beam/kernel/index.ts";
 import { startLink, taskAsync, taskAwaitMany } from "../../../beam/otp/index.ts";
-import { backupOwner } from "../../foundation/registry/managed/index.ts";
+import { backupOwner } from "../../../foundation/registry/switching/index.ts";
 import {
   findByMetadata,
   findEntries,
@@ -17,10 +17,10 @@ import {
   lookup,
   register,
   unregister,
-} from "../../foundation/registry/process/index.ts";
-import { SERVICE_NAMES } from "../../foundation/registry/service/index.ts";
-import { SERVICE_REGISTRY } from "../../foundation/service/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "../../../foundation/registry/index.ts";
+import { SERVICE_NAMES } from "../../../foundation/service-discovery/index.ts";
+import { SERVICE_REGISTRY } from "../../../foundation/service/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { drillResultOf, type LegacyFault } from "./faults.ts";
 import { FIXTURE, report } from "./fixture.ts";
 

@@ -1,7 +1,7 @@
 /** Domain events of the registry's test bench. `summary` is the result as a sentence. */
 
 import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../foundation/telemetry/index.ts";
+import type { Catalogue } from "../../../foundation/telemetry/index.ts";
 
 export const BENCH_EVENTS = {
   "registry.drill_finished": {

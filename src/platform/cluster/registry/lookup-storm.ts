@@ -14,8 +14,8 @@ import {
   registerAll,
   unregister,
   updateMetadata,
-} from "../../foundation/registry/process/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "../../../foundation/registry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { report } from "./fixture.ts";
 
 /** Module and registered name, so that one storm runs at a time. */

@@ -3,9 +3,9 @@
 import type { Node } from "../../../beam/kernel/index.ts";
 import type { Checker, WorldView } from "../../../beam/world/checkers/checker.ts";
 import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { serviceChanges, serviceChecker } from "../../foundation/checkers/index.ts";
-import { breakerOn } from "../../foundation/circuit-breaker/index.ts";
-import { HEALTH_MONITOR, healthStateOf } from "../../foundation/health/index.ts";
+import { serviceChanges, serviceChecker } from "../../../foundation/checkers/index.ts";
+import { breakerOn } from "../../../foundation/circuit-breaker/index.ts";
+import { HEALTH_MONITOR, healthStateOf } from "../../../foundation/health/index.ts";
 import { DATA_SERVICE } from "../calls/names.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
 import { isTraining } from "../features/training-need.ts";

@@ -7,7 +7,7 @@ import {
   defineAction,
   numberField,
 } from "../../../beam/world/faults/action-spec.ts";
-import { deployFlags, takesFlags } from "../../foundation/feature-flags/index.ts";
+import { deployFlags, takesFlags } from "../../../foundation/feature-flags/index.ts";
 import { LAST_STAGE } from "./flag.ts";
 import { FLAGS, flagsAtStage, STAGE } from "./flags.ts";
 

@@ -5,8 +5,8 @@
 
 import type { Context, Module, Term } from "../../../beam/kernel/index.ts";
 import type { ServerCallbacks } from "../../../beam/otp/index.ts";
-import { isFlagOff, subscribeToFlags } from "../../foundation/feature-flags/index.ts";
-import { defineHelper, RUN, spawnBare } from "../../foundation/spawn-sites/index.ts";
+import { isFlagOff, subscribeToFlags } from "../../../foundation/feature-flags/index.ts";
+import { defineHelper, RUN, spawnBare } from "../../../foundation/spawn-sites/index.ts";
 import type { AgentState, PlatformAgentSpec } from "../model/agent-state.ts";
 
 const ASSIGNMENT = "assignment_placeholder";

@@ -2,7 +2,7 @@
 
 import { pluralize } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
-import { readFlag, readWasOff } from "../../foundation/feature-flags/index.ts";
+import { readFlag, readWasOff } from "../../../foundation/feature-flags/index.ts";
 import { FLAGS, STAGE } from "./flags.ts";
 
 export interface StageReading {

@@ -11,8 +11,8 @@ import {
   type Term,
 } from "../../../beam/kernel/index.ts";
 import { stopServer, taskAwait, taskSupervisor } from "../../../beam/otp/index.ts";
-import { isFlagOn } from "../../foundation/feature-flags/index.ts";
-import { listEntries } from "../../foundation/registry/process/index.ts";
+import { isFlagOn } from "../../../foundation/feature-flags/index.ts";
+import { listEntries } from "../../../foundation/registry/index.ts";
 import { pidOf } from "./fixtures.ts";
 import { answersHealthCheck, BENCHMARKS, CLUSTER_SERVICES, SERVICE_OPERATIONS } from "./operations.ts";
 import { concurrently, report, type SuiteOptions } from "./result.ts";

@@ -1,7 +1,7 @@
 /** The event of the test runner. */
 
 import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../foundation/telemetry/index.ts";
+import type { Catalogue } from "../../../foundation/telemetry/index.ts";
 
 export const TEST_EVENTS = {
   "test.finished": {

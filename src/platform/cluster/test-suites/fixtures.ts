@@ -18,9 +18,9 @@ import {
   started,
   stopServer,
 } from "../../../beam/otp/index.ts";
-import { readCurrent, subscribe } from "../../foundation/consensus/index.ts";
-import { isFlagOn } from "../../foundation/feature-flags/index.ts";
-import { lookup, register } from "../../foundation/registry/process/index.ts";
+import { readCurrent, subscribe } from "../../../foundation/consensus/index.ts";
+import { isFlagOn } from "../../../foundation/feature-flags/index.ts";
+import { lookup, register } from "../../../foundation/registry/index.ts";
 import { concurrently, report } from "./result.ts";
 
 const FIXTURE = "test_fixture";

@@ -2,7 +2,7 @@
 
 import type { Blocking, Context, Module } from "../../../beam/kernel/index.ts";
 import { dynamicSupervisor, stopServer } from "../../../beam/otp/index.ts";
-import { isFlagOn } from "../../foundation/feature-flags/index.ts";
+import { isFlagOn } from "../../../foundation/feature-flags/index.ts";
 import { pidOf, startFixture } from "./fixtures.ts";
 import { report, sleep } from "./result.ts";
 import { slopeOf } from "./statistics.ts";

@@ -1,7 +1,7 @@
 /** Domain events of the tuning loop. */
 
 import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../foundation/telemetry/index.ts";
+import type { Catalogue } from "../../../foundation/telemetry/index.ts";
 
 export const TUNING_EVENTS = {
   "tuning.trial_started": {

@@ -30,9 +30,9 @@ import {
   reply,
   started,
 } from "../../../beam/otp/index.ts";
-import { reportError } from "../../foundation/errors/index.ts";
-import { writeUnlessRefused } from "../../foundation/service/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { reportError } from "../../../foundation/errors/index.ts";
+import { writeUnlessRefused } from "../../../foundation/service/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { FORGETS_INCARNATION } from "../variables/index.ts";
 import type { AgentSpec } from "./agent-spec.ts";
 import { type AgentEvent, type AgentStatus, nextStatus } from "./lifecycle.ts";

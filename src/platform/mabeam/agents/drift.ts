@@ -4,7 +4,7 @@
  */
 
 import type { Context } from "../../../beam/kernel/index.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { defineHook } from "../../../foundation/hooks/index.ts";
 import type { Dataset } from "../../../ml/learning/index.ts";
 
 /** A process's context, or a node. */

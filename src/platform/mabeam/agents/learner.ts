@@ -28,7 +28,7 @@ import {
   started,
   stopInit,
 } from "../../../beam/otp/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { type AgentHealth, type AgentJoin, type AppliedValue, VARIABLES } from "../coordination/index.ts";
 import { KEEPS_OLD_VERSION, type Proposal } from "../variables/index.ts";
 import { AGENT_DIRECTORY } from "./agent-directory.ts";

@@ -23,7 +23,7 @@ import {
   type SupervisorInit,
   startLink,
 } from "../../../beam/otp/index.ts";
-import { CONSENSUS, type ConsensusArgs } from "../../foundation/consensus/index.ts";
+import { CONSENSUS, type ConsensusArgs } from "../../../foundation/consensus/index.ts";
 import { VARIABLES, type VariablesArgs } from "../coordination/index.ts";
 import { machineNameFor } from "../variables/index.ts";
 import { AGENT_DIRECTORY, listAgents } from "./agent-directory.ts";

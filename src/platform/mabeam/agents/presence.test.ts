@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Team, type TeamOptions } from "../../../dev/testkit/agents/team.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
-import { REGISTRY_MODULES, readRegistry, registryChild } from "../../foundation/registry/process/index.ts";
+import { REGISTRY_MODULES, readRegistry, registryChild } from "../../../foundation/registry/index.ts";
 import { EXPERIMENTS } from "./experiment-turn.ts";
 import { AGENT_NAMES } from "./presence.ts";
 

@@ -15,8 +15,8 @@ import {
   PROCESS_REGISTRY,
   type Registration,
   register,
-} from "../../foundation/registry/process/index.ts";
-import { shouldBypass } from "../../foundation/service/index.ts";
+} from "../../../foundation/registry/index.ts";
+import { shouldBypass } from "../../../foundation/service/index.ts";
 import type { AgentSpec } from "./agent-spec.ts";
 import type { LearnerState } from "./learner-state.ts";
 

@@ -8,7 +8,7 @@
 
 import { createPrng } from "../../../beam/base/index.ts";
 import type { Context } from "../../../beam/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { evaluate, flopsOfForward, trainSteps, virtualDurationUs } from "../../../ml/learning/index.ts";
 import { saveAgent } from "./agent-states.ts";
 import { getDataset } from "./dataset-resource.ts";

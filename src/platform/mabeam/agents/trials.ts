@@ -6,7 +6,7 @@
  */
 
 import type { Context } from "../../../beam/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { localView, proposeAsync } from "../coordination/index.ts";
 import { verdictOf } from "../../../ml/learning/index.ts";
 import {

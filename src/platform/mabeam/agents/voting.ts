@@ -6,7 +6,7 @@
 import { createPrng } from "../../../beam/base/index.ts";
 import type { Context, Term } from "../../../beam/kernel/index.ts";
 import { cast } from "../../../beam/otp/index.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { defineHook } from "../../../foundation/hooks/index.ts";
 import { type AgentVote, VARIABLES } from "../coordination/index.ts";
 import {
   type Comparison,

@@ -11,7 +11,7 @@ import {
   started,
   supervisor,
 } from "../../../beam/otp/index.ts";
-import { type FlagValues, flagServerModule, installFlags } from "../../foundation/feature-flags/index.ts";
+import { type FlagValues, flagServerModule, installFlags } from "../../../foundation/feature-flags/index.ts";
 import {
   broadcast,
   COMMS,

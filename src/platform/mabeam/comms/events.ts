@@ -1,7 +1,7 @@
 /** Domain events of Comms. */
 
 import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../foundation/telemetry/index.ts";
+import type { Catalogue } from "../../../foundation/telemetry/index.ts";
 
 export const COMMS_EVENTS = {
   "comms.request_finished": {

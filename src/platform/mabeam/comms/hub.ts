@@ -28,9 +28,9 @@ import {
   replyTo,
   started,
 } from "../../../beam/otp/index.ts";
-import { reportError } from "../../foundation/errors/index.ts";
-import { isFlagOff } from "../../foundation/feature-flags/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { reportError } from "../../../foundation/errors/index.ts";
+import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import {
   COMMS,
   CONCURRENT_REQUESTS,

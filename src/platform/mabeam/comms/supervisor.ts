@@ -2,7 +2,7 @@
 
 import type { Module } from "../../../beam/kernel/index.ts";
 import { type ChildSpec, defineSupervisor, namedServer } from "../../../beam/otp/index.ts";
-import type { DeclaredMetric, MetricDefinition } from "../../foundation/telemetry/index.ts";
+import type { DeclaredMetric, MetricDefinition } from "../../../foundation/telemetry/index.ts";
 import { type HubLimits, hubModule } from "./hub.ts";
 import { COMMS, COMMS_HELPERS } from "./protocol.ts";
 import { helperModule } from "./request-worker.ts";

@@ -1,7 +1,7 @@
 /** Domain events of the coordination monitor. */
 
 import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../foundation/telemetry/index.ts";
+import type { Catalogue } from "../../../foundation/telemetry/index.ts";
 
 export const COORDINATION_HEALTH_EVENTS = {
   "coordination.participant_suspected": {

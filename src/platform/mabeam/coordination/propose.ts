@@ -2,7 +2,7 @@
 
 import type { Context, Term } from "../../../beam/kernel/index.ts";
 import type { From } from "../../../beam/otp/index.ts";
-import type { Order } from "../../foundation/consensus/index.ts";
+import type { Order } from "../../../foundation/consensus/index.ts";
 import { type OpenCommand, variableOf } from "../variables/index.ts";
 import { type CoordinatorState, DEADLINE_TICKS } from "./coordinator-state.ts";
 import { named } from "./duties.ts";

@@ -12,7 +12,7 @@
 
 import type { Blocking, Context, Term } from "../../../beam/kernel/index.ts";
 import { type From, replyTo, tryCall } from "../../../beam/otp/index.ts";
-import { readCurrentAsync } from "../../foundation/consensus/index.ts";
+import { readCurrentAsync } from "../../../foundation/consensus/index.ts";
 import { READS_COPY } from "../variables/index.ts";
 import { type CurrentValue, current } from "./client.ts";
 import {

@@ -22,8 +22,8 @@ import {
   started,
 } from "../../../beam/otp/index.ts";
 import { userRequestIn } from "../../../beam/world/requests.ts";
-import { CONSENSUS, hold, release, subscribe } from "../../foundation/consensus/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { CONSENSUS, hold, release, subscribe } from "../../../foundation/consensus/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import {
   agentsUp,
   changeOf,

@@ -33,9 +33,9 @@ import {
   openLog,
   submitOnce,
   tickLog,
-} from "../../foundation/consensus/index.ts";
-import { reportError } from "../../foundation/errors/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "../../../foundation/consensus/index.ts";
+import { reportError } from "../../../foundation/errors/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { localView, RAFT_LOG, TICK_US } from "../coordination/index.ts";
 import {
   type ConcludeCommand,

@@ -1,7 +1,7 @@
 /** Domain events of protocol sessions. */
 
 import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../foundation/telemetry/index.ts";
+import type { Catalogue } from "../../../foundation/telemetry/index.ts";
 
 export const PROTOCOL_EVENTS = {
   "protocol.session_started": {

@@ -7,7 +7,7 @@ import {
   type RemoteName,
   type Term,
 } from "../../../beam/kernel/index.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { defineHook } from "../../../foundation/hooks/index.ts";
 import { localView, traceReceived, traceSent } from "../coordination/index.ts";
 import type { Group, Input, Reply } from "../pbft/index.ts";
 import { findProposal, type Proposal, type VariableValue, type Vote } from "../variables/index.ts";

@@ -6,8 +6,8 @@
  */
 
 import type { Blocking, Context, Term } from "../../../beam/kernel/index.ts";
-import { reportError } from "../../foundation/errors/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { reportError } from "../../../foundation/errors/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { TICK_US } from "../coordination/index.ts";
 import { type ClientRequest, createRequest, type Group, type Reply, tallyReply } from "../pbft/index.ts";
 import { entryOf, subjectOf } from "./ballot-tags.ts";

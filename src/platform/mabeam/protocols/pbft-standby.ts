@@ -7,7 +7,7 @@
  */
 
 import type { Blocking, Context } from "../../../beam/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { TICK_US } from "../coordination/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { STANDBY_SLEEPS } from "./bugs.ts";

@@ -13,7 +13,7 @@ import {
   receiveWithin,
   type Term,
 } from "../../../beam/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { record } from "../../../foundation/telemetry/index.ts";
 import { type Phase, sessionStatus, TICK_US, traceStatus } from "../coordination/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import type { Range } from "./amendment.ts";

@@ -13,9 +13,9 @@ import {
   openLog,
   submitOnce,
   tickLog,
-} from "../../foundation/consensus/index.ts";
-import { asReceived } from "../../foundation/hooks/index.ts";
-import { asService, HEALTHY } from "../../foundation/service/index.ts";
+} from "../../../foundation/consensus/index.ts";
+import { asReceived } from "../../../foundation/hooks/index.ts";
+import { asService, HEALTHY } from "../../../foundation/service/index.ts";
 import { localView } from "../coordination/index.ts";
 import { agentsUp } from "../variables/index.ts";
 import {

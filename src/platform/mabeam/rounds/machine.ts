@@ -4,7 +4,7 @@
  */
 
 import type { Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../foundation/consensus/index.ts";
+import type { StateMachine } from "../../../foundation/consensus/index.ts";
 import type { Agreed, RoundProtocol, RoundSettings } from "./protocol.ts";
 
 type Protocol = RoundProtocol<Term, Term>;

@@ -11,7 +11,7 @@
 
 import { unreachable } from "../../../beam/base/index.ts";
 import type { Module } from "../../../beam/kernel/index.ts";
-import type { AppliedEntry, StateMachine } from "../../foundation/consensus/index.ts";
+import type { AppliedEntry, StateMachine } from "../../../foundation/consensus/index.ts";
 import { applyActivate, applyRollback } from "./apply-activation.ts";
 import { applyExpire, applyWithdraw } from "./apply-closing.ts";
 import { applyDeclare, applyFreeze, applyOpen } from "./apply-open.ts";

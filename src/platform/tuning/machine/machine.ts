@@ -4,8 +4,8 @@
  */
 
 import { isTagged, type Term } from "../../../beam/kernel/index.ts";
-import { checkUpdate, isNewer, settingsOf } from "../../foundation/config/index.ts";
-import { type AppliedEntry, DEFERRED, type StateMachine } from "../../foundation/consensus/index.ts";
+import { checkUpdate, isNewer, settingsOf } from "../../../foundation/config/index.ts";
+import { type AppliedEntry, DEFERRED, type StateMachine } from "../../../foundation/consensus/index.ts";
 import {
   agentOf,
   awaitsProbation,

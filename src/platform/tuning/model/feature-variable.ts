@@ -3,7 +3,7 @@
 import { err, mistake, nearestName, ok, type Result } from "../../../beam/base/index.ts";
 import type { Term } from "../../../beam/kernel/index.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { defineHook } from "../../../foundation/hooks/index.ts";
 import type { TuningContext, VariableDefinition } from "../../mabeam/variable-definition/index.ts";
 import {
   checkValue,

@@ -4,7 +4,7 @@
  * Bounded: the newest `TRIALS_KEPT` trials and rollbacks, and `OBSERVATIONS_KEPT` observations of each study.
  */
 
-import type { Override } from "../../foundation/config/index.ts";
+import type { Override } from "../../../foundation/config/index.ts";
 import {
   type Change,
   type Stakes,

@@ -2,8 +2,8 @@
 
 import type { Checker } from "../../../beam/world/checkers/checker.ts";
 import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { serviceChanges, serviceChecker } from "../../../platform/foundation/checkers/index.ts";
-import { livenessOf } from "../../../platform/foundation/consensus/index.ts";
+import { serviceChanges, serviceChecker } from "../../../foundation/checkers/index.ts";
+import { livenessOf } from "../../../foundation/consensus/index.ts";
 import type { LogState } from "./model/by-log.ts";
 import { type ProtocolName, readReplica, STRICT_PROTOCOLS } from "./model/index.ts";
 import type { ReplicaState } from "./model/replica-state.ts";

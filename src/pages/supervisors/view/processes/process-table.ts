@@ -13,7 +13,7 @@ import { processName } from "../../../../beam/world/process-name.ts";
 import type { World } from "../../../../beam/world/world.ts";
 import type { ProcessColumn } from "../../../../host/assigns/views.ts";
 import { type FactsInTree, factsInTree, kindOf, statusOf } from "../../../../host/views/process-facts.ts";
-import { readRegistry } from "../../../../platform/foundation/registry/process/index.ts";
+import { readRegistry } from "../../../../foundation/registry/index.ts";
 import { busyPercentOf, heldBy, oldestMailUs } from "./process-figures.ts";
 import { selectRange } from "./select-range.ts";
 

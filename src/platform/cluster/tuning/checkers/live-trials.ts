@@ -2,8 +2,8 @@
 
 import type { Node } from "../../../../beam/kernel/index.ts";
 import { momentsOf } from "../../../../beam/numeric/index.ts";
-import { type ConfigState, configStateOf } from "../../../foundation/config/index.ts";
-import { CONFIG_SERVER } from "../../../foundation/service/index.ts";
+import { type ConfigState, configStateOf } from "../../../../foundation/config/index.ts";
+import { CONFIG_SERVER } from "../../../../foundation/service/index.ts";
 import { variableOf } from "../../../mabeam/variables/index.ts";
 import { LEASE_US } from "../../../tuning/log/index.ts";
 import {

@@ -5,8 +5,8 @@
 
 import { type Context, isTagged, type Term } from "../../../../beam/kernel/index.ts";
 import { sumBy } from "../../../../beam/numeric/index.ts";
-import { isNewer, overridesHere } from "../../../foundation/config/index.ts";
-import { isQueued, type LogClient, submitOnce } from "../../../foundation/consensus/index.ts";
+import { isNewer, overridesHere } from "../../../../foundation/config/index.ts";
+import { isQueued, type LogClient, submitOnce } from "../../../../foundation/consensus/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { agentsUp, awaitsLateVotes } from "../../../mabeam/variables/index.ts";
 import { outliersAmong } from "../../../tuning/judge/index.ts";

@@ -2,7 +2,7 @@
 
 import { nodeName } from "../../../../beam/base/index.ts";
 import type { Context } from "../../../../beam/kernel/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
+import { record } from "../../../../foundation/telemetry/index.ts";
 import { isVeto, servesLimit } from "../../../mabeam/variables/index.ts";
 import {
   effectText,

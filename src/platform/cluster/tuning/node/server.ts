@@ -5,9 +5,9 @@
 
 import { type Context, isTagged, type Module, type Term } from "../../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../../beam/otp/index.ts";
-import { type Lease, pinsHere, setPins } from "../../../foundation/config/index.ts";
-import { handleLogMessage, type LogStep, openLog, tickLog } from "../../../foundation/consensus/index.ts";
-import { asService, HEALTHY, type HealthCheck } from "../../../foundation/service/index.ts";
+import { type Lease, pinsHere, setPins } from "../../../../foundation/config/index.ts";
+import { handleLogMessage, type LogStep, openLog, tickLog } from "../../../../foundation/consensus/index.ts";
+import { asService, HEALTHY, type HealthCheck } from "../../../../foundation/service/index.ts";
 import { localView } from "../../../mabeam/coordination/index.ts";
 import { agentsUp, variableOf } from "../../../mabeam/variables/index.ts";
 import { LEASE_US } from "../../../tuning/log/index.ts";

@@ -8,7 +8,7 @@ import { type ChildSpec, defineServer, noreply, started } from "../../../../beam
 import {
   type ClusterChild,
   startChild,
-} from "../../../../platform/foundation/distributed-supervision/index.ts";
+} from "../../../../foundation/distributed-supervision/index.ts";
 
 export const JOBS = ["backup", "billing", "mailer", "reports", "search", "thumbnails"] as const;
 

@@ -9,9 +9,9 @@ import {
   receiveWithin,
 } from "../../../../beam/kernel/index.ts";
 import { reportDone, reportRefused } from "../../../../beam/world/outcomes.ts";
-import { elected, resign, subscribeLeader } from "../../../../platform/foundation/election/index.ts";
-import { leave, subscribeMembers } from "../../../../platform/foundation/membership/index.ts";
-import { type Catalogue, record } from "../../../../platform/foundation/telemetry/index.ts";
+import { elected, resign, subscribeLeader } from "../../../../foundation/election/index.ts";
+import { leave, subscribeMembers } from "../../../../foundation/membership/index.ts";
+import { type Catalogue, record } from "../../../../foundation/telemetry/index.ts";
 import { OPERATOR } from "../actions.ts";
 
 export const OPERATOR_EVENTS = {

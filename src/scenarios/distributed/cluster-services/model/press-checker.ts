@@ -2,7 +2,7 @@
 
 import type { Checker } from "../../../../beam/world/checkers/checker.ts";
 import { Cell } from "../../../../beam/world/checkers/memory/memory.ts";
-import { serviceChanges, serviceChecker } from "../../../../platform/foundation/checkers/index.ts";
+import { serviceChanges, serviceChecker } from "../../../../foundation/checkers/index.ts";
 import { PRESS, readPress } from "./press.ts";
 
 export const pressIsFenced: Checker = serviceChecker(

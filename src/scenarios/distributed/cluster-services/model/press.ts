@@ -29,15 +29,15 @@ import {
   tryCall,
 } from "../../../../beam/otp/index.ts";
 import type { Invoked, Returned } from "../../../../beam/world/client-events.ts";
-import { OPEN_FENCE, pass } from "../../../../platform/foundation/election/index.ts";
+import { OPEN_FENCE, pass } from "../../../../foundation/election/index.ts";
 import {
   acquireLock,
   awaitBarrier,
   type HeldLock,
   releaseLock,
-} from "../../../../platform/foundation/primitives/index.ts";
-import { count } from "../../../../platform/foundation/shared-data/index.ts";
-import { record } from "../../../../platform/foundation/telemetry/index.ts";
+} from "../../../../foundation/primitives/index.ts";
+import { count } from "../../../../foundation/shared-data/index.ts";
+import { record } from "../../../../foundation/telemetry/index.ts";
 
 export const PRESS = "press";
 /** The node that runs the press. */

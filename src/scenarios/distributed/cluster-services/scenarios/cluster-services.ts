@@ -12,30 +12,30 @@ import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervisio
 import { optionalScript } from "../../../../beam/world/fault-script.ts";
 import { ROOT } from "../../../../beam/world/root.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
-import { SERVICE_CHECKERS } from "../../../../platform/foundation/checkers/index.ts";
+import { SERVICE_CHECKERS } from "../../../../foundation/checkers/index.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,
   consensusModule,
   RAFT_CHECKERS,
-} from "../../../../platform/foundation/consensus/index.ts";
+} from "../../../../foundation/consensus/index.ts";
 import {
   detectorChild,
   failureDetectorModule,
   phiPolicy,
-} from "../../../../platform/foundation/detectors/index.ts";
+} from "../../../../foundation/detectors/index.ts";
 import {
   DISTRIBUTED_SUPERVISION_MODULES,
   distributedSupervisionChild,
   PLACEMENT,
-} from "../../../../platform/foundation/distributed-supervision/index.ts";
+} from "../../../../foundation/distributed-supervision/index.ts";
 import {
   type ElectionOptions,
   electionChild,
   electionModule,
   readElectionOn,
-} from "../../../../platform/foundation/election/index.ts";
-import { membershipChild, membershipModule } from "../../../../platform/foundation/membership/index.ts";
+} from "../../../../foundation/election/index.ts";
+import { membershipChild, membershipModule } from "../../../../foundation/membership/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
 import { CLUSTER_JOB_MODULES, JOBS, jobDescriberChild } from "../model/cluster-jobs.ts";

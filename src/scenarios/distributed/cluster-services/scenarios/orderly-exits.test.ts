@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { openRun, scenarioNamed } from "../../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../../beam/world/fault-script.ts";
-import { readElectionOn } from "../../../../platform/foundation/election/index.ts";
+import { readElectionOn } from "../../../../foundation/election/index.ts";
 
 function play(id: string, plan: string, seconds: number) {
   const run = openRun(id, 1, { inputs: scriptOf(plan, scenarioNamed(id).actions) });

@@ -14,27 +14,27 @@ import {
   LOCK_CHECKERS,
   PLACEMENT_CHECKERS,
   SHARED_DATA_CHECKERS,
-} from "../../../../platform/foundation/checkers/index.ts";
+} from "../../../../foundation/checkers/index.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,
   consensusModule,
   RAFT_CHECKERS,
-} from "../../../../platform/foundation/consensus/index.ts";
+} from "../../../../foundation/consensus/index.ts";
 import {
   DISTRIBUTED_SUPERVISION_MODULES,
   distributedSupervisionChild,
   PLACEMENT,
   PLACEMENT_MACHINE,
-} from "../../../../platform/foundation/distributed-supervision/index.ts";
+} from "../../../../foundation/distributed-supervision/index.ts";
 import {
   BARRIER_MACHINE,
   composeMachines,
   LOCK_MACHINE,
   primitivesChild,
   primitivesModule,
-} from "../../../../platform/foundation/primitives/index.ts";
-import { sharedDataChild, sharedDataModule } from "../../../../platform/foundation/shared-data/index.ts";
+} from "../../../../foundation/primitives/index.ts";
+import { sharedDataChild, sharedDataModule } from "../../../../foundation/shared-data/index.ts";
 import { manifest } from "../manifest.ts";
 import { CLUSTER_JOB_MODULES, JOBS, jobDescriberChild } from "../model/cluster-jobs.ts";
 import { PRESS_MODULES, pressChildren } from "../model/press.ts";

@@ -5,7 +5,7 @@ import { nodeName } from "../../../../beam/base/index.ts";
 import type { Node } from "../../../../beam/kernel/index.ts";
 import { clusterNodes } from "../../../../beam/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
-import { readServices, type ServicesReading } from "../../../../platform/foundation/checkers/index.ts";
+import { readServices, type ServicesReading } from "../../../../foundation/checkers/index.ts";
 import type {
   ClusterAssigns,
   ClusterJob,

@@ -8,7 +8,7 @@ import type { Node } from "../../../../beam/kernel/index.ts";
 import type { DomainEvent } from "../../../../beam/world/domain-log.ts";
 import { clusterNodes } from "../../../../beam/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
-import { readServices } from "../../../../platform/foundation/checkers/index.ts";
+import { readServices } from "../../../../foundation/checkers/index.ts";
 import type { ClusterServicesParameters } from "../scenarios/cluster-services.ts";
 import type { ClusterAssigns } from "./cluster-assigns.ts";
 import { createClusterView } from "./cluster-view.ts";

@@ -3,8 +3,8 @@
 import type { OutageWindow } from "../../../../analysis/faults/fault.ts";
 import { isTagged, type Node } from "../../../../beam/kernel/index.ts";
 import type { DomainEvent } from "../../../../beam/world/domain-log.ts";
-import { committedOn, readCommittedEntries } from "../../../../platform/foundation/consensus/index.ts";
-import { PLACEMENT } from "../../../../platform/foundation/distributed-supervision/index.ts";
+import { committedOn, readCommittedEntries } from "../../../../foundation/consensus/index.ts";
+import { PLACEMENT } from "../../../../foundation/distributed-supervision/index.ts";
 
 export interface Lease {
   readonly node: string;

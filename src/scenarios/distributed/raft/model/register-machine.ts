@@ -8,7 +8,7 @@
 import { sameJson } from "../../../../analysis/linearizability/operation.ts";
 import type { Module, Term } from "../../../../beam/kernel/index.ts";
 import type { Json } from "../../../../beam/world/client-events.ts";
-import type { AppliedEntry, StateMachine } from "../../../../platform/foundation/consensus/index.ts";
+import type { AppliedEntry, StateMachine } from "../../../../foundation/consensus/index.ts";
 
 export type Registers = { readonly [key: string]: Term };
 

@@ -2,7 +2,7 @@
 
 import { become, type Context, type Module, receiveWithin } from "../../../../beam/kernel/index.ts";
 import type { ChildSpec } from "../../../../beam/otp/index.ts";
-import { changeMembership, type MembershipChange } from "../../../../platform/foundation/consensus/index.ts";
+import { changeMembership, type MembershipChange } from "../../../../foundation/consensus/index.ts";
 
 const STEWARD = "membership_steward";
 

@@ -28,7 +28,7 @@ import {
   readLocal,
   type SubmitResult,
   submit,
-} from "../../../../platform/foundation/consensus/index.ts";
+} from "../../../../foundation/consensus/index.ts";
 import { type Registers, registerIn } from "./register-machine.ts";
 
 const REGISTER_CLIENT = "register_client";

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
 import { SECOND_US } from "../../../../beam/base/index.ts";
 import type { Scenario } from "../../../../beam/world/scenario.ts";
-import { readLeader, readServer } from "../../../../platform/foundation/consensus/readings/cluster.ts";
+import { readLeader, readServer } from "../../../../foundation/consensus/readings/cluster.ts";
 import { consensusFive } from "./consensus-five.ts";
 
 const TRIP_US = 10_000;

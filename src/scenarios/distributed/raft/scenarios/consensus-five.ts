@@ -26,7 +26,7 @@ import {
   RAFT_CHECKERS,
   type StateMachine,
   submitAsync,
-} from "../../../../platform/foundation/consensus/index.ts";
+} from "../../../../foundation/consensus/index.ts";
 import { VARIABLE_ACTIONS } from "../../../../platform/mabeam/variables/index.ts";
 
 const NODES = 5;

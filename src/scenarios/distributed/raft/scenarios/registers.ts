@@ -17,7 +17,7 @@ import {
   type ConsensusArgs,
   consensusModule,
   RAFT_CHECKERS,
-} from "../../../../platform/foundation/consensus/index.ts";
+} from "../../../../foundation/consensus/index.ts";
 import { manifest } from "../manifest.ts";
 import { REGISTERS, REGISTERS_MACHINE } from "../model/register-machine.ts";
 import { type Rota, stewardChild } from "../model/steward.ts";

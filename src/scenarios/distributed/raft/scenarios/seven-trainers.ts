@@ -40,7 +40,7 @@ import {
   type StateMachine,
   submitAsync,
   subscribe,
-} from "../../../../platform/foundation/consensus/index.ts";
+} from "../../../../foundation/consensus/index.ts";
 import { VARIABLE_ACTIONS } from "../../../../platform/mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 

@@ -9,7 +9,7 @@ import { clusterNodes } from "../../../../beam/world/scenario.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { type DiskMemory, type Lane, raftMessageIn, readLane } from "../../../../host/raft-log/reading.ts";
 import { faultsNow, nextEventUs } from "../../../../host/views/instant.ts";
-import type { RaftMessage } from "../../../../platform/foundation/consensus/index.ts";
+import type { RaftMessage } from "../../../../foundation/consensus/index.ts";
 import {
   type Content,
   PROTOCOL_COLUMNS,

@@ -20,8 +20,8 @@ import {
   timerOf,
 } from "../../../../host/raft-log/reading.ts";
 import { termsOf } from "../../../../host/raft-log/story.ts";
-import { isServerHung } from "../../../../platform/foundation/consensus/index.ts";
-import { readErrors } from "../../../../platform/foundation/errors/index.ts";
+import { isServerHung } from "../../../../foundation/consensus/index.ts";
+import { readErrors } from "../../../../foundation/errors/index.ts";
 import type { Trainer } from "../scenarios/seven-trainers.ts";
 import {
   type Leadership,

@@ -14,7 +14,7 @@ import {
   type RaftMessage,
   type RaftState,
   step,
-} from "../../../../platform/foundation/consensus/index.ts";
+} from "../../../../foundation/consensus/index.ts";
 import { type Book, entered, settled } from "./ledger.ts";
 import type { AgreementConfig, AgreementInput, AgreementProtocol } from "./protocol.ts";
 import { type Turn, takeTurn } from "./turn.ts";

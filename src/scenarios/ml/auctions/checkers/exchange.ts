@@ -6,7 +6,7 @@ import {
   serverRule,
   serviceChanges,
   serviceChecker,
-} from "../../../../platform/foundation/checkers/index.ts";
+} from "../../../../foundation/checkers/index.ts";
 import { totalOf } from "../auction/index.ts";
 import {
   type Clearing,

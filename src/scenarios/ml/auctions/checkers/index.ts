@@ -7,7 +7,7 @@ import {
   serverRule,
   serviceChanges,
   serviceChecker,
-} from "../../../../platform/foundation/checkers/index.ts";
+} from "../../../../foundation/checkers/index.ts";
 import {
   AUCTIONEER,
   type AuctioneerState,

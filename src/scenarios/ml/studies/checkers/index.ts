@@ -6,7 +6,7 @@ import {
   serverRule,
   serviceChanges,
   serviceChecker,
-} from "../../../../platform/foundation/checkers/index.ts";
+} from "../../../../foundation/checkers/index.ts";
 import { bestTrial, readStudy, STUDY, type StudyState } from "../model/index.ts";
 
 const studies = serviceChanges(STUDY, readStudy);

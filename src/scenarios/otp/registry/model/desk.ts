@@ -19,8 +19,8 @@ import {
   noreply,
   started,
 } from "../../../../beam/otp/index.ts";
-import { PROCESS_REGISTRY, register } from "../../../../platform/foundation/registry/process/index.ts";
-import { record } from "../../../../platform/foundation/telemetry/index.ts";
+import { PROCESS_REGISTRY, register } from "../../../../foundation/registry/index.ts";
+import { record } from "../../../../foundation/telemetry/index.ts";
 
 export const DESKS = ["archive", "cashier", "post"] as const;
 const NAMESPACE = "desks";

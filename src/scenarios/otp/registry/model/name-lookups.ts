@@ -6,14 +6,14 @@
 
 import { type Blocking, type Context, emit, type Module } from "../../../../beam/kernel/index.ts";
 import { defineServer, noreply, started, supervisor } from "../../../../beam/otp/index.ts";
-import { BACKEND_MONITOR, orderMessage } from "../../../../platform/foundation/registry/managed/index.ts";
+import { BACKEND_MONITOR, orderMessage } from "../../../../foundation/registry/switching/index.ts";
 import {
   listEntries,
   lookup,
   REGISTRY_SUPERVISOR,
   register,
   registryChild,
-} from "../../../../platform/foundation/registry/process/index.ts";
+} from "../../../../foundation/registry/index.ts";
 import { noteLookup, noteSetting, openFigures } from "./lookup-figures.ts";
 import { ADMIN } from "./names.ts";
 

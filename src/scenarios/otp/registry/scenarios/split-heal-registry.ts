@@ -10,9 +10,9 @@ import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervisio
 import { scriptOf } from "../../../../beam/world/fault-script.ts";
 import { ROOT } from "../../../../beam/world/root.ts";
 import type { Scenario } from "../../../../beam/world/scenario.ts";
-import { REGISTRY_CHECKERS, SHARED_NAME_CHECKERS } from "../../../../platform/foundation/checkers/index.ts";
-import { REGISTRY_MODULES, registryChild } from "../../../../platform/foundation/registry/process/index.ts";
-import { REPLICATED_BACKEND } from "../../../../platform/foundation/registry/replicated/index.ts";
+import { REGISTRY_CHECKERS, SHARED_NAME_CHECKERS } from "../../../../foundation/checkers/index.ts";
+import { REGISTRY_MODULES, registryChild } from "../../../../foundation/registry/index.ts";
+import { REPLICATED_BACKEND } from "../../../../foundation/registry/backends/replicated/index.ts";
 import { manifest } from "../manifest.ts";
 import { DESKS, deskChild, deskModule } from "../model/desk.ts";
 

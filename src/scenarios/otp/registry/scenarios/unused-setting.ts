@@ -15,16 +15,16 @@ import type {
   Scenario,
   ScenarioChart,
 } from "../../../../beam/world/scenario.ts";
-import { REGISTRY_CHECKERS } from "../../../../platform/foundation/checkers/index.ts";
+import { REGISTRY_CHECKERS } from "../../../../foundation/checkers/index.ts";
 import {
   managedRegistryChild,
   managedRegistryModules,
-} from "../../../../platform/foundation/registry/managed/index.ts";
+} from "../../../../foundation/registry/switching/index.ts";
 import {
   MAP_BACKEND,
   REGISTRY_MODULES,
   registryChild,
-} from "../../../../platform/foundation/registry/process/index.ts";
+} from "../../../../foundation/registry/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
 import type { LookupFigures } from "../model/lookup-figures.ts";

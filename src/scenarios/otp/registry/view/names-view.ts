@@ -8,7 +8,7 @@ import { serverStateOf } from "../../../../beam/otp/index.ts";
 import { islandsOf } from "../../../../beam/world/islands.ts";
 import { processAt } from "../../../../beam/world/process-at.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
-import { PROCESS_REGISTRY } from "../../../../platform/foundation/registry/process/index.ts";
+import { PROCESS_REGISTRY } from "../../../../foundation/registry/index.ts";
 import { DESKS, type Desk } from "../model/desk.ts";
 import { BACKENDS, type LookupPlan } from "../model/name-lookups.ts";
 import { ADMIN } from "../model/names.ts";

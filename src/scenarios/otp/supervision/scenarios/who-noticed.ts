@@ -36,7 +36,7 @@ import {
   meterChild,
   meterModule,
   meterOf,
-} from "../../../../platform/foundation/telemetry/index.ts";
+} from "../../../../foundation/telemetry/index.ts";
 import { manifest } from "../manifest.ts";
 import { type Care, type Duty, measureLives, WORKER } from "../model/lives.ts";
 

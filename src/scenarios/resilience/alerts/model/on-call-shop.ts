@@ -16,8 +16,8 @@ import {
   serverStateOf,
   started,
 } from "../../../../beam/otp/index.ts";
-import { ring } from "../../../../platform/foundation/alerts/index.ts";
-import { feedEvent, type MetricDefinition } from "../../../../platform/foundation/telemetry/index.ts";
+import { ring } from "../../../../foundation/alerts/index.ts";
+import { feedEvent, type MetricDefinition } from "../../../../foundation/telemetry/index.ts";
 
 /** The server nodes, in index order. n1 runs the front end ("desk"). */
 export const SERVER_NODES = ["n2", "n3", "n4", "n5"] as const;

@@ -23,8 +23,8 @@ import {
   serverStateOf,
   started,
 } from "../../../../beam/otp/index.ts";
-import { type Alert, readAlertServers } from "../../../../platform/foundation/alerts/index.ts";
-import { type Catalogue, record } from "../../../../platform/foundation/telemetry/index.ts";
+import { type Alert, readAlertServers } from "../../../../foundation/alerts/index.ts";
+import { type Catalogue, record } from "../../../../foundation/telemetry/index.ts";
 import { type Illness, SERVERS } from "./wake-me-shop.ts";
 
 export const DRILL = "drill";

@@ -25,8 +25,8 @@ import {
   readAlertServers,
   thresholdsOf,
   valuesOf,
-} from "../../../../platform/foundation/alerts/index.ts";
-import { telemetryChild, telemetryModule } from "../../../../platform/foundation/telemetry/index.ts";
+} from "../../../../foundation/alerts/index.ts";
+import { telemetryChild, telemetryModule } from "../../../../foundation/telemetry/index.ts";
 import { manifest } from "../manifest.ts";
 import {
   CALL_METRIC,

@@ -7,7 +7,7 @@ import { SECOND_US } from "../../../../beam/base/index.ts";
 import type { Term } from "../../../../beam/kernel/index.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
 import type { Action } from "../../../../beam/world/input.ts";
-import { readAlertServers } from "../../../../platform/foundation/alerts/read-alerts.ts";
+import { readAlertServers } from "../../../../foundation/alerts/read-alerts.ts";
 import { readDrill } from "../model/wake-me-drill.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

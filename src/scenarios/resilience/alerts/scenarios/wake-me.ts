@@ -26,8 +26,8 @@ import {
   readAlertServers,
   thresholdsOf,
   valuesOf,
-} from "../../../../platform/foundation/alerts/index.ts";
-import { telemetryChild, telemetryModule } from "../../../../platform/foundation/telemetry/index.ts";
+} from "../../../../foundation/alerts/index.ts";
+import { telemetryChild, telemetryModule } from "../../../../foundation/telemetry/index.ts";
 import { manifest } from "../manifest.ts";
 import {
   DRILL,

@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../../analysis/run/run.ts";
 import type { Action } from "../../../../beam/world/faults/action.ts";
-import { readAlertServers } from "../../../../platform/foundation/alerts/index.ts";
+import { readAlertServers } from "../../../../foundation/alerts/index.ts";
 import { BACK_S, lookInto } from "../incidents/look.ts";
 import { ALL_CALLS, type Side, WELL } from "../incidents/suspects.ts";
 import { SERVER, SERVER_NODES } from "../model/on-call-shop.ts";

@@ -18,9 +18,9 @@ import {
   type BreakerConfig,
   orLastAnswer,
   throughBreaker,
-} from "../../../../platform/foundation/circuit-breaker/index.ts";
-import { withSlot } from "../../../../platform/foundation/pool/index.ts";
-import { addToMeter, meterOf, setMeter } from "../../../../platform/foundation/telemetry/index.ts";
+} from "../../../../foundation/circuit-breaker/index.ts";
+import { withSlot } from "../../../../foundation/pool/index.ts";
+import { addToMeter, meterOf, setMeter } from "../../../../foundation/telemetry/index.ts";
 
 /** What the shops do about a service that does not answer; one on each node. */
 export const SHOPS = ["waits", "tries again", "fails fast"] as const;

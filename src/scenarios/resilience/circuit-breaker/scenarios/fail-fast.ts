@@ -10,9 +10,9 @@ import { defineSupervisor, namedServer, PLATFORM_MODULES } from "../../../../bea
 import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../beam/world/root.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
-import { circuitChild, circuitModule } from "../../../../platform/foundation/circuit-breaker/index.ts";
-import { poolChild, poolModule } from "../../../../platform/foundation/pool/index.ts";
-import { meterChild, meterModule } from "../../../../platform/foundation/telemetry/index.ts";
+import { circuitChild, circuitModule } from "../../../../foundation/circuit-breaker/index.ts";
+import { poolChild, poolModule } from "../../../../foundation/pool/index.ts";
+import { meterChild, meterModule } from "../../../../foundation/telemetry/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
 import { CONNECTIONS, SHOP_CHARTS, SHOP_MODULES, SHOPS, type ShopPlan } from "../model/fail-fast-shop.ts";

@@ -5,8 +5,8 @@ import type { Node } from "../../../../beam/kernel/index.ts";
 import { serverStateOf } from "../../../../beam/otp/index.ts";
 import { processAt } from "../../../../beam/world/process-at.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
-import { breakerOn } from "../../../../platform/foundation/circuit-breaker/index.ts";
-import type { PoolState } from "../../../../platform/foundation/pool/index.ts";
+import { breakerOn } from "../../../../foundation/circuit-breaker/index.ts";
+import type { PoolState } from "../../../../foundation/pool/index.ts";
 import { BREAKER, CONNECTIONS, isSick, type ServicePlan, SHOPS } from "../model/fail-fast-shop.ts";
 import { REVIEWS } from "../model/names.ts";
 

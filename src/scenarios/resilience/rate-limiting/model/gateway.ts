@@ -3,7 +3,7 @@
 import { type Context, type EventsOf, emit, type Node, type Pid } from "../../../../beam/kernel/index.ts";
 import { defineServer, noreply, serverStateOf, started } from "../../../../beam/otp/index.ts";
 import { processAt } from "../../../../beam/world/process-at.ts";
-import { checkRate, rateLimiterModule } from "../../../../platform/foundation/rate-limiter/index.ts";
+import { checkRate, rateLimiterModule } from "../../../../foundation/rate-limiter/index.ts";
 import { GATEWAY, KEY_PER_REQUEST } from "./names.ts";
 
 /** By the index of the node that runs it. `burstFactor`: the multiple of the limit that may pass within one window. */

@@ -5,7 +5,7 @@ import { defineSupervisor, namedServer, PLATFORM_MODULES } from "../../../../bea
 import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervision/index.ts";
 import { ROOT } from "../../../../beam/world/root.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
-import { rateLimiterChild, rateLimiterModule } from "../../../../platform/foundation/rate-limiter/index.ts";
+import { rateLimiterChild, rateLimiterModule } from "../../../../foundation/rate-limiter/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { burstBounded } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
