@@ -273,12 +273,12 @@ function eagerImportsFrom(entry: string, folder: string): string[] {
 describe("the codebase", () => {
   // One value from the platform's index adds about 30 kB to the download before the first picture.
   it("loads the page's first download without the platform", () => {
-    expect(eagerImportsFrom("src/web/app/main.tsx", "src/platform/")).toEqual([]);
+    expect(eagerImportsFrom("src/web/app/main.tsx", "src/mabeam/")).toEqual([]);
   });
 
   // Before you add a line, measure the first picture with e2e/start-up.spec.ts.
   it("loads the worker's first download with only these parts of the platform", () => {
-    expect(eagerImportsFrom("src/host/sim.worker.ts", "src/platform/")).toMatchInlineSnapshot(`
+    expect(eagerImportsFrom("src/host/sim.worker.ts", "src/mabeam/")).toMatchInlineSnapshot(`
       [
         "src/analysis/faults/aftermath.ts imports src/foundation/consensus/index.ts",
         "src/analysis/faults/aftermath.ts imports src/foundation/election/index.ts",

@@ -30,4 +30,4 @@ export { listScenarios, type RunOptions, type RunReport, runScenario } from "./a
 export type { From } from "./api/servers.ts";
 export { call, cast, defineServer, noreply, reply, replyTo, started, stop, tryCall } from "./api/servers.ts";
 export { type ChildSpec, defineSupervisor, serverChild, supervisorChild } from "./api/supervisors.ts";
-export type { Constraint, Interest, LiveMetric } from "./platform/mabeam/variable-definition/index.ts";
+export type { Constraint, Interest, LiveMetric } from "./mabeam/variable-definition/index.ts";

@@ -3,7 +3,7 @@
 import { ensure } from "../beam/base/index.ts";
 import type { Parameters } from "../beam/world/scenario.ts";
 import type { ScenarioSummary } from "../beam/world/scenario-summary.ts";
-import type { FeatureSummary } from "../platform/cluster/index.ts";
+import type { FeatureSummary } from "../mabeam/platform/index.ts";
 
 /** The gallery's sections, in order: the ten chapters of the course, then the user's own work. */
 export const GALLERY_SECTIONS = {

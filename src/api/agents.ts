@@ -14,10 +14,10 @@ import {
   sendEnvelope,
   sizeOf,
   teamNames,
-} from "../platform/cluster/index.ts";
-import { localView } from "../platform/mabeam/coordination/index.ts";
-import { variablesOf } from "../platform/mabeam/variables/index.ts";
-import { FEATURE_VARIABLES } from "../platform/tuning/model/index.ts";
+} from "../mabeam/platform/index.ts";
+import { localView } from "../mabeam/coordination/index.ts";
+import { variablesOf } from "../mabeam/variables/index.ts";
+import { FEATURE_VARIABLES } from "../mabeam/tuning/model/index.ts";
 import { countTraffic, isInCallback, queueMessage, readWindow } from "./features/agent-callback.ts";
 import { startOwnTimer } from "./features/agent-hooks.ts";
 import { AGENT_PROPOSALS } from "./features/agent-proposals.ts";

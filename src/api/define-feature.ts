@@ -2,13 +2,13 @@
 
 import { RESERVED_FEATURES, RESERVED_PARAMETERS } from "../catalog/reserved-names.ts";
 import type { Parameters } from "../beam/world/scenario.ts";
-import type { PlatformFeature } from "../platform/cluster/index.ts";
+import type { PlatformFeature } from "../mabeam/platform/index.ts";
 import type {
   Interest,
   SettingVariable,
   VariableDefinition,
-} from "../platform/mabeam/variable-definition/index.ts";
-import { variablesOfFeatures } from "../platform/tuning/model/index.ts";
+} from "../mabeam/variable-definition/index.ts";
+import { variablesOfFeatures } from "../mabeam/tuning/model/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { PartOptions, RequestRoles } from "./feature-options.ts";
 import { replaceTeam } from "./features/built-in-tuner.ts";

@@ -13,7 +13,7 @@ import {
   TRAINING_ONLY,
   votingPolicyModule,
   whyNotWithOwnTeam,
-} from "../platform/cluster/index.ts";
+} from "../mabeam/platform/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";
 import type { Feature } from "./define-feature.ts";

@@ -3,7 +3,7 @@
 import { whyBadEventName } from "../analysis/narration/event-names.ts";
 import { err, ok } from "../beam/base/index.ts";
 import { cast } from "../beam/otp/index.ts";
-import { reportOutcomes, SERVICE_LEVEL_OBJECTIVES } from "../platform/cluster/index.ts";
+import { reportOutcomes, SERVICE_LEVEL_OBJECTIVES } from "../mabeam/platform/index.ts";
 import * as store from "../foundation/event-store/index.ts";
 import { feedEvent } from "../foundation/telemetry/index.ts";
 import { refuseUnknown } from "./arguments.ts";

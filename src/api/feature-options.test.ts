@@ -10,7 +10,7 @@ import {
   runScenario,
   started,
 } from "../index.ts";
-import { readAgentStates } from "../platform/cluster/index.ts";
+import { readAgentStates } from "../mabeam/platform/index.ts";
 import { clusterOf } from "./define-checker.ts";
 import { definePlatform, emitAgentEvent, readParameter, recordMetric } from "./platform.ts";
 import { runPlatform, scripted } from "./testkit/platform.ts";

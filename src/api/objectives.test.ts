@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
-import { summarizePlatform } from "../platform/cluster/index.ts";
+import { summarizePlatform } from "../mabeam/platform/index.ts";
 import { definePlatform, recordOutcome } from "./platform.ts";
 import { runTuning } from "./testkit/tuning.ts";
 

@@ -7,7 +7,7 @@ import type { Parameters } from "../beam/world/scenario.ts";
 import { readEntries } from "../features/agent-memory/readings.ts";
 import { readDevices } from "../features/edge/readings.ts";
 import { createProposalsView } from "../pages/decisions/view/proposals/proposals-view.ts";
-import { readTuning } from "../platform/cluster/index.ts";
+import { readTuning } from "../mabeam/platform/index.ts";
 import { defineFeature } from "./define-feature.ts";
 import { definePlatform } from "./define-platform.ts";
 import { runTuning } from "./testkit/tuning.ts";

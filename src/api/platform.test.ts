@@ -12,7 +12,7 @@ import {
   started,
 } from "../index.ts";
 import { storedEventRow } from "../pages/events/view/events-extension.ts";
-import { readHealth, readServices, readStoredEvents } from "../platform/cluster/index.ts";
+import { readHealth, readServices, readStoredEvents } from "../mabeam/platform/index.ts";
 import * as api from "./platform.ts";
 import { report, runPlatform, scripted, sleepUntil } from "./testkit/platform.ts";
 

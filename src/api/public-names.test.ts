@@ -31,7 +31,7 @@ const ALL = [...ON_PLATFORM, "PlatformResult", ...ROOT, ...TYPES, ...OTP, ...PLA
 const sources = readdirSync("src/api").filter((file) => /(?<!\.test)\.ts$/.test(file));
 const paths = [
   ...sources.map((file) => `src/api/${file}`),
-  "src/platform/mabeam/variable-definition/index.ts",
+  "src/mabeam/variable-definition/index.ts",
 ];
 const examples = new Map(paths.flatMap((path) => [...examplesIn(read(path))]));
 

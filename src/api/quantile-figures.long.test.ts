@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { tellEvent } from "../analysis/narration/narrate.ts";
 import { Run } from "../analysis/run/run.ts";
-import { figureText } from "../analysis/tuning/wording.ts";
+import { figureText } from "../analysis/trials/wording.ts";
 import { briefLines } from "../cli/summary-brief.ts";
 import { summaryLines } from "../cli/summary-text.ts";
 import { readObservations } from "../beam/kernel/index.ts";

@@ -11,12 +11,12 @@ import { resultCard } from "../analysis/incident/result-card.ts";
 import { actionText } from "../analysis/narration/action-descriptions.ts";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import { Run } from "../analysis/run/run.ts";
-import { variableWords, withTitles } from "../analysis/tuning/variable-wording.ts";
+import { variableWords, withTitles } from "../analysis/narration/variable-wording.ts";
 import { incidentLines } from "../cli/summary-brief.ts";
 import { inputFacts } from "../host/input-facts.ts";
 import { createView, loadView } from "../host/views/index.ts";
 import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
-import { readClientFigures, readOutcomeTotals, readStatus } from "../platform/cluster/index.ts";
+import { readClientFigures, readOutcomeTotals, readStatus } from "../mabeam/platform/index.ts";
 import { settingsOf } from "./options.ts";
 import { definePlatform, recordMetric, recordOutcome } from "./platform.ts";
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
-import { readAgents, readStatus, summarizePlatform } from "../platform/cluster/index.ts";
+import { readAgents, readStatus, summarizePlatform } from "../mabeam/platform/index.ts";
 import { definePlatform, recordMetric } from "./platform.ts";
 import { runPlatform } from "./testkit/platform.ts";
 

@@ -10,7 +10,7 @@ import { listTimeline } from "../analysis/incident/timeline-text.ts";
 import { tellEvent } from "../analysis/narration/narrate.ts";
 import { eventsOfNames } from "../analysis/run/event-index.ts";
 import { Run } from "../analysis/run/run.ts";
-import { describeVerdict } from "../analysis/tuning/team-verdict.ts";
+import { describeVerdict } from "../analysis/variants/team-verdict.ts";
 import { runCommand } from "../dev/testkit/released.ts";
 import { voteSteps } from "../host/views/why-vote.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";

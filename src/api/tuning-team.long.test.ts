@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { featureWith, liars, openTuned, workFeature } from "../dev/testkit/sim/tuned-platform.ts";
-import { AGENT_BEHAVIOURS, PROTOCOLS } from "../platform/mabeam/protocols/index.ts";
+import { AGENT_BEHAVIOURS, PROTOCOLS } from "../mabeam/protocols/index.ts";
 
 const TEN_AGENTS = { nodes: 2, agentsPerNode: 5 };
 const searching = { trialEveryTasks: 2 };

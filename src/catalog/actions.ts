@@ -6,7 +6,7 @@ import { CORE_ACTIONS } from "../beam/world/faults/core-actions.ts";
 import type { Scenario } from "../beam/world/scenario.ts";
 import { ALERT_ACTIONS } from "../foundation/alerts/index.ts";
 import { CONSENSUS_ACTIONS } from "../foundation/consensus/index.ts";
-import { VARIABLE_ACTIONS } from "../platform/mabeam/variables/index.ts";
+import { VARIABLE_ACTIONS } from "../mabeam/variables/index.ts";
 import { ACTION_LISTS } from "./generated/actions.ts";
 import { RESERVED_ACTIONS } from "./reserved-names.ts";
 

@@ -8,7 +8,7 @@ import { drawFaults } from "../dev/testkit/sim/random-faults.ts";
 import { SECOND_US } from "../beam/base/index.ts";
 import { createChecks } from "../beam/world/checks.ts";
 import { scriptOf } from "../beam/world/fault-script.ts";
-import { TUNING_CHECKERS } from "../platform/cluster/index.ts";
+import { TUNING_CHECKERS } from "../mabeam/platform/index.ts";
 import { SCENARIOS } from "./scenarios.ts";
 
 /** The cuts in the order of their replays. Each restore leaps backwards or forwards from where the last replay ended. */

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { optionsFor } from "../dev/testkit/sim/open-run.ts";
 import { installTableReader } from "../host/table-reader.ts";
-import { whyInConflict } from "../platform/cluster/index.ts";
+import { whyInConflict } from "../mabeam/platform/index.ts";
 import { FEATURE_SUMMARIES } from "./summaries.ts";
 
 installTableReader();

@@ -3,7 +3,7 @@
 import { err, ok, type Result } from "../beam/base/index.ts";
 import type { Parameters, Scenario } from "../beam/world/scenario.ts";
 import { loadCode } from "../host/load-code.ts";
-import type { PlatformParameters } from "../platform/cluster/index.ts";
+import type { PlatformParameters } from "../mabeam/platform/index.ts";
 import { featureOf } from "./folders.ts";
 import { SCENARIO_FOLDERS } from "./generated/folders.ts";
 import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";

@@ -2,7 +2,7 @@
 
 import { err, ok, type Result } from "../beam/base/index.ts";
 import type { Parameters, Scenario } from "../beam/world/scenario.ts";
-import { featureIdsIn, type PlatformFeature, WITH_PARAMETER } from "../platform/cluster/index.ts";
+import { featureIdsIn, type PlatformFeature, WITH_PARAMETER } from "../mabeam/platform/index.ts";
 import { PLATFORM_FEATURE_FOLDERS } from "./generated/folders.ts";
 
 export function requestedFeatures(scenario: Scenario, parameters: Parameters): Result<readonly string[]> {

@@ -14,7 +14,7 @@ import { startProgress } from "../host/node/progress.ts";
 import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
 import { type CommandBody, fail, note, parseOptions } from "../host/node/subcommand.ts";
 import { tableNotesField } from "../host/node/table-text.ts";
-import { PROMETHEUS_RULES } from "../platform/cluster/index.ts";
+import { PROMETHEUS_RULES } from "../mabeam/platform/index.ts";
 import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";
 import { reportFailure } from "./run-verdict.ts";
 

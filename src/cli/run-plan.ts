@@ -44,7 +44,7 @@ import type { Configured, RunPlan } from "../host/node/run-options.ts";
 import { durationOption, note, type OptionSpec, type ParsedOptions } from "../host/node/subcommand.ts";
 import { LINE_OPTIONS } from "../host/node/table-text.ts";
 import { codeIn } from "../host/user-code.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
+import { featureIdsIn, WITH_PARAMETER } from "../mabeam/platform/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
 import {
   type ConsoleKind,

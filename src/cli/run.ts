@@ -2,8 +2,8 @@
 
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
-import { isTrainingObjectiveBesideService } from "../analysis/tuning/in-play.ts";
-import { isTuningUnhelpful } from "../analysis/tuning/tuning-verdict.ts";
+import { isTrainingObjectiveBesideService } from "../analysis/trials/in-play.ts";
+import { isTuningUnhelpful } from "../analysis/variants/tuning-verdict.ts";
 import { reportOf } from "../api/run-report.ts";
 import type { RunReport } from "../api/run-scenario.ts";
 import { isElixirFile } from "../elixir/project/files.ts";
@@ -27,7 +27,7 @@ import {
   isAboutOwnSystem,
   type PlatformParameters,
   readClientFigures,
-} from "../platform/cluster/index.ts";
+} from "../mabeam/platform/index.ts";
 import { labIn } from "../teaching/labs/host/lab-files.ts";
 import {
   compareUntuned,

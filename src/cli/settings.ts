@@ -17,7 +17,7 @@ import { readResources } from "../host/node/resources.ts";
 import { type Configured, parseSettings } from "../host/node/run-options.ts";
 import { note, type ParsedOptions } from "../host/node/subcommand.ts";
 import { CODE_PARAMETER } from "../host/user-code.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
+import { featureIdsIn, WITH_PARAMETER } from "../mabeam/platform/index.ts";
 import { LAB_PARAMETER, labIn } from "../teaching/labs/host/lab-files.ts";
 import { attachEmbedded, attachSettings, FILE_OPTIONS, fileProblem } from "./file-parameters.ts";
 import { withPreset } from "./preset.ts";

@@ -8,10 +8,10 @@ import { countsHarm, type Incident } from "../analysis/incident/incident.ts";
 import { readIncidents } from "../analysis/incident/read-incident.ts";
 import { listTimeline } from "../analysis/incident/timeline-text.ts";
 import type { Run } from "../analysis/run/run.ts";
-import { isTrainingBesideService, listedObjectives } from "../analysis/tuning/in-play.ts";
-import { missesText } from "../analysis/tuning/objective-costs.ts";
-import { missedAt } from "../analysis/tuning/returns.ts";
-import { variableLabel, withTitles } from "../analysis/tuning/variable-wording.ts";
+import { isTrainingBesideService, listedObjectives } from "../analysis/trials/in-play.ts";
+import { missesText } from "../analysis/variants/objective-costs.ts";
+import { missedAt } from "../analysis/trials/returns.ts";
+import { variableLabel, withTitles } from "../analysis/narration/variable-wording.ts";
 import { percentText } from "../beam/base/index.ts";
 import { sum } from "../beam/numeric/index.ts";
 import type { World } from "../beam/world/world.ts";
@@ -33,7 +33,7 @@ import {
   readVariableValues,
   summaryWithoutModel,
   type TeamSummary,
-} from "../platform/cluster/index.ts";
+} from "../mabeam/platform/index.ts";
 import { teamLines } from "./summary-team.ts";
 import {
   compactLines,

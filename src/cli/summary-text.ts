@@ -1,6 +1,6 @@
 /** Writes a scenario's summary for people: one fact a line, lists of records as tables, times in seconds. */
 
-import type { PlatformFeature } from "../platform/cluster/index.ts";
+import type { PlatformFeature } from "../mabeam/platform/index.ts";
 import { type ModelReport, reportLines, scoreLines } from "../ml/scoring/index.ts";
 import { withTuningTables } from "./summary-tuning.ts";
 

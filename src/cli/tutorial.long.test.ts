@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { runCommand } from "../dev/testkit/released.ts";
-import type { summarizePlatform } from "../platform/cluster/index.ts";
+import type { summarizePlatform } from "../mabeam/platform/index.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-tutorial-"));
 afterAll(() => rmSync(folder, { recursive: true }));

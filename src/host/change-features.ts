@@ -3,7 +3,7 @@
 import { loadScenario } from "../catalog/load-scenario.ts";
 import { defaultsOf } from "../beam/world/parameter-defaults.ts";
 import { type Parameters, type ParameterValue, resolveParameters } from "../beam/world/scenario.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../platform/cluster/index.ts";
+import { featureIdsIn, WITH_PARAMETER } from "../mabeam/platform/index.ts";
 import type { CarriedParameters, FeatureChange, Reply } from "./protocol.ts";
 import { CODE_PARAMETER } from "./user-code.ts";
 

@@ -18,7 +18,7 @@ import { openVariant } from "../analysis/variants/open-variant.ts";
 import { type VariantRecord, VariantRecorder } from "../analysis/variants/recorder.ts";
 import { describeError, labelNode, ok } from "../beam/base/index.ts";
 import { sumBy } from "../beam/numeric/index.ts";
-import { readVariables, variablesOf } from "../platform/mabeam/variables/index.ts";
+import { readVariables, variablesOf } from "../mabeam/variables/index.ts";
 import type { MetricSeries, RunAssigns, ViewName } from "./assigns/views.ts";
 import { withMeasurementSeries } from "./board/measurement-board.ts";
 import { changeFeatures } from "./change-features.ts";

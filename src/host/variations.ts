@@ -3,7 +3,7 @@
 import { loadScenario } from "../catalog/load-scenario.ts";
 import { findSeededBug, SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
 import { belongsToFile, type Parameters } from "../beam/world/scenario.ts";
-import { WITH_PARAMETER } from "../platform/cluster/index.ts";
+import { WITH_PARAMETER } from "../mabeam/platform/index.ts";
 import type { Variations } from "./compare-protocol.ts";
 import type { Reply } from "./protocol.ts";
 

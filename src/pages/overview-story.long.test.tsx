@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { openLivePage } from "../dev/testkit/live-page.tsx";
 import { createNews } from "../host/views/run-view.ts";
 import { storyOf as whyOf } from "../host/views/why-rows.ts";
-import { readProposals } from "../platform/cluster/index.ts";
+import { readProposals } from "../mabeam/platform/index.ts";
 import { runStore } from "../web/state/hooks.ts";
 import { outcomeOf } from "./decisions/ui/proposals/outcome.ts";
 import { readActivity } from "./decisions/view/proposals/activity.ts";

@@ -14,9 +14,9 @@ import {
   readProposals,
   readStatus,
   takePlatformSample,
-} from "../platform/cluster/index.ts";
+} from "../mabeam/platform/index.ts";
 import { readQuorumStatus } from "../foundation/consensus/index.ts";
-import { readVariables } from "../platform/mabeam/variables/index.ts";
+import { readVariables } from "../mabeam/variables/index.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 

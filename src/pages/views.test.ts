@@ -6,7 +6,7 @@ import { openRun, optionsFor } from "../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../beam/world/give-input.ts";
 import type { Parameters } from "../beam/world/scenario.ts";
 import type { LiveView, ViewParams } from "../host/live-view.ts";
-import { readTeam, summarizePlatform } from "../platform/cluster/index.ts";
+import { readTeam, summarizePlatform } from "../mabeam/platform/index.ts";
 import { createAgentsView } from "./agents/view/agents-view.ts";
 import { createInspectorExtension } from "./agents/view/inspect-agent.ts";
 import { nodeWords } from "./cluster/ui/topology/words.ts";

@@ -14,7 +14,7 @@
 
 import { isInCallback } from "../api/features/agent-callback.ts";
 import type { Context } from "../beam/kernel/index.ts";
-import { ownTeamOf, recordPrinted } from "../platform/cluster/index.ts";
+import { ownTeamOf, recordPrinted } from "../mabeam/platform/index.ts";
 import type { Guard } from "./guard.ts";
 import { POW, RELEASE, TICK, WATCH } from "./instrument.ts";
 import { PORTABLE_MATH, pow } from "./math.ts";

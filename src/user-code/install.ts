@@ -3,7 +3,7 @@
 import { provideScenario } from "../catalog/load-scenario.ts";
 import type { Parameters, Scenario } from "../beam/world/scenario.ts";
 import { CODE_PARAMETER } from "../host/user-code.ts";
-import { adaptScenario } from "../platform/cluster/index.ts";
+import { adaptScenario } from "../mabeam/platform/index.ts";
 import { LAB_PARAMETER } from "../teaching/labs/host/lab-files.ts";
 
 /** `initial` is the default of the `code` parameter, through which links and journals take the file along. `lab` is the same for a solution's lab. */

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { settingsOf } from "../api/options.ts";
 import { findFailingSeed, runScenario } from "../index.ts";
-import { readVariables } from "../platform/mabeam/variables/index.ts";
+import { readVariables } from "../mabeam/variables/index.ts";
 import { checkCode } from "./check.ts";
 import { loadCode } from "./load.ts";
 import { PORTABLE_MATH } from "./math.ts";

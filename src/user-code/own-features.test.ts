@@ -9,7 +9,7 @@ import { ALL_ACTIONS } from "../catalog/actions.ts";
 import { parseJournal } from "../beam/world/journal.ts";
 import { faultFacade } from "../host/fault-facade.ts";
 import { inputFacts } from "../host/input-facts.ts";
-import { readServices, readTeam } from "../platform/cluster/index.ts";
+import { readServices, readTeam } from "../mabeam/platform/index.ts";
 import { loadCode } from "./load.ts";
 
 const load = (fileName: string, edit = (text: string) => text) =>

@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { runTuning } from "../api/testkit/tuning.ts";
 import { createPrng } from "../beam/base/index.ts";
 import type { Parameters } from "../beam/world/scenario.ts";
-import { PROTOCOLS } from "../platform/mabeam/protocols/index.ts";
-import type { TuningContext } from "../platform/mabeam/variable-definition/index.ts";
+import { PROTOCOLS } from "../mabeam/protocols/index.ts";
+import type { TuningContext } from "../mabeam/variable-definition/index.ts";
 import { loadCode } from "./load.ts";
 
 const scenario = loadCode({ fileName: "own.ts", text: readFileSync("examples/own-variable.ts", "utf8") });

@@ -38,7 +38,7 @@ export const workerChunks = [
       /^src\/beam\/(base\/|kernel\/|world\/(checkers\/|root\.))/,
       /^src\/beam\/otp\/((gen-server|registry|supervisor|task)\/|(core|platform)-modules\.)/,
       /^src\/analysis\/(catalog|run\/(invitations|proposers))\./,
-      /^src\/platform\/cluster\/features\/summary\./,
+      /^src\/mabeam\/platform\/features\/summary\./,
       /^src\/host\/views\/scenario-series\./,
       /^src\/catalog\/load-features\.|^node_modules\/valibot\//,
     ),
@@ -48,12 +48,12 @@ export const workerChunks = [
     name: "services",
     test: anyOf(
       /^src\/foundation\/(?!election\/)/,
-      /^src\/platform\/mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables)\//,
+      /^src\/mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables)\//,
       /^src\/(analysis\/exports\/(scrape|prometheus-names)|host\/simd\/compute-in-simd)\./,
     ),
   },
   // The running platform, on which every feature builds.
-  { name: "platform", test: /^src\/platform\/cluster\// },
+  { name: "platform", test: /^src\/mabeam\/platform\// },
   // The default scenario, with its first view.
   {
     name: "run",

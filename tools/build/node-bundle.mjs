@@ -38,7 +38,7 @@ const groups = [
     name: "common",
     test: /^src\/(host\/(load-code|node\/(subcommand|files|file-claims))|elixir\/project\/(files|checkout))\.ts|^node_modules\/@noble\/hashes\//,
   },
-  { name: "services", test: /^src\/platform\// },
+  { name: "services", test: /^src\/mabeam\// },
   { name: "scenarios", test: /^src\/catalog\/scenarios\.ts/ },
   { name: "run", test: /^src\/cli\/run\.ts/ },
   { name: "elixir", test: /^src\/elixir\/index\.ts/ },

@@ -55,7 +55,7 @@ export const catalogLists = [
     file: "feature.ts",
     exported: "FEATURE",
     type: "T",
-    item: ["PlatformFeature", "platform/cluster/index.ts"],
+    item: ["PlatformFeature", "mabeam/platform/index.ts"],
   },
   {
     output: "feature-loaders.ts",
@@ -63,7 +63,7 @@ export const catalogLists = [
     file: "feature.ts",
     exported: "FEATURE",
     type: "T",
-    item: ["PlatformFeature", "platform/cluster/index.ts"],
+    item: ["PlatformFeature", "mabeam/platform/index.ts"],
     isLazy: true,
   },
   {

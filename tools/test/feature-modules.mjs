@@ -7,10 +7,10 @@ import { root } from "../project.mjs";
 
 /** Imports and re-exports, static or dynamic. Those of types alone bring no behaviour. */
 const IMPORT = /(?:^(?:import|export) (?!type )[^;]*?from |\bimport\()"(\.[^"]*\.tsx?)"/gm;
-const MODULE = /^src\/platform\/(cluster|foundation\/registry\/[^/]+|[^/]+\/[^/]+)\//;
+const MODULE = /^src\/mabeam\/(cluster|foundation\/registry\/[^/]+|[^/]+\/[^/]+)\//;
 
 /**
- * Folders such as `src/platform/mabeam/pbft/`, also those reached through another feature or module. The shell and the catalog
+ * Folders such as `src/mabeam/pbft/`, also those reached through another feature or module. The shell and the catalog
  * know every feature, so imports of them are not followed.
  *
  * @param {string} feature

@@ -3,7 +3,7 @@
 import { nodeName } from "../../beam/base/index.ts";
 import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
 import type { Action } from "../../beam/world/input.ts";
-import { isAboutOwnSystem } from "../../platform/cluster/index.ts";
+import { isAboutOwnSystem } from "../../mabeam/platform/index.ts";
 import type { Hook } from "../../foundation/hooks/index.ts";
 import type { Offer, Offers, Toggle } from "../cluster/offers.ts";
 import type { ClusterPictureData } from "../cluster/picture-data.ts";

@@ -18,7 +18,7 @@ import {
   KEEPS_OLD_VERSION,
   MACHINE_BUGS,
   READS_COPY,
-} from "../../platform/mabeam/variables/bugs.ts";
+} from "../../mabeam/variables/bugs.ts";
 import { AGREEMENT_BUGS } from "../../scenarios/distributed/replication/model/index.ts";
 import * as auctionBugs from "../../scenarios/ml/auctions/auction/bugs.ts";
 import * as exchangeBugs from "../../scenarios/ml/auctions/exchange/bugs.ts";

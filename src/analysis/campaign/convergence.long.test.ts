@@ -5,8 +5,8 @@ import { SECOND_US } from "../../beam/base/index.ts";
 import { readPlan } from "../../beam/world/faults/plan-text.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import type { Action } from "../../beam/world/input.ts";
-import { readDirectory } from "../../platform/mabeam/agents/index.ts";
-import { readVariables } from "../../platform/mabeam/variables/read-cluster-variables.ts";
+import { readDirectory } from "../../mabeam/agents/core/index.ts";
+import { readVariables } from "../../mabeam/variables/read-cluster-variables.ts";
 import { Run } from "../run/run.ts";
 import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
 

@@ -16,7 +16,7 @@ import { QUEUE_MAX_US } from "../../beam/world/link-bandwidth.ts";
 import { readTree } from "../../beam/world/read-tree.ts";
 import { readTraffic } from "../../beam/world/traffic.ts";
 import type { World } from "../../beam/world/world.ts";
-import { wouldForfeitVote } from "../../platform/cluster/index.ts";
+import { wouldForfeitVote } from "../../mabeam/platform/index.ts";
 import { readServices } from "../../foundation/checkers/index.ts";
 import {
   consensusModule,
@@ -25,8 +25,8 @@ import {
   readLeader,
   readServer,
 } from "../../foundation/consensus/index.ts";
-import { readAgent, readDirectory } from "../../platform/mabeam/agents/index.ts";
-import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
+import { readAgent, readDirectory } from "../../mabeam/agents/core/index.ts";
+import { TICK_US } from "../../mabeam/coordination/index.ts";
 import {
   awaitsProbation,
   changeOf,
@@ -35,7 +35,7 @@ import {
   readVariables,
   variableOf,
   variablesOf,
-} from "../../platform/mabeam/variables/index.ts";
+} from "../../mabeam/variables/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 

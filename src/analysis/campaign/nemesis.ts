@@ -14,7 +14,7 @@ import type { ActionSpec, FaultFamily } from "../../beam/world/faults/action-spe
 import { type FaultFacts, faultsOf } from "../../beam/world/faults/catalogue.ts";
 import { CORE_ACTIONS } from "../../beam/world/faults/core-actions.ts";
 import type { World } from "../../beam/world/world.ts";
-import { VARIABLE_ACTIONS } from "../../platform/mabeam/variables/index.ts";
+import { VARIABLE_ACTIONS } from "../../mabeam/variables/index.ts";
 import { DIRECTED_FAULTS, type DirectedFault, plan } from "./directed-fault.ts";
 import { DiskFaultBudget } from "./disk-fault-budget.ts";
 import { drawFault } from "./draw-fault.ts";

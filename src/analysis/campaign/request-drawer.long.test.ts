@@ -3,7 +3,7 @@ import { SCENARIOS } from "../../catalog/scenarios.ts";
 import { PHASES } from "../../dev/testkit/sim/bug-seeds.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readVariables } from "../../platform/mabeam/variables/index.ts";
+import { readVariables } from "../../mabeam/variables/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
 import { Run } from "../run/run.ts";
 import { Convergence, unansweredIn } from "./convergence.ts";

@@ -14,8 +14,8 @@ import type { ActionSpec, FieldSpec } from "../../beam/world/faults/action-spec.
 import { parseAction } from "../../beam/world/faults/parse-action.ts";
 import { variablesIn } from "../../beam/world/scenario.ts";
 import type { World } from "../../beam/world/world.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../../platform/cluster/index.ts";
-import { readDirectory } from "../../platform/mabeam/agents/index.ts";
+import { featureIdsIn, WITH_PARAMETER } from "../../mabeam/platform/index.ts";
+import { readDirectory } from "../../mabeam/agents/core/index.ts";
 import { drawNumber, fitted } from "./draw-fault.ts";
 import { atOnce, type Injection } from "./injection.ts";
 

@@ -3,7 +3,7 @@
 import { SECOND_US } from "../../beam/base/index.ts";
 import type { ScenarioChart } from "../../beam/world/scenario.ts";
 import type { World } from "../../beam/world/world.ts";
-import { type CurvePoint, isAboutOwnSystem, readOwnService } from "../../platform/cluster/index.ts";
+import { type CurvePoint, isAboutOwnSystem, readOwnService } from "../../mabeam/platform/index.ts";
 import type { Run } from "../run/run.ts";
 
 export interface CounterSeries {

@@ -3,7 +3,7 @@
 import { SECOND_US } from "../../beam/base/index.ts";
 import { sumBy } from "../../beam/numeric/index.ts";
 import type { World } from "../../beam/world/world.ts";
-import { listServiceObjectives, readClientFigures, readOutcomeTotals } from "../../platform/cluster/index.ts";
+import { listServiceObjectives, readClientFigures, readOutcomeTotals } from "../../mabeam/platform/index.ts";
 import type { Losses, Sample } from "../run/samples.ts";
 
 /** The requests or events of one second, and those that were lost in it. */

@@ -12,7 +12,7 @@ import {
   readCensus,
   readMetric,
   readStatus,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import {
   type RaftMessage,
   readQuorumStatus,
@@ -20,7 +20,7 @@ import {
   readServer,
   type ServerReading,
 } from "../../foundation/consensus/index.ts";
-import { readBehaviour } from "../../platform/mabeam/protocols/index.ts";
+import { readBehaviour } from "../../mabeam/protocols/index.ts";
 import { listMarksOn } from "../faults/fault.ts";
 import { eventsOfNames } from "../run/event-index.ts";
 import type { Run } from "../run/run.ts";

@@ -2,7 +2,7 @@
 
 import type { Action } from "../../beam/world/input.ts";
 import type { World } from "../../beam/world/world.ts";
-import { readClientFigures } from "../../platform/cluster/index.ts";
+import { readClientFigures } from "../../mabeam/platform/index.ts";
 
 /** The preset's own traffic stays below this multiple of the normal rate. */
 const SURGE_FACTOR = 2;

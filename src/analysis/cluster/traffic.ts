@@ -2,7 +2,7 @@
 
 import { SECOND_US } from "../../beam/base/index.ts";
 import type { World } from "../../beam/world/world.ts";
-import { type ClientSecond, readClientFigures } from "../../platform/cluster/index.ts";
+import { type ClientSecond, readClientFigures } from "../../mabeam/platform/index.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";
 

@@ -4,8 +4,8 @@
  */
 
 import type { World } from "../../beam/world/world.ts";
-import { readConfig, readTeam } from "../../platform/cluster/index.ts";
-import { variableOf } from "../../platform/mabeam/variables/index.ts";
+import { readConfig, readTeam } from "../../mabeam/platform/index.ts";
+import { variableOf } from "../../mabeam/variables/index.ts";
 import type { HeldValue, LostValue } from "./order.ts";
 import { HOLD_AT_US } from "./sweep.ts";
 

@@ -8,9 +8,9 @@ import {
   hasOneValue,
   RANGES_PARAMETER,
   type VariableRange,
-} from "../../platform/tuning/model/index.ts";
+} from "../../mabeam/tuning/model/index.ts";
 import { NBSP } from "../figures/numbers.ts";
-import { labelVariable, settingText, variableTitle } from "../tuning/variable-wording.ts";
+import { labelVariable, settingText, variableTitle } from "../narration/variable-wording.ts";
 import { explainEnds } from "./search-ends.ts";
 import { fixedRanges, initialPoint, type Point } from "./search-plan.ts";
 import { chooseStart, isSamePoint } from "./search-ranges.ts";

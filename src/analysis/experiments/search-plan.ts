@@ -2,7 +2,7 @@
 
 import { err, ok, type Result, SECOND_US } from "../../beam/base/index.ts";
 import { SEED_MAX } from "../../beam/world/journal.ts";
-import { formatRanges, RANGES_PARAMETER, type VariableRange } from "../../platform/tuning/model/index.ts";
+import { formatRanges, RANGES_PARAMETER, type VariableRange } from "../../mabeam/tuning/model/index.ts";
 import type { HeldValue, TrialOrder } from "./order.ts";
 import type {
   SearchAdvice,

@@ -5,7 +5,7 @@
  */
 
 import { sumBy } from "../../beam/numeric/index.ts";
-import { isInRange, type VariableRange } from "../../platform/tuning/model/index.ts";
+import { isInRange, type VariableRange } from "../../mabeam/tuning/model/index.ts";
 import { distanceBetween, placeOf } from "./search-grid.ts";
 import { fixedRanges, initialPoint, type Point } from "./search-plan.ts";
 import type { RankedPoint } from "./search-ranking.ts";

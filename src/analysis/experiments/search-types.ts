@@ -2,7 +2,7 @@
 
 import type { Action, InputRecord } from "../../beam/world/input.ts";
 import type { ResultSpec } from "../../beam/world/run-result.ts";
-import type { VariableRange } from "../../platform/tuning/model/index.ts";
+import type { VariableRange } from "../../mabeam/tuning/model/index.ts";
 import type { Factor, Sweep, SweepJob, SweepValue } from "./sweep.ts";
 import type { SweepRun } from "./sweep-runs.ts";
 

@@ -10,7 +10,7 @@
 import { createPrng } from "../../beam/base/index.ts";
 import { nextOpenUnit } from "../../beam/numeric/index.ts";
 import { auto, type Space, type Trial } from "../../ml/samplers/index.ts";
-import { hasOneValue, type VariableRange } from "../../platform/tuning/model/index.ts";
+import { hasOneValue, type VariableRange } from "../../mabeam/tuning/model/index.ts";
 import { findWideningPoint } from "./search-ends.ts";
 import { distanceBetween, placeOf, valueNear } from "./search-grid.ts";
 import { agentsJob, fixedJob, fixedRanges, initialPoint, type Point } from "./search-plan.ts";

@@ -5,7 +5,7 @@ import { sumBy } from "../../beam/numeric/index.ts";
 import type { ResultSpec } from "../../beam/world/run-result.ts";
 import { TEXT_VALUES_MAX } from "../../beam/world/run-result.ts";
 import { formatCount, formatNumber, formatSeconds } from "../figures/numbers.ts";
-import { settingText, variableTitle } from "../tuning/variable-wording.ts";
+import { settingText, variableTitle } from "../narration/variable-wording.ts";
 import type { Factor, SweepPoint } from "./sweep.ts";
 import { type AnsweredPoint, type AnsweredRun, comparableValues, type SweepAnswer } from "./sweep-answer.ts";
 import { isComparable } from "./sweep-runs.ts";

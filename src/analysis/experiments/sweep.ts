@@ -13,8 +13,8 @@ import { readSetting } from "../../beam/world/faults/settings.ts";
 import { unknownName } from "../../beam/world/faults/unknown-name.ts";
 import type { Action, InputRecord } from "../../beam/world/input.ts";
 import { type ParameterValue, problemWith } from "../../beam/world/scenario.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
-import type { VariableWords } from "../tuning/variable-wording.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
+import type { VariableWords } from "../narration/variable-wording.ts";
 import type { HeldValue, RunOrder, TrialOrder } from "./order.ts";
 
 export type SweepValue = ParameterValue;

@@ -2,7 +2,7 @@
 
 import { sumBy } from "../../beam/numeric/index.ts";
 import type { World } from "../../beam/world/world.ts";
-import { objectiveResults, readOutcomeTotals, readRankedLevels } from "../../platform/cluster/index.ts";
+import { objectiveResults, readOutcomeTotals, readRankedLevels } from "../../mabeam/platform/index.ts";
 import { readLosses } from "../cluster/losses.ts";
 import type { StopRule, TrialScore } from "./order.ts";
 

@@ -8,7 +8,7 @@ import { assert, ok, type Result, SECOND_US } from "../../beam/base/index.ts";
 import type { EventName } from "../../beam/kernel/index.ts";
 import { describeAction } from "../../beam/world/input.ts";
 import type { Resources, Scenario } from "../../beam/world/scenario.ts";
-import { hidesModel } from "../../platform/cluster/index.ts";
+import { hidesModel } from "../../mabeam/platform/index.ts";
 import { readServer } from "../../foundation/consensus/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
 import { readMistakes } from "../run/mistakes.ts";

@@ -9,7 +9,7 @@ import {
 } from "../../beam/kernel/index.ts";
 import type { ByEvent, DomainEvent, EventWith } from "../../beam/world/domain-log.ts";
 import { nodeIndexOf } from "../../beam/world/input.ts";
-import { readServices } from "../../platform/cluster/index.ts";
+import { readServices } from "../../mabeam/platform/index.ts";
 import { lostDependencyReason } from "../../foundation/health/index.ts";
 import { numberOf, textOf } from "../narration/facts.ts";
 import { isNotable } from "../narration/narrate.ts";

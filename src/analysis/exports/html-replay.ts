@@ -15,7 +15,7 @@ import { tryReading } from "../../beam/world/console-errors.ts";
 import { ENGINE_VERSION } from "../../beam/world/engine.ts";
 import { describeAction } from "../../beam/world/input.ts";
 import { type Journal, journalOf } from "../../beam/world/journal.ts";
-import { hidesModel, isModelVariable, ownTeamOf, TRAINING_ONLY } from "../../platform/cluster/index.ts";
+import { hidesModel, isModelVariable, ownTeamOf, TRAINING_ONLY } from "../../mabeam/platform/index.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { narrate } from "../narration/narrate.ts";
 import { eventIdText } from "../narration/why.ts";

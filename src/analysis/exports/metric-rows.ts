@@ -3,7 +3,7 @@
  * with all labels, as a collector would scrape them.
  */
 
-import { hidesModel, isHiddenMetric } from "../../platform/cluster/index.ts";
+import { hidesModel, isHiddenMetric } from "../../mabeam/platform/index.ts";
 import {
   type MetricReading,
   mergeMetrics,

@@ -2,7 +2,7 @@
 
 import { ENGINE_VERSION } from "../../beam/world/engine.ts";
 import { mergeResultSpecs, resultValue } from "../../beam/world/run-result.ts";
-import { hidesModel } from "../../platform/cluster/index.ts";
+import { hidesModel } from "../../mabeam/platform/index.ts";
 import { resultsIn } from "../run/results.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";

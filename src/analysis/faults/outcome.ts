@@ -13,7 +13,7 @@ import { roleOf } from "../run/action-role.ts";
 import { type InputNote, isScripted } from "../run/input-note.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
-import { variableNames, withTitles } from "../tuning/variable-wording.ts";
+import { variableNames, withTitles } from "../narration/variable-wording.ts";
 import {
   describeCampaign,
   describeCluster,

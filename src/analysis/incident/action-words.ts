@@ -6,7 +6,7 @@ import { describeInput } from "../narration/action-descriptions.ts";
 import { observedSpec } from "../run/action-role.ts";
 import { type InputNote, isScripted } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
-import { variableNames } from "../tuning/variable-wording.ts";
+import { variableNames } from "../narration/variable-wording.ts";
 import { endUsOf } from "./harm.ts";
 import type { History } from "./history.ts";
 import type { ActionCause, TimelineBar } from "./incident.ts";

@@ -4,7 +4,7 @@ import { pluralize } from "../../beam/base/index.ts";
 import { fieldOf } from "../../beam/world/faults/action.ts";
 import type { OutcomeTone } from "../../beam/world/messages.ts";
 import { formatCount } from "../figures/numbers.ts";
-import { variableTitle } from "../tuning/variable-wording.ts";
+import { variableTitle } from "../narration/variable-wording.ts";
 import { CARD_WORDS_MAX, card, cardText, countWords, type IncidentCard } from "./card.ts";
 import { type Change, findResponse, type Impact, type Incident, ROUTINE_WORDS_MAX } from "./incident.ts";
 import { responseSentences } from "./response-text.ts";

@@ -8,7 +8,7 @@
 import { nodeName } from "../../beam/base/index.ts";
 import { type DomainEvent, eventsNamed } from "../../beam/world/domain-log.ts";
 import { findProcess } from "../../beam/world/find-process.ts";
-import { readPlacement, readStage } from "../../platform/cluster/index.ts";
+import { readPlacement, readStage } from "../../mabeam/platform/index.ts";
 import { readQuorumStatus } from "../../foundation/consensus/index.ts";
 import { readPlacedNodes } from "../../foundation/distributed-supervision/index.ts";
 import { readClusterPicture } from "../cluster/read-picture.ts";

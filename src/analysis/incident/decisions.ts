@@ -12,13 +12,13 @@ import {
   readSource,
   readTeam,
   readTuning,
-} from "../../platform/cluster/index.ts";
-import { isVeto, type Proposal, servesLimit, variableOf } from "../../platform/mabeam/variables/index.ts";
-import type { Source, Trial } from "../../platform/tuning/model/index.ts";
+} from "../../mabeam/platform/index.ts";
+import { isVeto, type Proposal, servesLimit, variableOf } from "../../mabeam/variables/index.ts";
+import type { Source, Trial } from "../../mabeam/tuning/model/index.ts";
 import type { Run } from "../run/run.ts";
-import { trialTimesIn } from "../tuning/trial-times.ts";
-import { variableWords } from "../tuning/variable-wording.ts";
-import { countedBallots, decidingRule, isAccepted } from "../tuning/vote-wording.ts";
+import { trialTimesIn } from "../trials/trial-times.ts";
+import { variableWords } from "../narration/variable-wording.ts";
+import { countedBallots, decidingRule, isAccepted } from "../narration/vote-wording.ts";
 import type { Change, Decision, Effect, ResponseOf } from "./incident.ts";
 import type { TEAM_READER } from "./team-series.ts";
 

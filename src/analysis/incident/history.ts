@@ -8,12 +8,12 @@ import {
   readClientFigures,
   readCurrentGoals,
   readInterestVote,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { readTrafficSeconds } from "../cluster/traffic.ts";
 import { observedSpec } from "../run/action-role.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
-import { isAccepted, isByInterest } from "../tuning/vote-wording.ts";
+import { isAccepted, isByInterest } from "../narration/vote-wording.ts";
 import { describeStanding } from "./action-words.ts";
 import { followCluster } from "./cluster-responses.ts";
 import { readDecision, readTimedProposals, type TimedProposal } from "./decisions.ts";

@@ -2,7 +2,7 @@
 
 import { SECOND_US } from "../../beam/base/index.ts";
 import { sumBy } from "../../beam/numeric/index.ts";
-import { hasClientsOnNodes, memberNodes } from "../../platform/cluster/index.ts";
+import { hasClientsOnNodes, memberNodes } from "../../mabeam/platform/index.ts";
 import { failedShareOf } from "../cluster/picture-data.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 import type { Run } from "../run/run.ts";

@@ -11,11 +11,11 @@
 
 import type { FaultEffect } from "../../beam/world/faults/fault-declaration.ts";
 import type { Action } from "../../beam/world/input.ts";
-import type { TelemetrySample } from "../../platform/cluster/index.ts";
-import type { Priority } from "../../platform/mabeam/variables/index.ts";
+import type { TelemetrySample } from "../../mabeam/platform/index.ts";
+import type { Priority } from "../../mabeam/variables/index.ts";
 import type { StateChange } from "../application/states.ts";
 import type { FailedRestart } from "../crash/failed-restart.ts";
-import type { VariableWords } from "../tuning/variable-wording.ts";
+import type { VariableWords } from "../narration/variable-wording.ts";
 
 export interface Incident {
   /** `input 3` for an action, as in the run's outcome. */

@@ -2,7 +2,7 @@
 
 import { SECOND_US } from "../../beam/base/index.ts";
 import { sumBy } from "../../beam/numeric/index.ts";
-import { readOwnService } from "../../platform/cluster/index.ts";
+import { readOwnService } from "../../mabeam/platform/index.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 import type { Run } from "../run/run.ts";
 import { changesOf, readLiveTrials, type TimedProposal } from "./decisions.ts";

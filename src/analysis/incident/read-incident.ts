@@ -5,13 +5,13 @@
  */
 
 import { SECOND_US } from "../../beam/base/index.ts";
-import { readInterests, readOwnService } from "../../platform/cluster/index.ts";
+import { readInterests, readOwnService } from "../../mabeam/platform/index.ts";
 import { eventIdText } from "../narration/why.ts";
 import { eventsOfNames } from "../run/event-index.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
-import { isBackground } from "../tuning/in-play.ts";
-import { missedAt } from "../tuning/returns.ts";
+import { isBackground } from "../trials/in-play.ts";
+import { missedAt } from "../trials/returns.ts";
 import { readActionIncident } from "./action-incident.ts";
 import { changesOf, findReplaced, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
 import { type Episode, findEpisodes } from "./episodes.ts";

@@ -3,7 +3,7 @@
 import { nodeName, pluralize } from "../../beam/base/index.ts";
 import { failedRestartText } from "../crash/failed-restart.ts";
 import { formatRoundedDuration } from "../figures/numbers.ts";
-import { variableTitle, withCapitalArticle } from "../tuning/variable-wording.ts";
+import { variableTitle, withCapitalArticle } from "../narration/variable-wording.ts";
 import { type Decision, findResponse, type Incident, type Response, type ResponseOf } from "./incident.ts";
 import { describeSteps } from "./team-text.ts";
 import { nodesText, settingsText, shortValue } from "./words.ts";

@@ -18,7 +18,7 @@ import {
   formatRoundedDuration,
   formatSeconds,
 } from "../figures/numbers.ts";
-import { withCapitalArticle } from "../tuning/variable-wording.ts";
+import { withCapitalArticle } from "../narration/variable-wording.ts";
 import { card, type IncidentCard, type Sentences } from "./card.ts";
 import { type Effect, findResponse, type Impact, type Incident, type Timeline } from "./incident.ts";
 import { responseSentences } from "./response-text.ts";

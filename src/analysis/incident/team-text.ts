@@ -1,7 +1,7 @@
 /** The sentences for the proposals of a user's own team. */
 
 import { listed, pluralize } from "../../beam/base/index.ts";
-import { variableTitle } from "../tuning/variable-wording.ts";
+import { variableTitle } from "../narration/variable-wording.ts";
 import type { Change, TeamSteps, ValuePath } from "./incident.ts";
 import { shortValue } from "./words.ts";
 

@@ -5,7 +5,7 @@
  */
 
 import { pluralize, SECOND_US } from "../../beam/base/index.ts";
-import { settingText } from "../tuning/variable-wording.ts";
+import { settingText } from "../narration/variable-wording.ts";
 import { compareTimes, readActionIncident } from "./action-incident.ts";
 import { nameRows } from "./action-words.ts";
 import { changesOf, readLiveTrials } from "./decisions.ts";

@@ -1,7 +1,7 @@
 /** Phrases for the nodes and values of an incident. */
 
 import { nodeName } from "../../beam/base/index.ts";
-import { settingText } from "../tuning/variable-wording.ts";
+import { settingText } from "../narration/variable-wording.ts";
 import type { Change, Incident } from "./incident.ts";
 
 const ABSENCES = { down: "down", paused: "paused", cut_off: "cut off", partly: "partly cut off" } as const;

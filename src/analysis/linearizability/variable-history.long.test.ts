@@ -9,7 +9,7 @@ import { rolloutPreset } from "../../features/distributed-training/index.ts";
 import {
   VARIABLE_CLIENT_MODULE,
   variableClientChild,
-} from "../../platform/mabeam/coordination/variable-client.ts";
+} from "../../mabeam/coordination/variable-client.ts";
 import { decide } from "./decide.ts";
 import { recordHistory } from "./recorded-run.ts";
 import { verdictLine } from "./verdict.ts";

@@ -3,7 +3,7 @@
 import type { ActionSet } from "../../beam/world/faults/action-set.ts";
 import { type Action, describeAction } from "../../beam/world/input.ts";
 import type { World } from "../../beam/world/world.ts";
-import { type VariableNames, variableLabel, withTitles } from "../tuning/variable-wording.ts";
+import { type VariableNames, variableLabel, withTitles } from "./variable-wording.ts";
 import { settingsIn } from "./facts.ts";
 
 const AUTHORS = { you: "You", script: "The script" } as const;

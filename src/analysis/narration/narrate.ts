@@ -17,7 +17,7 @@ import {
   type Template,
 } from "../../beam/world/messages.ts";
 import type { World } from "../../beam/world/world.ts";
-import { type VariableNames, variableNames } from "../tuning/variable-wording.ts";
+import { type VariableNames, variableNames } from "./variable-wording.ts";
 import { PLATFORM_MESSAGES } from "./english/index.ts";
 import { field } from "./facts.ts";
 import type { Level } from "./level.ts";

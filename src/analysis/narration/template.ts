@@ -8,7 +8,7 @@ import { nodeName } from "../../beam/base/index.ts";
 import { formatTerm, Pid, type Term } from "../../beam/kernel/index.ts";
 import type { AnyEvent } from "../../beam/world/domain-log.ts";
 import type { Template } from "../../beam/world/messages.ts";
-import { type VariableNames, withCapitalArticle } from "../tuning/variable-wording.ts";
+import { type VariableNames, withCapitalArticle } from "./variable-wording.ts";
 import { field, spanText } from "./facts.ts";
 
 /** Returns the display name of a process. */

@@ -11,7 +11,7 @@ import type { DomainEvent } from "../../beam/world/domain-log.ts";
 import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
 import type { Messages } from "../../beam/world/messages.ts";
 import type { World } from "../../beam/world/world.ts";
-import type { TelemetrySample } from "../../platform/cluster/index.ts";
+import type { TelemetrySample } from "../../mabeam/platform/index.ts";
 import type { ApplicationStates } from "../application/states.ts";
 import type { Dip } from "../incident/incident.ts";
 import type { InputNote } from "./input-note.ts";

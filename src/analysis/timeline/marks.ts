@@ -14,7 +14,7 @@ import { numberOf } from "../narration/facts.ts";
 import { narrate } from "../narration/narrate.ts";
 import { fillTemplate } from "../narration/template.ts";
 import type { InputNote } from "../run/input-note.ts";
-import { variableNames } from "../tuning/variable-wording.ts";
+import { variableNames } from "../narration/variable-wording.ts";
 
 export type MarkKind =
   "input" | "fault" | "election" | "version" | "alert" | "recovery" | "restart" | "violation";

@@ -9,7 +9,7 @@ import {
   type PlatformParameters,
   readClientFigures,
   readGoalLevels,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { readLosses } from "../cluster/losses.ts";
 import { bootedWorld, readFactors } from "../experiments/factors.ts";
 import type { Factor } from "../experiments/sweep.ts";

@@ -13,7 +13,7 @@ import {
   readGoalLevels,
   readGoalsUntil,
   readOutcomeTotals,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { countSecond, type LossSecond, readLosses } from "../cluster/losses.ts";
 import { readNewestSecond, type TrafficSecond } from "../cluster/traffic.ts";
 import { HeldValues } from "../experiments/held-values.ts";

@@ -2,7 +2,7 @@
 
 import type { InputRecord } from "../../beam/world/input.ts";
 import type { Parameters, ParameterValue } from "../../beam/world/scenario.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import type { HeldValue } from "../experiments/order.ts";
 import { changesFactor, type Factor, holdFactor } from "../experiments/sweep.ts";
 

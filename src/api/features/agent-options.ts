@@ -12,7 +12,7 @@ import {
   type OwnTeamIn,
   restoreOwnParameters,
   type Topology,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { AgentOptions, PartOptions, ResultFacts } from "../feature-options.ts";
 import { behaviourField } from "./agent-states.ts";

@@ -3,7 +3,7 @@
 import type { Node, Process, Term } from "../../beam/kernel/index.ts";
 import { serverStateOf } from "../../beam/otp/index.ts";
 import { Cell } from "../../beam/world/checkers/memory/memory.ts";
-import type { AgentState } from "../../platform/cluster/index.ts";
+import type { AgentState } from "../../mabeam/platform/index.ts";
 
 type Holder = { readonly [field: string]: Term };
 

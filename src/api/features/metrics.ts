@@ -11,7 +11,7 @@ import {
   quantilesOf,
   readMetrics,
 } from "../../foundation/telemetry/index.ts";
-import { readableUnit } from "../../platform/tuning/model/index.ts";
+import { readableUnit } from "../../mabeam/tuning/model/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { MetricOption } from "../feature-options.ts";
 import { DOTTED_NAME, entriesOf, requireTypes } from "./options.ts";

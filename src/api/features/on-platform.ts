@@ -2,7 +2,7 @@
 
 import { nearestName } from "../../beam/base/index.ts";
 import type { Context } from "../../beam/kernel/index.ts";
-import { PLATFORM_ROOT } from "../../platform/cluster/index.ts";
+import { PLATFORM_ROOT } from "../../mabeam/platform/index.ts";
 
 const NAME_LENGTH_MAX = 200;
 

@@ -18,7 +18,7 @@ import {
   type ServiceLevelObjective,
   summarizePlatform,
   TEAM_RESULTS,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "../../foundation/checkers/index.ts";
 import { CONSENSUS, type StateMachine } from "../../foundation/consensus/index.ts";
 import {

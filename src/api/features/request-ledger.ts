@@ -21,7 +21,7 @@ import {
   memberNodes,
   type RequestFigures,
   readNodesOnTrial,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import type { RequestRoles } from "../feature-options.ts";
 import { withoutSubMicroseconds } from "./metrics.ts";
 

@@ -8,10 +8,10 @@ import {
   type OwnService,
   type PlatformFeature,
   readConfig,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { METRIC_OBSERVERS } from "../../foundation/telemetry/index.ts";
-import type { VariableDefinition } from "../../platform/mabeam/variable-definition/index.ts";
-import { readableUnit } from "../../platform/tuning/model/index.ts";
+import type { VariableDefinition } from "../../mabeam/variable-definition/index.ts";
+import { readableUnit } from "../../mabeam/tuning/model/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { PartOptions, RequestRoles } from "../feature-options.ts";
 import { requireTypes } from "./options.ts";

@@ -10,7 +10,7 @@ import {
   type Term,
 } from "../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../beam/otp/index.ts";
-import { type PlatformFeature, restoreOwnParameters } from "../../platform/cluster/index.ts";
+import { type PlatformFeature, restoreOwnParameters } from "../../mabeam/platform/index.ts";
 import {
   createEventBuffer,
   type EventBuffer,

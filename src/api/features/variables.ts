@@ -6,7 +6,7 @@ import type {
   Interest,
   SettingVariable,
   VariableDefinition,
-} from "../../platform/mabeam/variable-definition/index.ts";
+} from "../../mabeam/variable-definition/index.ts";
 import type { ValueOption } from "../feature-options.ts";
 import { settingSpecs } from "./values.ts";
 

@@ -3,7 +3,7 @@
 import { Run } from "../../analysis/run/run.ts";
 import type { Scenario } from "../../beam/world/scenario.ts";
 import { readLeader } from "../../foundation/consensus/index.ts";
-import { readVariables } from "../../platform/mabeam/variables/index.ts";
+import { readVariables } from "../../mabeam/variables/index.ts";
 import { openScenario, settingsOf } from "../options.ts";
 import { reportOf } from "../run-report.ts";
 import type { RunOptions } from "../run-scenario.ts";

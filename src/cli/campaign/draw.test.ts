@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
 import { runCli } from "../../dev/testkit/released.ts";
 import { parseOptions } from "../../host/node/subcommand.ts";
-import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
+import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
 import { carryOut, setupOf } from "./block.ts";
 import { failureText, journalText } from "./campaign.ts";
 import { coverageOf, drawFeatures } from "./draw.ts";

@@ -7,8 +7,8 @@
 import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
 import { createPrng } from "../../beam/base/index.ts";
 import type { Parameters } from "../../beam/world/scenario.ts";
-import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
-import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
+import { WITH_PARAMETER } from "../../mabeam/platform/index.ts";
+import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
 
 export interface Drawn {
   /** Sorted. */

@@ -16,7 +16,7 @@ import { outputPath, readText } from "../../host/node/files.ts";
 import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../host/node/nats-options.ts";
 import { durationOption, type ParsedOptions, shellWord, wholeNumbers } from "../../host/node/subcommand.ts";
 import { LINE_OPTIONS } from "../../host/node/table-text.ts";
-import { WITH_PARAMETER } from "../../platform/cluster/index.ts";
+import { WITH_PARAMETER } from "../../mabeam/platform/index.ts";
 import { isCodeFile, isProjectPath, scenarioOfFile } from "../code-file.ts";
 import { attachSettings, FILE_OPTIONS } from "../file-parameters.ts";
 import { withPreset } from "../preset.ts";

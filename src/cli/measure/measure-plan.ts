@@ -19,7 +19,7 @@ import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../host/node/nat
 import { readResources } from "../../host/node/resources.ts";
 import type { RunPlan } from "../../host/node/run-options.ts";
 import { type OptionSpec, type ParsedOptions, wholeNumbers } from "../../host/node/subcommand.ts";
-import { ownTeamOf } from "../../platform/cluster/index.ts";
+import { ownTeamOf } from "../../mabeam/platform/index.ts";
 import { openPlan, planOf, planOptions, withProjectHere } from "../run-plan.ts";
 import { checkParameters } from "../settings.ts";
 

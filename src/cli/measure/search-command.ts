@@ -22,7 +22,7 @@ import { startLine } from "../../host/node/progress.ts";
 import { readResources } from "../../host/node/resources.ts";
 import { fail, note, noteUnused, type ParsedOptions } from "../../host/node/subcommand.ts";
 import { type RunRound, runSearch } from "../../host/run-search.ts";
-import { RANGES_PARAMETER } from "../../platform/tuning/model/index.ts";
+import { RANGES_PARAMETER } from "../../mabeam/tuning/model/index.ts";
 import { alignedLines } from "../columns.ts";
 import { startExperimentThread } from "../experiments/threads.ts";
 import { notesOf } from "../run-plan.ts";

@@ -2,7 +2,7 @@
 
 import { type Blocking, type Context, isTagged, type Term } from "../../beam/kernel/index.ts";
 import { tryAsk } from "../../beam/otp/index.ts";
-import type { AgentState } from "../../platform/cluster/index.ts";
+import type { AgentState } from "../../mabeam/platform/index.ts";
 import {
   type ConfigClient,
   createConfigClient,
@@ -16,7 +16,7 @@ import {
   keptOnNode,
   type Settings,
 } from "../../foundation/service/index.ts";
-import { localView } from "../../platform/mabeam/coordination/index.ts";
+import { localView } from "../../mabeam/coordination/index.ts";
 import type { Functions } from "../natives/native-module.ts";
 import { textOf } from "../terms/binaries.ts";
 import { isBinary, isTuple } from "../terms/kinds.ts";

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../beam/kernel/index.ts";
 import { REJECTION_LOG } from "../../beam/world/console.ts";
-import { describeMeasurement, readProposals, type VoteReading } from "../../platform/cluster/index.ts";
+import { describeMeasurement, readProposals, type VoteReading } from "../../mabeam/platform/index.ts";
 
 const REASONS_MAX = 3;
 

@@ -24,7 +24,7 @@ import {
   endingOf,
   localView,
   proposeAndAwait,
-} from "../../platform/mabeam/coordination/index.ts";
+} from "../../mabeam/coordination/index.ts";
 import {
   agentOf,
   agentsOf,
@@ -39,7 +39,7 @@ import {
   type VariableValue,
   variableOf,
   variablesOf,
-} from "../../platform/mabeam/variables/index.ts";
+} from "../../mabeam/variables/index.ts";
 import { integerArgument } from "../natives/arguments.ts";
 import type { Functions } from "../natives/native-module.ts";
 import { floatOrAtom } from "../terms/foreign.ts";

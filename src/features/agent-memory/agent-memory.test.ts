@@ -4,7 +4,7 @@ import { loadFeatureFormat } from "../../catalog/load-format.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgents } from "../../platform/cluster/index.ts";
+import { readAgents } from "../../mabeam/platform/index.ts";
 import { readEntries, readMemories, summarizeMemory } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 

@@ -7,8 +7,8 @@ import type { Checker } from "../../beam/world/checkers/checker.ts";
 import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
 import type { ChangeDetector } from "../../beam/world/checkers/subscriptions.ts";
 import { watch } from "../../beam/world/checkers/watch.ts";
-import type { AgentState } from "../../platform/cluster/index.ts";
-import { LEARNER } from "../../platform/mabeam/agents/index.ts";
+import type { AgentState } from "../../mabeam/platform/index.ts";
+import { LEARNER } from "../../mabeam/agents/core/index.ts";
 import { memoryIn, type Retrieval } from "./model/memory.ts";
 import { distanceBetween, embed, NEIGHBOURS } from "./model/vector-store.ts";
 

@@ -3,7 +3,7 @@
 import { err, mistake, ok, type Result } from "../../beam/base/index.ts";
 import { fileNameOf } from "../../beam/world/attachments.ts";
 import type { ParameterSpec, ParametersOf, Resources } from "../../beam/world/scenario.ts";
-import type { PlatformFeature, PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformFeature, PlatformParameters } from "../../mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

@@ -7,7 +7,7 @@ import {
   MAY_START_AGENT,
   type PlatformFeature,
   RESERVED_AGENTS,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";

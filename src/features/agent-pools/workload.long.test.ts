@@ -6,7 +6,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgents, readServerState } from "../../platform/cluster/index.ts";
+import { readAgents, readServerState } from "../../mabeam/platform/index.ts";
 import { provideTableReader } from "../../ml/learning/index.ts";
 import { readTableTask } from "../../ml/tables/index.ts";
 import { readCopy, readTraffic, readVariables, readWorkers } from "./readings.ts";

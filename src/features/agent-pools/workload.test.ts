@@ -5,7 +5,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import type { Parameters } from "../../beam/world/scenario.ts";
-import { readAgents, readCalls } from "../../platform/cluster/index.ts";
+import { readAgents, readCalls } from "../../mabeam/platform/index.ts";
 import { matches } from "./model/directory.ts";
 import { chooseAgent } from "./model/strategies.ts";
 import { readCopy, readTraffic, readVariables, readWorkers } from "./readings.ts";

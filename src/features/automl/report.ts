@@ -2,7 +2,7 @@
 
 import type { Node } from "../../beam/kernel/index.ts";
 import type { SummaryInput } from "../../beam/world/scenario.ts";
-import { type PlatformParameters, readReport } from "../../platform/cluster/index.ts";
+import { type PlatformParameters, readReport } from "../../mabeam/platform/index.ts";
 import type { Dataset, ReadTrainedModel } from "../../ml/learning/index.ts";
 import type { ModelReport } from "../../ml/scoring/index.ts";
 import { getSplit } from "./model/splits.ts";

@@ -2,7 +2,7 @@
 
 import { err, ok } from "../../beam/base/index.ts";
 import type { Node } from "../../beam/kernel/index.ts";
-import { type LearningTask, type ModelSource, taskOf } from "../../platform/cluster/index.ts";
+import { type LearningTask, type ModelSource, taskOf } from "../../mabeam/platform/index.ts";
 import {
   type Dataset,
   metricOf,
@@ -10,7 +10,7 @@ import {
   type ReadTrainedModel,
   takeRows,
 } from "../../ml/learning/index.ts";
-import { type Agreed, readRounds } from "../../platform/mabeam/rounds/index.ts";
+import { type Agreed, readRounds } from "../../mabeam/rounds/index.ts";
 import { manifest } from "./manifest.ts";
 import { AUTOML } from "./model/names.ts";
 import { describePipeline, FAMILIES, fitPipeline, fullSplitOf, type Pipeline } from "./model/pipeline.ts";

@@ -5,7 +5,7 @@ import { createPrng, ok } from "../../beam/base/index.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { installTableReader } from "../../host/table-reader.ts";
-import { readHealth, readProposals } from "../../platform/cluster/index.ts";
+import { readHealth, readProposals } from "../../mabeam/platform/index.ts";
 import { fitBoosting } from "../../ml/boosting/index.ts";
 import { provideTableReader } from "../../ml/learning/index.ts";
 import { readTableTask } from "../../ml/tables/index.ts";

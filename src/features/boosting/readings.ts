@@ -1,7 +1,7 @@
 /** The training as the page, `train` and `--summary` show it. Reading never changes a run. */
 
 import type { Node } from "../../beam/kernel/index.ts";
-import { agentName, readServerState } from "../../platform/cluster/index.ts";
+import { agentName, readServerState } from "../../mabeam/platform/index.ts";
 import {
   type BoostedModel,
   bestRounds,
@@ -9,7 +9,7 @@ import {
   type Tree,
 } from "../../ml/boosting/index.ts";
 import type { FrameTask } from "../../ml/learning/index.ts";
-import { agentOf, readVariables } from "../../platform/mabeam/variables/index.ts";
+import { agentOf, readVariables } from "../../mabeam/variables/index.ts";
 import type { CoordinatorState } from "./model/drive.ts";
 import { bestModelOf, fingerprintOf } from "./model/events.ts";
 import { hasAnswered } from "./model/gather.ts";

@@ -10,7 +10,7 @@ import { createPrng } from "../../beam/base/index.ts";
 import { nextIndex } from "../../beam/numeric/index.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { exportOf } from "../../host/run-export.ts";
-import { taskOf } from "../../platform/cluster/index.ts";
+import { taskOf } from "../../mabeam/platform/index.ts";
 import { predictBoostedBatch } from "../../ml/boosting/index.ts";
 import { modelFileOf } from "./model-file/of-run.ts";
 import { predictCsv } from "./model-file/predict-csv.ts";

@@ -6,7 +6,7 @@ import {
   type ModelOffer,
   type ModelSource,
   taskOf,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import {
   type BoostedModel,
   bestRounds,

@@ -19,7 +19,7 @@ import {
   numberField,
 } from "../../beam/world/faults/action-spec.ts";
 import { runsServer, whyLostBy } from "../../beam/world/faults/request-action.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { findProposalNumbered } from "./model/find-proposal.ts";
 import { CLASSIFY, DIGIT_CLASSIFIER, STUDENTS_VOTE, studentsIn } from "./model/names.ts";
 

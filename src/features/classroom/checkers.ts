@@ -2,8 +2,8 @@
 
 import { readObservations } from "../../beam/kernel/index.ts";
 import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { firstProblem, variablesChecker } from "../../platform/mabeam/checkers/index.ts";
-import type { Proposal, Vote } from "../../platform/mabeam/variables/index.ts";
+import { firstProblem, variablesChecker } from "../../mabeam/checkers/index.ts";
+import type { Proposal, Vote } from "../../mabeam/variables/index.ts";
 import { majorityOf } from "./model/names.ts";
 import { STUDENT_BALLOTS, type StudentBallot } from "./model/student-votes.ts";
 

@@ -6,8 +6,8 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { parseAction } from "../../beam/world/input.ts";
-import { readProposals, taskOf } from "../../platform/cluster/index.ts";
-import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
+import { readProposals, taskOf } from "../../mabeam/platform/index.ts";
+import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
 import { IGNORES_STUDENTS } from "./model/names.ts";
 import { nextHoldUs, summarizeClassroom } from "./readings.ts";
 

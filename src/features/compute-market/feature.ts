@@ -1,7 +1,7 @@
 /** The platform's agents have to buy their training time and each other's models. */
 
 import { defineSupervisor, namedServer, namedSupervisor } from "../../beam/otp/index.ts";
-import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../platform/cluster/index.ts";
+import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../mabeam/platform/index.ts";
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers/index.ts";

@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
-import { computeThen, readProposals, readServerState, readTeam } from "../../platform/cluster/index.ts";
-import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
+import { computeThen, readProposals, readServerState, readTeam } from "../../mabeam/platform/index.ts";
+import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
 import { energyMjOf, meterOf } from "./model/device.ts";
 import { readDevices } from "./readings.ts";
 

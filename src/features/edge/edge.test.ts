@@ -7,7 +7,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgents, readProposals, readServerState } from "../../platform/cluster/index.ts";
+import { readAgents, readProposals, readServerState } from "../../mabeam/platform/index.ts";
 import { readConfiguration } from "../../foundation/consensus/index.ts";
 import { readDevices } from "./readings.ts";
 

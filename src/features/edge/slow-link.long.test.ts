@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Convergence, LOOK_EVERY_US } from "../../analysis/campaign/convergence.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { AGENT_REPLICAS } from "../../platform/cluster/index.ts";
+import { AGENT_REPLICAS } from "../../mabeam/platform/index.ts";
 
 function play(parameters, seconds: number) {
   const run = new Run({ ...optionsFor("edge", 1, { outages: 0, ...parameters }), checks: false });

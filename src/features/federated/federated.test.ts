@@ -4,7 +4,7 @@ import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-r
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgents, readHealth } from "../../platform/cluster/index.ts";
+import { readAgents, readHealth } from "../../mabeam/platform/index.ts";
 import { readFederation, summarizeFederation } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 

@@ -2,8 +2,8 @@
 
 import type { Node } from "../../beam/kernel/index.ts";
 import type { RunResult } from "../../beam/world/run-result.ts";
-import { scoreResult } from "../../platform/cluster/index.ts";
-import { readRounds } from "../../platform/mabeam/rounds/index.ts";
+import { scoreResult } from "../../mabeam/platform/index.ts";
+import { readRounds } from "../../mabeam/rounds/index.ts";
 import { countAttackers, type GlobalModel, namedSettings, type Settings } from "./model/federation.ts";
 import { FEDERATION } from "./model/names.ts";
 

@@ -7,9 +7,9 @@ import {
   type ModelSource,
   shapeFor,
   trainedModelOf,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { layersOf, type ReadTrainedModel } from "../../ml/learning/index.ts";
-import type { Agreed } from "../../platform/mabeam/rounds/index.ts";
+import type { Agreed } from "../../mabeam/rounds/index.ts";
 import { manifest } from "./manifest.ts";
 import type { GlobalModel } from "./model/federation.ts";
 import { FEDERATION } from "./model/names.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { playFeatures } from "../../dev/testkit/sim/run-with-features.ts";
-import { readAgentStates, readProposals, readVariableValues } from "../../platform/cluster/index.ts";
+import { readAgentStates, readProposals, readVariableValues } from "../../mabeam/platform/index.ts";
 import { readFederation } from "./readings.ts";
 
 const SMALL = {

@@ -5,7 +5,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgentStates, readProposals } from "../../platform/cluster/index.ts";
+import { readAgentStates, readProposals } from "../../mabeam/platform/index.ts";
 import { platformPreset } from "../dashboard/index.ts";
 import { FEATURE } from "./feature.ts";
 

@@ -10,7 +10,7 @@ import {
 } from "../../beam/world/faults/action-spec.ts";
 import { whyLostBy } from "../../beam/world/faults/request-action.ts";
 import type { Scenario } from "../../beam/world/scenario.ts";
-import { extraNodeOf } from "../../platform/cluster/index.ts";
+import { extraNodeOf } from "../../mabeam/platform/index.ts";
 import {
   CONTROL_PLANE,
   type Command,

@@ -4,7 +4,7 @@
  */
 
 import type { World } from "../../beam/world/world.ts";
-import { featureMeasure, OUTSIDE_CLIENTS } from "../../platform/cluster/index.ts";
+import { featureMeasure, OUTSIDE_CLIENTS } from "../../mabeam/platform/index.ts";
 import { type QuorumStatus, readQuorumStatus } from "../../foundation/consensus/index.ts";
 import { KUBERNETES } from "./model/names.ts";
 import { isMemberRunning, type QuorumReading, readCluster } from "./readings.ts";

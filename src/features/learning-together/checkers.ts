@@ -3,10 +3,10 @@
 import type { Node, Pid } from "../../beam/kernel/index.ts";
 import type { Checker } from "../../beam/world/checkers/checker.ts";
 import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import { type AgentState, readServerState } from "../../platform/cluster/index.ts";
-import { readDirectory } from "../../platform/mabeam/agents/index.ts";
-import { firstProblem, variablesChecker } from "../../platform/mabeam/checkers/index.ts";
-import { COMMS } from "../../platform/mabeam/comms/index.ts";
+import { type AgentState, readServerState } from "../../mabeam/platform/index.ts";
+import { readDirectory } from "../../mabeam/agents/core/index.ts";
+import { firstProblem, variablesChecker } from "../../mabeam/checkers/index.ts";
+import { COMMS } from "../../mabeam/comms/index.ts";
 import { SHARING } from "./model/names.ts";
 
 /**

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { describeIncident } from "../../dev/testkit/incident-words.ts";
 import { testSeeds } from "../../dev/testkit/seeds.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgentStates, readAgents, readPredictions } from "../../platform/cluster/index.ts";
-import { getDataset } from "../../platform/mabeam/agents/index.ts";
+import { readAgentStates, readAgents, readPredictions } from "../../mabeam/platform/index.ts";
+import { getDataset } from "../../mabeam/agents/core/index.ts";
 import { readTrainedClasses, takeTogetherSample } from "./readings.ts";
 import { openTogether } from "./testkit/open.ts";
 

@@ -12,7 +12,7 @@ import {
   readTeam,
   scoreResult,
   taskOf,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { applyLayers, layersOf, PIXEL_MAX } from "../../ml/learning/index.ts";
 import { SHARING } from "./model/names.ts";
 import { SPECIALIST } from "./model/role.ts";

@@ -3,9 +3,9 @@
 import type { Node } from "../../beam/kernel/index.ts";
 import type { Checker } from "../../beam/world/checkers/checker.ts";
 import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import { readServerState } from "../../platform/cluster/index.ts";
+import { readServerState } from "../../mabeam/platform/index.ts";
 import { isQueued } from "../../foundation/consensus/index.ts";
-import { firstProblem, variablesChecker } from "../../platform/mabeam/checkers/index.ts";
+import { firstProblem, variablesChecker } from "../../mabeam/checkers/index.ts";
 import { STEP_TIMEOUT_US } from "./model/assignments.ts";
 import { SESSION_MANAGER } from "./model/names.ts";
 import { isCorrect, type Session } from "./model/session.ts";

@@ -7,7 +7,7 @@ import type {
   PlatformFeature,
   PlatformParameters,
   PlatformSetup,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { CONSENSUS } from "../../foundation/consensus/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";

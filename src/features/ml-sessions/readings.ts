@@ -3,7 +3,7 @@
 import { percentText } from "../../beam/base/index.ts";
 import type { Node } from "../../beam/kernel/index.ts";
 import { sum } from "../../beam/numeric/index.ts";
-import { readServerState, readTeam } from "../../platform/cluster/index.ts";
+import { readServerState, readTeam } from "../../mabeam/platform/index.ts";
 import { formatScore, type SessionData } from "./kinds/data.ts";
 import { WORKFLOWS } from "./kinds/index.ts";
 import { inWords, type Kind, SESSION_MANAGER } from "./model/names.ts";

@@ -13,7 +13,7 @@ import {
 } from "../../beam/world/faults/action-spec.ts";
 import { whyLostBy } from "../../beam/world/faults/request-action.ts";
 import { quoted } from "../../beam/world/faults/tokens.ts";
-import { extraNodeOf, ORCHESTRATOR } from "../../platform/cluster/index.ts";
+import { extraNodeOf, ORCHESTRATOR } from "../../mabeam/platform/index.ts";
 import { DISPATCHER, LEVELS, type Level, MULTI_REGION, placeName, REQUEST_TASKS } from "./model/names.ts";
 
 type Domain = { readonly level: Level; readonly name: ProposalValue };

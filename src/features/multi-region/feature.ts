@@ -12,7 +12,7 @@ import {
   type PlatformFeature,
   type PlatformParameters,
   RESERVED_AGENTS,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import type { HookValue } from "../../foundation/hooks/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";

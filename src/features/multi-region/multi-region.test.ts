@@ -5,7 +5,7 @@ import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
-import { readAgents } from "../../platform/cluster/index.ts";
+import { readAgents } from "../../mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { JOB_RUNNER } from "./jobs.ts";
 import { candidatePlacements, readLayout } from "./layout.ts";

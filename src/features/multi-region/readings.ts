@@ -3,7 +3,7 @@
 import type { Node } from "../../beam/kernel/index.ts";
 import { type Histogram, quantileOfHistogram } from "../../beam/numeric/index.ts";
 import type { Network } from "../../beam/world/network.ts";
-import { extraNodeOf, memberNodes } from "../../platform/cluster/index.ts";
+import { extraNodeOf, memberNodes } from "../../mabeam/platform/index.ts";
 import { readLeader } from "../../foundation/consensus/index.ts";
 import type { Layout } from "./layout.ts";
 import { billedTotalUs, type Dispatch, NO_DISPATCH } from "./model/dispatcher.ts";

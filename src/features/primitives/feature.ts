@@ -10,7 +10,7 @@ import {
   type ModelSource,
   type PlatformFeature,
   shapeFor,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "../../foundation/checkers/index.ts";
 import { CONSENSUS, type StateMachine } from "../../foundation/consensus/index.ts";
 import {

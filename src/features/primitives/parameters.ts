@@ -3,7 +3,7 @@
 import { err, ok, type Result } from "../../beam/base/index.ts";
 import { quoted } from "../../beam/world/faults/tokens.ts";
 import type { ParameterSpec, Parameters, ParametersOf } from "../../beam/world/scenario.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { PARTIES_MAX } from "./model/protocol.ts";
 
 export const TASKS_PER_MINUTE = {

@@ -2,7 +2,7 @@
 
 import { type Node, readObservations } from "../../beam/kernel/index.ts";
 import { processAt } from "../../beam/world/process-at.ts";
-import { readServerState, readTeam } from "../../platform/cluster/index.ts";
+import { readServerState, readTeam } from "../../mabeam/platform/index.ts";
 import {
   countOf,
   GROWING_COUNTER,

@@ -14,8 +14,8 @@ import {
   readTeam,
   type SessionReading,
   takePlatformSample,
-} from "../../platform/cluster/index.ts";
-import { agreedValues } from "../../platform/tuning/model/index.ts";
+} from "../../mabeam/platform/index.ts";
+import { agreedValues } from "../../mabeam/tuning/model/index.ts";
 import { platform } from "../dashboard/index.ts";
 
 export function runComparisonJob(

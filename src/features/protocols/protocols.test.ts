@@ -13,7 +13,7 @@ import {
   readSessions,
   readVariableValues,
   votingPolicyModule,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { platform } from "../dashboard/index.ts";
 import { runComparisonJob } from "./compare.ts";
 

@@ -5,7 +5,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { defineFeature } from "../../api/define-feature.ts";
 import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
-import { readProposals } from "../../platform/cluster/index.ts";
+import { readProposals } from "../../mabeam/platform/index.ts";
 
 const SMALL = { nodes: 2, agentsPerNode: 2, trialEveryTasks: 0, taskEveryMs: 5_000 };
 

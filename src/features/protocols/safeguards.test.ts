@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
-import { readProposals } from "../../platform/cluster/index.ts";
+import { readProposals } from "../../mabeam/platform/index.ts";
 import { platform } from "../dashboard/index.ts";
 
 const SMALL = { nodes: 2, agentsPerNode: 2, trialEveryTasks: 0, protocolSafeguards: true };

@@ -5,8 +5,8 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { createProposalsView } from "../../pages/decisions/view/proposals/proposals-view.ts";
-import { readVariableValues } from "../../platform/cluster/index.ts";
-import { PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
+import { readVariableValues } from "../../mabeam/platform/index.ts";
+import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
 import { platform } from "../dashboard/index.ts";
 
 const TEAM = { nodes: 4, agentsPerNode: 1, trialEveryTasks: 0, protocolRounds: 2, clusterSize: 2 };

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { FLAGS, HOT_CALLS, LAST_STAGE } from "../../platform/cluster/index.ts";
+import { FLAGS, HOT_CALLS, LAST_STAGE } from "../../mabeam/platform/index.ts";
 import { CRITERIA } from "./criteria/all.ts";
 import type { Configuration, Criterion, Readings } from "./criteria/criterion.ts";
 import { evaluate, jobKey, planJobs } from "./measure/evaluate.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { checkSeededBugs } from "../../api/run-setup.ts";
-import { FLAGS, LAST_STAGE } from "../../platform/cluster/index.ts";
+import { FLAGS, LAST_STAGE } from "../../mabeam/platform/index.ts";
 import { CRITERIA } from "./criteria/all.ts";
 import { CRITERION_BUGS } from "./criteria/bugs.ts";
 import { isStandIn } from "./measure/tally.ts";

@@ -6,12 +6,12 @@ import {
   MACHINE_GUARDS,
   type PlatformFeature,
   type PlatformParameters,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { COMMAND_RULES, CONSENSUS } from "../../foundation/consensus/index.ts";
-import { VOTE_RULES } from "../../platform/mabeam/agents/index.ts";
-import { TICK_US } from "../../platform/mabeam/coordination/index.ts";
-import { BALLOT_RULES } from "../../platform/mabeam/protocols/index.ts";
-import { ANSWER_RULES } from "../../platform/mabeam/rounds/index.ts";
+import { VOTE_RULES } from "../../mabeam/agents/core/index.ts";
+import { TICK_US } from "../../mabeam/coordination/index.ts";
+import { BALLOT_RULES } from "../../mabeam/protocols/index.ts";
+import { ANSWER_RULES } from "../../mabeam/rounds/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { SECURITY_CHECKERS, whyForgeryExpected } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { playFeatures } from "../../dev/testkit/sim/run-with-features.ts";
-import { readTeam } from "../../platform/cluster/index.ts";
+import { readTeam } from "../../mabeam/platform/index.ts";
 import { isPermitted, PERMISSIONS } from "./model/policy.ts";
 
 test("forcing is audited as an action that only an admin may take", () => {

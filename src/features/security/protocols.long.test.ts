@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { platformAfter } from "../../dev/testkit/sim/run-with-features.ts";
 import { COMMAND_RULES } from "../../foundation/consensus/index.ts";
-import { BALLOT_RULES, PROTOCOLS } from "../../platform/mabeam/protocols/index.ts";
+import { BALLOT_RULES, PROTOCOLS } from "../../mabeam/protocols/index.ts";
 import { signed } from "./model/requests.ts";
 import { readSecured } from "./model/state.ts";
 import { readSecurity } from "./readings.ts";

@@ -4,7 +4,7 @@ import { readIncident } from "../../analysis/incident/read-incident.ts";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
-import { createVariablesMachine } from "../../platform/mabeam/variables/index.ts";
+import { createVariablesMachine } from "../../mabeam/variables/index.ts";
 import { verifyAuditFile, writeAuditFile } from "../../foundation/security/audit/index.ts";
 import { guarded } from "./model/guarded-machine.ts";
 import { initialPolicy } from "./model/policy.ts";

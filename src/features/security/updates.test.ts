@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { platformAfter } from "../../dev/testkit/sim/run-with-features.ts";
-import { ANSWER_RULES } from "../../platform/mabeam/rounds/index.ts";
+import { ANSWER_RULES } from "../../mabeam/rounds/index.ts";
 import { verifyAuditFile, writeAuditFile } from "../../foundation/security/audit/index.ts";
 import { BUGS } from "./model/names.ts";
 import { readSecured } from "./model/state.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/run-with-features.ts";
-import { readServerState } from "../../platform/cluster/index.ts";
+import { readServerState } from "../../mabeam/platform/index.ts";
 import { breakerOn } from "../../foundation/circuit-breaker/index.ts";
 import { readMetrics } from "../../foundation/telemetry/index.ts";
 import { countsBetween, latencyQuantileMs, readClients } from "./read-clients.ts";

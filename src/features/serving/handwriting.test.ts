@@ -8,7 +8,7 @@ import { afterAll, expect, test } from "vitest";
 import { runCli } from "../../dev/testkit/released.ts";
 import { playFeatures } from "../../dev/testkit/sim/run-with-features.ts";
 import { checkAction } from "../../beam/world/check-action.ts";
-import { readAccuracy, readAgents, readAlertHistory, readPredictions } from "../../platform/cluster/index.ts";
+import { readAccuracy, readAgents, readAlertHistory, readPredictions } from "../../mabeam/platform/index.ts";
 import { readRegistry } from "./readings.ts";
 import { createPredictionReading } from "./view/prediction.ts";
 

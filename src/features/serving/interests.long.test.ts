@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/run-with-features.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readTeam } from "../../platform/cluster/index.ts";
-import { TUNING } from "../../platform/tuning/model/index.ts";
+import { readTeam } from "../../mabeam/platform/index.ts";
+import { TUNING } from "../../mabeam/tuning/model/index.ts";
 
 const SERVICE = {
   ...{

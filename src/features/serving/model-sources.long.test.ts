@@ -7,7 +7,7 @@ import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { exportOf } from "../../host/run-export.ts";
-import { taskOf } from "../../platform/cluster/index.ts";
+import { taskOf } from "../../mabeam/platform/index.ts";
 import { applyLayers, softmax } from "../../ml/learning/index.ts";
 import { inferenceResponse } from "./model/protocol.ts";
 import { readRegistry } from "./readings.ts";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/run-with-features.ts";
-import { featureSample } from "../../platform/cluster/index.ts";
+import { featureSample } from "../../mabeam/platform/index.ts";
 import { createServingView } from "./view/serving-view.ts";
 
 const REGIONS = { ...SMALL_SERVICE, with: "multi-region+serving", onDemandAgents: 0 };

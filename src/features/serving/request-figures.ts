@@ -7,7 +7,7 @@ import {
   type RequestFigures,
   readNodesOnTrial,
   readServerState,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import type { Balancer } from "./model/balancer.ts";
 import type { Client } from "./model/client.ts";
 import type { Gateway } from "./model/gateway.ts";

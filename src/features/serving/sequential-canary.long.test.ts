@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { sendFromOutside } from "../../beam/kernel/index.ts";
-import { learningTaskOf, shapeFor, trainedModelOf } from "../../platform/cluster/index.ts";
+import { learningTaskOf, shapeFor, trainedModelOf } from "../../mabeam/platform/index.ts";
 import { layersOf, weightCount } from "../../ml/learning/index.ts";
 import { manifest } from "./manifest.ts";
 import { MODEL_REGISTRY } from "./model/names.ts";

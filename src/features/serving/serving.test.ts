@@ -11,7 +11,7 @@ import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { journalOf, parseJournal } from "../../beam/world/journal.ts";
 import { exportOf } from "../../host/run-export.ts";
-import { learningTaskOf, readServerState } from "../../platform/cluster/index.ts";
+import { learningTaskOf, readServerState } from "../../mabeam/platform/index.ts";
 import { applyLayers } from "../../ml/learning/index.ts";
 import { largestOf } from "./model/measurement.ts";
 import { parseRequest, requestBody } from "./model/protocol.ts";

@@ -18,7 +18,7 @@ import type { Result } from "../../beam/base/index.ts";
 import type { Action } from "../../beam/world/input.ts";
 import type { OutcomeTone } from "../../beam/world/messages.ts";
 import type { ParameterSpec, Parameters } from "../../beam/world/scenario.ts";
-import type { FeatureSummary } from "../../platform/cluster/index.ts";
+import type { FeatureSummary } from "../../mabeam/platform/index.ts";
 import type { TableBaselines } from "../../ml/scoring/index.ts";
 import type { InputFacts } from "../input-facts.ts";
 import type { ConsoleAssigns } from "./console.ts";

@@ -6,7 +6,7 @@ import { tellEvent } from "../../analysis/narration/narrate.ts";
 import { eventIdText } from "../../analysis/narration/why.ts";
 import { isScripted } from "../../analysis/run/input-note.ts";
 import type { Run } from "../../analysis/run/run.ts";
-import { type VariableNames, variableNames } from "../../analysis/tuning/variable-wording.ts";
+import { type VariableNames, variableNames } from "../../analysis/narration/variable-wording.ts";
 import { nodeName } from "../../beam/base/index.ts";
 import type { DomainEvent } from "../../beam/world/domain-log.ts";
 import type { Action } from "../../beam/world/input.ts";

@@ -14,7 +14,7 @@ import {
 import { PARTITION_SUFFIX, termKey } from "../../beam/otp/index.ts";
 import type { World } from "../../beam/world/world.ts";
 import { backendsIn } from "../../foundation/registry/index.ts";
-import { AGENT_NAMES } from "../../platform/mabeam/agents/index.ts";
+import { AGENT_NAMES } from "../../mabeam/agents/core/index.ts";
 import type { NameLane, NamePeriod } from "../assigns/registry.ts";
 
 const LABEL_LENGTH_MAX = 120;

@@ -5,7 +5,7 @@ import { eventsOfNames } from "../../analysis/run/event-index.ts";
 import { resultsIn } from "../../analysis/run/results.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import { readPrinted } from "../../platform/cluster/index.ts";
+import { readPrinted } from "../../mabeam/platform/index.ts";
 import type { AssignsByView } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";
 

@@ -7,7 +7,7 @@ import type { Node, Process } from "../../beam/kernel/index.ts";
 import { isSupervisor, serverModuleOf, serverStateOf } from "../../beam/otp/index.ts";
 import { processName } from "../../beam/world/process-name.ts";
 import { readTree, type TreeRow } from "../../beam/world/read-tree.ts";
-import type { AgentState } from "../../platform/cluster/index.ts";
+import type { AgentState } from "../../mabeam/platform/index.ts";
 import type { ProcessStatus } from "../assigns/views.ts";
 import { createNodeReading } from "./moment.ts";
 

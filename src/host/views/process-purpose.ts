@@ -3,9 +3,9 @@
 import { formatTerm, type Process } from "../../beam/kernel/index.ts";
 import { callbackStateOf, isSupervisor } from "../../beam/otp/index.ts";
 import type { World } from "../../beam/world/world.ts";
-import { isAboutOwnSystem } from "../../platform/cluster/index.ts";
+import { isAboutOwnSystem } from "../../mabeam/platform/index.ts";
 import { FOUNDATION_PURPOSES } from "../../foundation/purposes.ts";
-import { AGENT_LAYER_PURPOSES } from "../../platform/mabeam/purposes.ts";
+import { AGENT_LAYER_PURPOSES } from "../../mabeam/purposes.ts";
 
 /** The engine's own modules. */
 const PURPOSES: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { readVariableValues } from "../../platform/cluster/index.ts";
+import { readVariableValues } from "../../mabeam/platform/index.ts";
 import { createNews } from "./run-view.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

@@ -9,10 +9,10 @@ import { eventIdText } from "../../analysis/narration/why.ts";
 import { eventsOfNames } from "../../analysis/run/event-index.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import type { Sample } from "../../analysis/run/samples.ts";
-import { metricDescription } from "../../analysis/tuning/wording.ts";
+import { metricDescription } from "../../analysis/trials/wording.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { labelOf } from "../../beam/world/messages.ts";
-import { shownMetrics } from "../../platform/cluster/index.ts";
+import { shownMetrics } from "../../mabeam/platform/index.ts";
 import { type AlertsReading, readAlertServers } from "../../foundation/alerts/index.ts";
 import {
   type MetricDefinition,

@@ -15,7 +15,7 @@ import { isScripted } from "../../analysis/run/input-note.ts";
 import type { Run } from "../../analysis/run/run.ts";
 import { CauseFinder, type FoundChain } from "../../analysis/timeline/cause-finder.ts";
 import type { Timeline } from "../../analysis/timeline/timeline.ts";
-import { withTitles } from "../../analysis/tuning/variable-wording.ts";
+import { withTitles } from "../../analysis/narration/variable-wording.ts";
 import type { EventId, TraceRecord } from "../../beam/kernel/index.ts";
 import type { WhyStory } from "../assigns/events.ts";
 import type { EventRow, WhyAssigns } from "../assigns/views.ts";

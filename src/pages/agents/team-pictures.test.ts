@@ -8,7 +8,7 @@ import { teamLines } from "../../cli/summary-team.ts";
 import { ensure } from "../../beam/base/index.ts";
 import type { ViewParams } from "../../host/live-view.ts";
 import { createRunView } from "../../host/views/run-view.ts";
-import { readMessageHistory } from "../../platform/cluster/index.ts";
+import { readMessageHistory } from "../../mabeam/platform/index.ts";
 import { loadModel, playModel } from "../../user-code/testkit/play-model.ts";
 import { listTicks } from "../../web/charts/ticks.ts";
 import { listPhaseSteps } from "../../web/figure-export/story.ts";

@@ -12,7 +12,7 @@ import {
 } from "../../features/roadmap/index.ts";
 import { readFacts } from "../../features/roadmap/story/record.ts";
 import { STEPS } from "../../features/roadmap/story/steps.ts";
-import { LAST_STAGE } from "../../platform/cluster/index.ts";
+import { LAST_STAGE } from "../../mabeam/platform/index.ts";
 import { DEBT_PROGRAMS } from "../../web/playground/roadmap-code.ts";
 import { RECORDED } from "./ui/recorded.ts";
 import { diffLines } from "./ui/roadmap-page.tsx";

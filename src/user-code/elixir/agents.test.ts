@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { createOutputView } from "../../host/views/output-view.ts";
-import { TEAM_RESULTS } from "../../platform/cluster/own-agents/results.ts";
+import { TEAM_RESULTS } from "../../mabeam/agents/own/results.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 import { playTeam } from "./testkit/play-team.ts";
 

@@ -60,8 +60,8 @@ import {
   sourceFileName,
 } from "../../host/session-file.ts";
 import type { UserCode } from "../../host/user-code.ts";
-import { adaptScenario, MAX_LEARNING_RATE } from "../../platform/cluster/index.ts";
-import { TRAINING_VARIABLES } from "../../platform/tuning/model/index.ts";
+import { adaptScenario, MAX_LEARNING_RATE } from "../../mabeam/platform/index.ts";
+import { TRAINING_VARIABLES } from "../../mabeam/tuning/model/index.ts";
 import type { AgentSolver } from "../../teaching/labs/loader/agent-session.ts";
 import type { Solver } from "../../teaching/labs/model/lab.ts";
 import { CodeError, needsItsLab } from "../code-error.ts";

@@ -45,7 +45,7 @@ import { PLATFORM_MODULES } from "../../elixir/platform/index.ts";
 import { become, type Context, type Module, REX, type Term } from "../../beam/kernel/index.ts";
 import { type ChildSpec, defineServer, started } from "../../beam/otp/index.ts";
 import type { Scenario } from "../../beam/world/scenario.ts";
-import { adaptScenario, isExtraNode } from "../../platform/cluster/index.ts";
+import { adaptScenario, isExtraNode } from "../../mabeam/platform/index.ts";
 import {
   keepOnNode,
   keptOnNode,

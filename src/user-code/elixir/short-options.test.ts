@@ -9,8 +9,8 @@ import { findCommonMistakes } from "../../analysis/run/mistakes.ts";
 import { briefLines } from "../../cli/summary-brief.ts";
 import { runCommand } from "../../dev/testkit/released.ts";
 import { sumBy } from "../../beam/numeric/index.ts";
-import { readStatus } from "../../platform/cluster/index.ts";
-import { readOutcomeTotals } from "../../platform/cluster/slo/totals.ts";
+import { readStatus } from "../../mabeam/platform/index.ts";
+import { readOutcomeTotals } from "../../mabeam/platform/slo/totals.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 import { playTeam } from "./testkit/play-team.ts";
 

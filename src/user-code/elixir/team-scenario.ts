@@ -55,7 +55,7 @@ import {
   PrintedValue,
   RUN_METRICS,
   sizeOf,
-} from "../../platform/cluster/index.ts";
+} from "../../mabeam/platform/index.ts";
 import { besideElixir, inElixirSpelling, platformScenario } from "./platform-scenario.ts";
 
 const FEATURE = "agents";

@@ -4,7 +4,7 @@ import { readResults } from "../../analysis/run/results.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../../beam/world/scenario.ts";
-import type { TeamSummary } from "../../platform/cluster/index.ts";
+import type { TeamSummary } from "../../mabeam/platform/index.ts";
 import { scenarioOfElixir } from "../elixir/load-elixir.ts";
 import { loadCode } from "../load.ts";
 

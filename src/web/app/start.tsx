@@ -11,7 +11,7 @@ import { type Client, createClient } from "../../host/client.ts";
 import { loadCode, prefetchCode, tryLoadCode } from "../../host/load-code.ts";
 import { startSimWorker } from "../../host/start-worker.ts";
 import { codeIn } from "../../host/user-code.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { setRendererLoader } from "../figure-export/renderer-loader.ts";
 import { prefetchPage } from "../navigation/use-page.tsx";
 import { followStorage } from "../saved/storage-notices.ts";

@@ -11,7 +11,7 @@ import { formatCount, formatSeconds } from "../../analysis/figures/numbers.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import type { EventRow, MetricSeries } from "../../host/assigns/views.ts";
 import type { CompareFacts, DifferenceRow, DivergenceFacts } from "../../host/compare-protocol.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { Chart } from "../charts/chart.tsx";
 import { ChartGroup } from "../charts/chart-group.tsx";
 import type { Ghost } from "../charts/chart-types.ts";

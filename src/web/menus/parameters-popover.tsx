@@ -12,7 +12,7 @@ import {
 } from "../../beam/world/scenario.ts";
 import type { ActiveFeature } from "../../host/assigns/views.ts";
 import { codeIn } from "../../host/user-code.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../../platform/cluster/index.ts";
+import { featureIdsIn, WITH_PARAMETER } from "../../mabeam/platform/index.ts";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { Form } from "../parts/form.tsx";
 import type { Field } from "../parts/form-fields.ts";

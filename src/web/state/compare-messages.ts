@@ -6,7 +6,7 @@ import { describeAction } from "../../beam/world/input.ts";
 import { defaultsOf } from "../../beam/world/parameter-defaults.ts";
 import type { RunSpec, Variations } from "../../host/compare-protocol.ts";
 import type { InputRecord } from "../../host/protocol.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { runStore } from "./hooks.ts";
 import { writeSeconds } from "./virtual-time.ts";
 

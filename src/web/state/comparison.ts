@@ -13,7 +13,7 @@ import type { CompareClient } from "../../host/compare-client.ts";
 import type { Look, LookRequest, RunSpec } from "../../host/compare-protocol.ts";
 import { explained, LoadError, naming } from "../../host/load-code.ts";
 import type { Reply } from "../../host/protocol.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { inputTitle } from "./compare-messages.ts";
 import { type CompareStore, NO_COMPARISON } from "./compare-store.ts";
 import type { RunState, RunStore } from "./run-store.ts";

@@ -3,7 +3,7 @@
 import { hasOwnTeam } from "../../catalog/folders.ts";
 import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
 import type { ActiveFeature, RunAssigns } from "../../host/assigns/views.ts";
-import { type FeatureSummary, whyInConflict } from "../../platform/cluster/index.ts";
+import { type FeatureSummary, whyInConflict } from "../../mabeam/platform/index.ts";
 
 export interface FeatureChoice extends ActiveFeature {
   readonly isOn: boolean;

@@ -13,7 +13,7 @@ import type { MountRequest, Opened, OpenRequest, Reply } from "../../host/protoc
 import { approveCode, isApproved } from "../../host/sandbox/approval.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, isExampleProject, programsIn } from "../../host/user-code.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { noticeLoadFailure } from "../loading/retry.ts";
 import { firstPageOf, firstPageOfRun, PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../navigation/index.ts";
 import { isRunSaved } from "../saved/tab.ts";

@@ -17,7 +17,7 @@ import { fileNameOf } from "../../beam/world/attachments.ts";
 import { defaultsOf } from "../../beam/world/parameter-defaults.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, programsIn } from "../../host/user-code.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { firstPageOf, PAGE_ENTRIES } from "../navigation/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { WHOLE_PAGE } from "./display.ts";

@@ -17,7 +17,7 @@ import { loadCode } from "../../host/load-code.ts";
 import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
 import { isSessionRun } from "../../host/session-file.ts";
 import { codeIn, isLabRun } from "../../host/user-code.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { firstPageOf, type PageId, pagesOf } from "../navigation/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
 import { NOTHING_CARRIED, namesTourSlide } from "./carried.ts";

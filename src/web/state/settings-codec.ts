@@ -2,7 +2,7 @@
 
 import { PLATFORM_FEATURE_FOLDERS } from "../../catalog/generated/folders.ts";
 import type { Parameters } from "../../host/protocol.ts";
-import type { PlatformParameters } from "../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 
 export function writeSetting([name, value]: readonly [string, number | string | boolean]): string {
   const text = encodeURIComponent(escapeBlanks(String(value)));

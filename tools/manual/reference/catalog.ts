@@ -16,7 +16,7 @@ import { ensure } from "../../../src/beam/base/index.ts";
 import type { ActionSpec, FieldSpec } from "../../../src/beam/world/faults/action-spec.ts";
 import { CORE_ACTIONS } from "../../../src/beam/world/faults/core-actions.ts";
 import type { ParameterSpec, Scenario } from "../../../src/beam/world/scenario.ts";
-import { WITH_PARAMETER } from "../../../src/platform/cluster/index.ts";
+import { WITH_PARAMETER } from "../../../src/mabeam/platform/index.ts";
 import { blocks, code, groupsOf, table } from "./markdown.ts";
 
 const list = (names: readonly string[]): string => names.map(code).join(", ");

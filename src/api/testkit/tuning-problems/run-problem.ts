@@ -3,7 +3,7 @@
 import { Run } from "../../../analysis/run/run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { sumBy } from "../../../beam/numeric/index.ts";
-import { readVariableValues, summarizePlatform, type TrialRow } from "../../../platform/cluster/index.ts";
+import { readVariableValues, summarizePlatform, type TrialRow } from "../../../mabeam/platform/index.ts";
 import { clusterOf } from "../../define-checker.ts";
 import { openScenario, settingsOf } from "../../options.ts";
 import { RUN_S } from "./conditions.ts";

@@ -4,7 +4,7 @@ import { openPlan, planOf } from "../../../cli/run-plan.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { readClients } from "../../../features/serving/read-clients.ts";
 import { loadSimd } from "../../../host/load-simd.ts";
-import { memberNodes } from "../../../platform/cluster/index.ts";
+import { memberNodes } from "../../../mabeam/platform/index.ts";
 
 /** @typedef {import("../../../analysis/run/run.ts").Run} Run */
 /** @typedef {keyof typeof CONDITIONS} Condition */

@@ -4,9 +4,9 @@ import { openScenario, settingsOf } from "../../../api/options.ts";
 import { definePlatform } from "../../../api/platform.ts";
 import { loadSimd } from "../../../host/load-simd.ts";
 import { defineFeature } from "../../../index.ts";
-import { readVariableValues } from "../../../platform/cluster/index.ts";
+import { readVariableValues } from "../../../mabeam/platform/index.ts";
 
-/** @typedef {import("../../../platform/mabeam/variable-definition/index.ts").TuningContext} TuningContext */
+/** @typedef {import("../../../mabeam/variable-definition/index.ts").TuningContext} TuningContext */
 /** @typedef {Readonly<Record<string, any>>} Point */
 
 /**

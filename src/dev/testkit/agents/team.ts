@@ -37,10 +37,10 @@ import {
   LEARNER_PACE,
   type LearnerConfig,
   readAgent,
-} from "../../../platform/mabeam/agents/index.ts";
-import type { VariablesArgs } from "../../../platform/mabeam/coordination/index.ts";
+} from "../../../mabeam/agents/core/index.ts";
+import type { VariablesArgs } from "../../../mabeam/coordination/index.ts";
 import { DIGITS_SHAPE, decodeDigits, splitDigits } from "../../../ml/learning/index.ts";
-import type { VariableSpec } from "../../../platform/mabeam/variables/index.ts";
+import type { VariableSpec } from "../../../mabeam/variables/index.ts";
 import { readVariables, type VariablesView } from "./read-variables.ts";
 
 const LATENCY_MIN_US = 2_000;

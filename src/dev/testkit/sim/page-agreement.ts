@@ -9,7 +9,7 @@ import type { Action } from "../../../beam/world/input.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { createView, loadView } from "../../../host/views/index.ts";
-import { type AgentReading, type ProposalReading, readProposals } from "../../../platform/cluster/index.ts";
+import { type AgentReading, type ProposalReading, readProposals } from "../../../mabeam/platform/index.ts";
 import { optionsFor } from "./open-run.ts";
 
 const VIEWS = [

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { Run } from "../../../analysis/run/run.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import { provideTableScorer } from "../../../platform/cluster/index.ts";
+import { provideTableScorer } from "../../../mabeam/platform/index.ts";
 import { provideTableReader } from "../../../ml/learning/index.ts";
 import { TABLE_SCORER } from "../../../ml/scoring/index.ts";
 import { readTableTask } from "../../../ml/tables/index.ts";

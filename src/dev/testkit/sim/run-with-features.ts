@@ -3,7 +3,7 @@
 import { Run, type RunOptions } from "../../../analysis/run/run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import type { PlatformFeature } from "../../../platform/cluster/index.ts";
+import type { PlatformFeature } from "../../../mabeam/platform/index.ts";
 import { optionsFor } from "./open-run.ts";
 
 interface Extras {

@@ -7,9 +7,9 @@ import { definePlatform, recordMetric } from "../../../api/platform.ts";
 import { reportOf } from "../../../api/run-report.ts";
 import type { RunOptions, RunReport } from "../../../api/run-scenario.ts";
 import { defineFeature, defineServer, noreply, type Service, started } from "../../../index.ts";
-import { readTeam, summarizePlatform } from "../../../platform/cluster/index.ts";
+import { readTeam, summarizePlatform } from "../../../mabeam/platform/index.ts";
 import { type ConfigState, configStateOf } from "../../../foundation/config/index.ts";
-import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
+import type { Proposal } from "../../../mabeam/variables/index.ts";
 
 type Feature = ReturnType<typeof defineFeature>;
 type Variables = NonNullable<Parameters<typeof defineFeature>[0]["variables"]>;

@@ -13,9 +13,9 @@ import {
   sumBy,
 } from "../../../beam/numeric/index.ts";
 import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
-import { readTuning, summarizePlatform } from "../../../platform/cluster/index.ts";
+import { readTuning, summarizePlatform } from "../../../mabeam/platform/index.ts";
 import { type MetricReading, readMetrics } from "../../../foundation/telemetry/index.ts";
-import type { Trial, Values } from "../../../platform/tuning/model/index.ts";
+import type { Trial, Values } from "../../../mabeam/tuning/model/index.ts";
 import { loadCode } from "../../../user-code/load.ts";
 
 /** The digits are beside the point here, so the agents train little. */

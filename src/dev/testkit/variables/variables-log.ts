@@ -17,7 +17,7 @@ import {
   type VariablesCommand,
   type VariablesState,
   variableOf,
-} from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/variables/index.ts";
 
 const RATE = { name: "rate", type: "float", min: 0.001, max: 1, scale: "log", initial: 0.01 } as const;
 const DEPTH = { name: "depth", type: "integer", min: 1, max: 9, initial: 2 } as const;

@@ -6,11 +6,11 @@
  */
 
 import { type Context, type EventsOf, emit, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import type { AgentRole, AgentState } from "../../../platform/cluster/index.ts";
-import { optionsOf, optionsWith, saveAgent } from "../../../platform/mabeam/agents/index.ts";
-import { localView } from "../../../platform/mabeam/coordination/index.ts";
+import type { AgentRole, AgentState } from "../../../mabeam/platform/index.ts";
+import { optionsOf, optionsWith, saveAgent } from "../../../mabeam/agents/core/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
 import type { StepOptions } from "../../../ml/learning/index.ts";
-import { agentsUp, type VariableValue } from "../../../platform/mabeam/variables/index.ts";
+import { agentsUp, type VariableValue } from "../../../mabeam/variables/index.ts";
 import { EMPTY_MEMORY, MEMORY_STATE, type Memory, memoryIn, type Retrieval } from "./memory.ts";
 import { LOST_ON_RESTART, MEMORY, SEARCHES_NEWEST_ONLY } from "./names.ts";
 import {

@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { fileNameOf } from "../../../beam/world/attachments.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { readMetric } from "../../../platform/cluster/index.ts";
+import { readMetric } from "../../../mabeam/platform/index.ts";
 import type { AgentMemoryParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import type { Retrieval } from "../model/memory.ts";

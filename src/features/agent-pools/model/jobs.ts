@@ -3,8 +3,8 @@
 import { createPrng } from "../../../beam/base/index.ts";
 import type { Context } from "../../../beam/kernel/index.ts";
 import { cos, nextIndex } from "../../../beam/numeric/index.ts";
-import type { AgentState } from "../../../platform/cluster/index.ts";
-import { currentRows, getDataset, optionsOf } from "../../../platform/mabeam/agents/index.ts";
+import type { AgentState } from "../../../mabeam/platform/index.ts";
+import { currentRows, getDataset, optionsOf } from "../../../mabeam/agents/core/index.ts";
 import { type Dataset, evaluate, takeRows, trainOnRows } from "../../../ml/learning/index.ts";
 import type { Capability } from "./agent-types.ts";
 

@@ -12,7 +12,7 @@ import {
 } from "../../../beam/kernel/index.ts";
 import { ln, sum } from "../../../beam/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { connectedMembers } from "../../../platform/cluster/index.ts";
+import { connectedMembers } from "../../../mabeam/platform/index.ts";
 import { asService, HEALTHY, tryPersist } from "../../../foundation/service/index.ts";
 import type { Balancer, Batches, Demand } from "./balancer-state.ts";
 import {

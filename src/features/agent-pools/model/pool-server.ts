@@ -13,7 +13,7 @@ import {
   type Term,
 } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { ROSTER, recordHotCall, statusOf, type TeamState } from "../../../platform/cluster/index.ts";
+import { ROSTER, recordHotCall, statusOf, type TeamState } from "../../../mabeam/platform/index.ts";
 import { traceBegin } from "../../../foundation/call-trace/index.ts";
 import {
   handleLogMessage,

@@ -4,7 +4,7 @@
  */
 
 import type { Context } from "../../../beam/kernel/index.ts";
-import { type AgentSpec, lookUpAgent } from "../../../platform/mabeam/agents/index.ts";
+import { type AgentSpec, lookUpAgent } from "../../../mabeam/agents/core/index.ts";
 import { IGNORES_RESTART_POLICY } from "./names.ts";
 import { localCopy, policyOf } from "./workload-state.ts";
 

@@ -10,7 +10,7 @@ import {
   canComputeNow,
   computeThen,
   roleState,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import type { Dataset } from "../../../ml/learning/index.ts";
 import { PROFILES, typeOfAgent } from "./agent-types.ts";
 import { JOBS_MAX, REPORT_EVERY_US, type Report } from "./directory.ts";

@@ -2,7 +2,7 @@
 
 import { pluralize } from "../../../beam/base/index.ts";
 import type { Context, Node } from "../../../beam/kernel/index.ts";
-import type { AgentStatus } from "../../../platform/mabeam/agents/index.ts";
+import type { AgentStatus } from "../../../mabeam/agents/core/index.ts";
 import type { AgentType } from "./agent-types.ts";
 import {
   inWords,

@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample, memberNodes } from "../../../platform/cluster/index.ts";
+import { featureSample, memberNodes } from "../../../mabeam/platform/index.ts";
 import { manifest } from "../manifest.ts";
 import { AGENT_TYPES } from "../model/agent-types.ts";
 import type { BatchResult, Settings } from "../model/workload-state.ts";

@@ -5,7 +5,7 @@
  */
 
 import { type Context, type EventsOf, emit } from "../../../beam/kernel/index.ts";
-import type { Answer, RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
+import type { Answer, RoundProtocol } from "../../../mabeam/rounds/index.ts";
 import { AUTOML, SELECTS_FIRST } from "./names.ts";
 import { describePipeline, fullSplitOf, measure, type Pipeline } from "./pipeline.ts";
 import { JOB_SECONDS_MAX } from "./role.ts";

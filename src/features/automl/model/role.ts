@@ -9,8 +9,8 @@ import {
   canComputeNow,
   computeThen,
   roleState,
-} from "../../../platform/cluster/index.ts";
-import { type Agreed, heldAnswer, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import { type Agreed, heldAnswer, requestIn, sendIfAnswer } from "../../../mabeam/rounds/index.ts";
 import { AUTOML, SCALER_SEES_TEST, type Strategy, VALIDATES_ON_TEST } from "./names.ts";
 import {
   describePipeline,

@@ -7,8 +7,8 @@
 import { createPrng } from "../../../beam/base/index.ts";
 import type { Context } from "../../../beam/kernel/index.ts";
 import { shuffledIndices, sum, type UniformSource } from "../../../beam/numeric/index.ts";
-import type { LearningTask } from "../../../platform/cluster/index.ts";
-import { getOriginalDataset } from "../../../platform/mabeam/agents/index.ts";
+import type { LearningTask } from "../../../mabeam/platform/index.ts";
+import { getOriginalDataset } from "../../../mabeam/agents/core/index.ts";
 import { type Dataset, takeRows } from "../../../ml/learning/index.ts";
 
 export interface Rows extends Dataset {

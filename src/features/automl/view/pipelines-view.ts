@@ -2,8 +2,8 @@
 
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample } from "../../../platform/cluster/index.ts";
-import { readRounds } from "../../../platform/mabeam/rounds/index.ts";
+import { featureSample } from "../../../mabeam/platform/index.ts";
+import { readRounds } from "../../../mabeam/rounds/index.ts";
 import type { ModelReport } from "../../../ml/scoring/index.ts";
 import { manifest } from "../manifest.ts";
 import { AUTOML } from "../model/names.ts";

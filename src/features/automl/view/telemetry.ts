@@ -2,7 +2,7 @@
 
 import type { Sample } from "../../../analysis/run/samples.ts";
 import type { DeclareTelemetry } from "../../../host/telemetry-rows.ts";
-import { featureSample } from "../../../platform/cluster/index.ts";
+import { featureSample } from "../../../mabeam/platform/index.ts";
 
 const at = ({ custom }: Sample): number | null => featureSample(custom, "automl");
 

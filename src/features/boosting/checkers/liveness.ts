@@ -11,10 +11,10 @@ import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
 import type { ChangeDetector } from "../../../beam/world/checkers/subscriptions.ts";
 import { watch } from "../../../beam/world/checkers/watch.ts";
 import { processAt } from "../../../beam/world/process-at.ts";
-import { type AgentState, readServerState } from "../../../platform/cluster/index.ts";
+import { type AgentState, readServerState } from "../../../mabeam/platform/index.ts";
 import { CONSENSUS, readLeader } from "../../../foundation/consensus/index.ts";
-import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
-import { agentsUp, isUndecidedOrPending, readVariables } from "../../../platform/mabeam/variables/index.ts";
+import { VARIABLES } from "../../../mabeam/coordination/index.ts";
+import { agentsUp, isUndecidedOrPending, readVariables } from "../../../mabeam/variables/index.ts";
 import { BOOSTING } from "../model/names.ts";
 import { coordinatorOn, readAgreed } from "../readings.ts";
 

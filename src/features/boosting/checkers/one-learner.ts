@@ -20,7 +20,7 @@ import {
   type Training,
   type Tree,
 } from "../../../ml/boosting/index.ts";
-import { variablesChecker } from "../../../platform/mabeam/checkers/index.ts";
+import { variablesChecker } from "../../../mabeam/checkers/index.ts";
 import { fingerprintOf } from "../model/events.ts";
 import { type Agreed, type Fit, openFit, roundsOf } from "../model/machine.ts";
 import { BOOSTING } from "../model/names.ts";

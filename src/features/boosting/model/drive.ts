@@ -2,7 +2,7 @@
 
 import type { Context } from "../../../beam/kernel/index.ts";
 import { type LogClient, submitOnce } from "../../../foundation/consensus/index.ts";
-import { localView } from "../../../platform/mabeam/coordination/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
 import {
   type AgentRecord,
   agentsOf,
@@ -10,7 +10,7 @@ import {
   changeOf,
   isUndecidedOrPending,
   type VariablesState,
-} from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/variables/index.ts";
 import { announceHolders } from "./events.ts";
 import { ask, type Gathering, isComplete, withMissedDeadlines, withResult } from "./gather.ts";
 import type { Agreed, Change, Commit } from "./machine.ts";

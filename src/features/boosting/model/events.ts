@@ -2,7 +2,7 @@
 
 import { createLanes, lanesToHex } from "../../../beam/base/index.ts";
 import { type Context, type EventsOf, emit, mixTerm } from "../../../beam/kernel/index.ts";
-import { agentName } from "../../../platform/cluster/index.ts";
+import { agentName } from "../../../mabeam/platform/index.ts";
 import { type BoostedModel, bestRounds } from "../../../ml/boosting/index.ts";
 import { type Agreed, type Fit, openFit, roundsOf } from "./machine.ts";
 import type { Trial } from "./search.ts";

@@ -1,7 +1,7 @@
 /** The feature's parameters, and the learner's hyperparameters that follow from them. */
 
 import type { ParameterSpec, Parameters, ParametersOf } from "../../../beam/world/scenario.ts";
-import type { PlatformParameters } from "../../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
 import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "../../../ml/boosting/index.ts";
 import type { Target } from "../../../ml/learning/index.ts";
 

@@ -6,9 +6,9 @@ import {
   type AgentState,
   canComputeNow,
   computeThen,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import type { Tree } from "../../../ml/boosting/index.ts";
-import { type ProposeRequest, proposeAsync } from "../../../platform/mabeam/coordination/index.ts";
+import { type ProposeRequest, proposeAsync } from "../../../mabeam/coordination/index.ts";
 import type { Agreed } from "./machine.ts";
 import { BOOSTING, STOPS_ON_TEST } from "./names.ts";
 import { AGREED_ROW, type Answer, type Committed, type Request, type Result } from "./protocol.ts";

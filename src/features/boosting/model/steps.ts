@@ -11,7 +11,7 @@ import {
   meanLoss,
   modelOf,
 } from "../../../ml/boosting/index.ts";
-import type { VariablesState } from "../../../platform/mabeam/variables/index.ts";
+import type { VariablesState } from "../../../mabeam/variables/index.ts";
 import { type Agreed, type Change, type Fit, openFit } from "./machine.ts";
 import { hyperparametersOf, isSameValues, type Tuned } from "./parameters.ts";
 import type { Answer, Committed, Job, Results } from "./protocol.ts";

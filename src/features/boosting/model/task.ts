@@ -2,7 +2,7 @@
 
 import { err, mistake, ok, type Result } from "../../../beam/base/index.ts";
 import type { Resources } from "../../../beam/world/scenario.ts";
-import { type PlatformParameters, tableSettingsOf } from "../../../platform/cluster/index.ts";
+import { type PlatformParameters, tableSettingsOf } from "../../../mabeam/platform/index.ts";
 import {
   type Dataset,
   digitsOf,

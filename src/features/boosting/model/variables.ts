@@ -4,8 +4,8 @@ import { sum } from "../../../beam/numeric/index.ts";
 import type {
   TuningContext,
   VariableDefinition,
-} from "../../../platform/mabeam/variable-definition/index.ts";
-import { type VariablesState, variableOf } from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/variable-definition/index.ts";
+import { type VariablesState, variableOf } from "../../../mabeam/variables/index.ts";
 import { RANGES, type Tuned } from "./parameters.ts";
 
 /** `learning_rate` is the neural network's. */

@@ -2,7 +2,7 @@
 
 import { summaryIn } from "../../../analysis/catalog.ts";
 import type { Scenario } from "../../../beam/world/scenario.ts";
-import { adaptScenario } from "../../../platform/cluster/index.ts";
+import { adaptScenario } from "../../../mabeam/platform/index.ts";
 import { platformPreset } from "../../dashboard/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";

@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
 import { type LiveView, numberParam } from "../../../host/live-view.ts";
-import { memberNodes } from "../../../platform/cluster/index.ts";
+import { memberNodes } from "../../../mabeam/platform/index.ts";
 import type { ModelReport } from "../../../ml/scoring/index.ts";
 import { fingerprintOf } from "../model/events.ts";
 import { type Fit, openFit, roundsOf } from "../model/machine.ts";

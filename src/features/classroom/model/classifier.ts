@@ -10,9 +10,9 @@ import {
 } from "../../../beam/kernel/index.ts";
 import { sum } from "../../../beam/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { type AgentState, computeNow } from "../../../platform/cluster/index.ts";
+import { type AgentState, computeNow } from "../../../mabeam/platform/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
-import { localView } from "../../../platform/mabeam/coordination/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
 import {
   applyLayers,
   flopsOfLayers,
@@ -20,7 +20,7 @@ import {
   PIXEL_MAX,
   softmax,
 } from "../../../ml/learning/index.ts";
-import { agentsUp } from "../../../platform/mabeam/variables/index.ts";
+import { agentsUp } from "../../../mabeam/variables/index.ts";
 import { CLASSIFY, DIGIT_CLASSIFIER } from "./names.ts";
 
 const QUESTION = "drawing";

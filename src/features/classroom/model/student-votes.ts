@@ -10,9 +10,9 @@ import {
   castDeferredVotes,
   type Evaluation,
   roleState,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
-import type { Decision } from "../../../platform/mabeam/variables/index.ts";
+import type { Decision } from "../../../mabeam/variables/index.ts";
 import { IGNORES_STUDENTS, majorityOf, STUDENTS_VOTE, type StudentVotes } from "./names.ts";
 
 /** Below the 400 ms that protocols wait beyond a majority, so that agents without students are still heard. */

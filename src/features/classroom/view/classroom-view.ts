@@ -16,9 +16,9 @@ import {
   memberNodes,
   readAgentStates,
   readTeam,
-} from "../../../platform/cluster/index.ts";
-import { roundTo2Digits } from "../../../platform/mabeam/agents/index.ts";
-import { metricOf, variableOf } from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import { roundTo2Digits } from "../../../mabeam/agents/core/index.ts";
+import { metricOf, variableOf } from "../../../mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 import { CLASSIFICATIONS, type Classification } from "../model/classifier.ts";
 import { STUDENT_BALLOTS, type StudentBallot } from "../model/student-votes.ts";

@@ -6,7 +6,7 @@ import { sum } from "../../../beam/numeric/index.ts";
 import type { Checker } from "../../../beam/world/checkers/checker.ts";
 import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
 import { watch } from "../../../beam/world/checkers/watch.ts";
-import { type AgentState, readServerState } from "../../../platform/cluster/index.ts";
+import { type AgentState, readServerState } from "../../../mabeam/platform/index.ts";
 import { worthOf } from "../../../scenarios/ml/auctions/index.ts";
 import { readEconomy } from "../readings/economy.ts";
 import { supplyOf } from "../rules/bundle-auction.ts";

@@ -11,12 +11,12 @@ import {
 } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started, stop } from "../../../beam/otp/index.ts";
 import type { CommandId } from "../../../foundation/consensus/index.ts";
-import { localView } from "../../../platform/mabeam/coordination/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
 import {
   agentsUp,
   isUndecidedOrPending,
   type VariablesState,
-} from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/variables/index.ts";
 import { isDemand } from "../../../scenarios/ml/auctions/index.ts";
 import { isEnforced } from "../incentives/accounts.ts";
 import { needsRequests } from "../incentives/settle.ts";

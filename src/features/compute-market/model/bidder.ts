@@ -3,7 +3,7 @@
 import { err, ok, type Result } from "../../../beam/base/index.ts";
 import type { Blocking, Context, Module, Term } from "../../../beam/kernel/index.ts";
 import { cast, tryCall } from "../../../beam/otp/index.ts";
-import { hotCall, recordHotCall } from "../../../platform/cluster/index.ts";
+import { hotCall, recordHotCall } from "../../../mabeam/platform/index.ts";
 import { traceBegin } from "../../../foundation/call-trace/index.ts";
 import type { Requests } from "../incentives/state.ts";
 import { bestListing } from "../rules/marketplace.ts";

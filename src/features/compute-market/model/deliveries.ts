@@ -6,16 +6,16 @@ import {
   computeNow,
   mergeModels,
   observeAgentStep,
-} from "../../../platform/cluster/index.ts";
-import { getDataset } from "../../../platform/mabeam/agents/index.ts";
-import { localView } from "../../../platform/mabeam/coordination/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import { getDataset } from "../../../mabeam/agents/core/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
 import {
   type Dataset,
   flopsOfForward,
   takeRows,
   withWeights,
 } from "../../../ml/learning/index.ts";
-import { agentOf } from "../../../platform/mabeam/variables/index.ts";
+import { agentOf } from "../../../mabeam/variables/index.ts";
 import { SHARD_ROWS } from "../incentives/reviews.ts";
 import type { Review, ReviewReport } from "../incentives/state.ts";
 import { ECONOMY } from "../names.ts";

@@ -2,7 +2,7 @@
 
 import type { Context, Module } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import type { Operation } from "../../../platform/cluster/index.ts";
+import type { Operation } from "../../../mabeam/platform/index.ts";
 import { traceEnd } from "../../../foundation/call-trace/index.ts";
 import { handleLogMessage, type LogClient } from "../../../foundation/consensus/index.ts";
 import { asService, HEALTHY } from "../../../foundation/service/index.ts";

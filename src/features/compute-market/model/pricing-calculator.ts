@@ -24,7 +24,7 @@ import {
   stop,
   tryCall,
 } from "../../../beam/otp/index.ts";
-import { waitUnlessCured } from "../../../platform/cluster/index.ts";
+import { waitUnlessCured } from "../../../mabeam/platform/index.ts";
 import { traceCall } from "../../../foundation/call-trace/index.ts";
 import type { Demand } from "../../../scenarios/ml/auctions/index.ts";
 import { type Bugs, PRICING_CALCULATOR } from "../names.ts";

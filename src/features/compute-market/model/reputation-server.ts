@@ -3,7 +3,7 @@
 import type { Blocking, Context, Module } from "../../../beam/kernel/index.ts";
 import { sum } from "../../../beam/numeric/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { hotCall, type Operation } from "../../../platform/cluster/index.ts";
+import { hotCall, type Operation } from "../../../mabeam/platform/index.ts";
 import { handleLogMessage, type LogClient } from "../../../foundation/consensus/index.ts";
 import { REPUTATION } from "../names.ts";
 import { allReputations } from "../rules/reputation.ts";

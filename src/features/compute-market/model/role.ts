@@ -14,9 +14,9 @@ import {
   computeThen,
   modelsOf,
   roleOf,
-} from "../../../platform/cluster/index.ts";
-import { currentRows } from "../../../platform/mabeam/agents/index.ts";
-import { runAsync, takeResult } from "../../../platform/mabeam/comms/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import { currentRows } from "../../../mabeam/agents/core/index.ts";
+import { runAsync, takeResult } from "../../../mabeam/comms/index.ts";
 import type { Dataset } from "../../../ml/learning/index.ts";
 import { BUGS, ECONOMY } from "../names.ts";
 import { LISTING_ROUNDS } from "../rules/marketplace.ts";

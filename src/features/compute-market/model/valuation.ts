@@ -2,8 +2,8 @@
 
 import { createPrng } from "../../../beam/base/index.ts";
 import type { Context } from "../../../beam/kernel/index.ts";
-import type { AgentState } from "../../../platform/cluster/index.ts";
-import { getDataset, optionsOf } from "../../../platform/mabeam/agents/index.ts";
+import type { AgentState } from "../../../mabeam/platform/index.ts";
+import { getDataset, optionsOf } from "../../../mabeam/agents/core/index.ts";
 import {
   type Dataset,
   evaluate,

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../beam/kernel/index.ts";
 import { sum } from "../../../beam/numeric/index.ts";
-import { readAgents, readTeam } from "../../../platform/cluster/index.ts";
+import { readAgents, readTeam } from "../../../mabeam/platform/index.ts";
 import { efficiency } from "../../../scenarios/ml/auctions/index.ts";
 import type { Conduct } from "../names.ts";
 import { optimalValue, supplyOf } from "../rules/bundle-auction.ts";

@@ -5,7 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readCalls, readServerState } from "../../../platform/cluster/index.ts";
+import { readCalls, readServerState } from "../../../mabeam/platform/index.ts";
 import { AUCTION_MANAGER } from "../names.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";

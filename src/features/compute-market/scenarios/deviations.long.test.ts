@@ -7,7 +7,7 @@ import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { sum } from "../../../beam/numeric/index.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { agentName } from "../../../platform/cluster/index.ts";
+import { agentName } from "../../../mabeam/platform/index.ts";
 import { suggestedDeviator } from "../incentives/suggested-deviators.ts";
 import { MECHANISM_IDS } from "../names.ts";
 import { summarizeEconomy } from "../readings/summary.ts";

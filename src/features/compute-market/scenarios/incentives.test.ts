@@ -5,7 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readServerState } from "../../../platform/cluster/index.ts";
+import { readServerState } from "../../../mabeam/platform/index.ts";
 import { readEconomy } from "../readings/economy.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";

@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
 import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
-import { featureSample, readMetric } from "../../../platform/cluster/index.ts";
+import { featureSample, readMetric } from "../../../mabeam/platform/index.ts";
 import { manifest } from "../manifest.ts";
 import { STALLED_ROUNDS } from "../model/market-data.ts";
 import { roundUsOf } from "../parameters.ts";

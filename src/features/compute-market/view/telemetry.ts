@@ -2,7 +2,7 @@
 
 import type { Sample } from "../../../analysis/run/samples.ts";
 import type { DeclareTelemetry } from "../../../host/telemetry-rows.ts";
-import { featureSample } from "../../../platform/cluster/index.ts";
+import { featureSample } from "../../../mabeam/platform/index.ts";
 import type { EconomySample } from "../readings/summary.ts";
 
 const at = ({ custom }: Sample): EconomySample | null => featureSample(custom, "compute-market");

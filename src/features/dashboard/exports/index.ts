@@ -10,7 +10,7 @@ import {
   listFieldNames,
   ownAgentsIn,
   ownTeamOf,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 
 const FIRST_COLUMNS = ["time_s", "agent", "kind"];
 

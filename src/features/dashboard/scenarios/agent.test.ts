@@ -5,7 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import { readAgents, readStoredEvents } from "../../../platform/cluster/index.ts";
+import { readAgents, readStoredEvents } from "../../../mabeam/platform/index.ts";
 import { platform } from "./platform.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };

@@ -5,7 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { defineServer, defineSupervisor, namedServer, started } from "../../../beam/otp/index.ts";
 import { resolveParameters, settled } from "../../../beam/world/scenario.ts";
-import { ADDED_ALERT_RULES, conditionRule, readStatus } from "../../../platform/cluster/index.ts";
+import { ADDED_ALERT_RULES, conditionRule, readStatus } from "../../../mabeam/platform/index.ts";
 import { defineHook } from "../../../foundation/hooks/index.ts";
 import { asService, HEALTHY } from "../../../foundation/service/index.ts";
 import { platform, platformPreset } from "./platform.ts";

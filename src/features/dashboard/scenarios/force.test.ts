@@ -7,7 +7,7 @@ import { playFeatures } from "../../../dev/testkit/sim/run-with-features.ts";
 import { inspectProposal } from "../../../host/views/inspect-variable.ts";
 import { readHistory } from "../../../pages/overview/view/history.ts";
 import { createSearchReading } from "../../../pages/shared/view/search-reading.ts";
-import { readVariableValues } from "../../../platform/cluster/index.ts";
+import { readVariableValues } from "../../../mabeam/platform/index.ts";
 
 const SMALL = {
   nodes: 3,

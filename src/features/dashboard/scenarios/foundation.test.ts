@@ -37,7 +37,7 @@ import {
   readStoredEvents,
   stateOn,
   withServiceBehaviour,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { REGISTRY_CHECKERS } from "../../../foundation/checkers/index.ts";
 import { readSettings } from "../../../foundation/config/config-client.ts";
 import {
@@ -57,8 +57,8 @@ import {
 import { readRegistry } from "../../../foundation/registry/index.ts";
 import type { SettingValue } from "../../../foundation/service/index.ts";
 import { readMetrics } from "../../../foundation/telemetry/index.ts";
-import { AGENT_MODULES, agentNodeChildren } from "../../../platform/mabeam/agents/index.ts";
-import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
+import { AGENT_MODULES, agentNodeChildren } from "../../../mabeam/agents/core/index.ts";
+import { VARIABLE_ACTIONS } from "../../../mabeam/variables/index.ts";
 
 /** One setting, or `fallback` while neither the server nor the cache has it. */
 function readSetting<V extends SettingValue>(

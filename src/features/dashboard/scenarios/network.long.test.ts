@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { NARROW_START, play, WIDEN, widthsIn } from "../../../dev/testkit/sim/network-change.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { takePlatformSample } from "../../../platform/cluster/index.ts";
+import { takePlatformSample } from "../../../mabeam/platform/index.ts";
 import { gapOf, LANDING_SEED } from "../testkit/team-accuracy.ts";
 
 // Seed 2 is among the worst of the sample in network.soak.test.ts.

@@ -6,7 +6,7 @@ import { NARROW_START, play, WIDEN, widthsIn } from "../../../dev/testkit/sim/ne
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
 import { variablesIn } from "../../../beam/world/scenario.ts";
-import { readAccuracy, readAgentStates, readBestModel } from "../../../platform/cluster/index.ts";
+import { readAccuracy, readAgentStates, readBestModel } from "../../../mabeam/platform/index.ts";
 import { platformPreset } from "../index.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, taskEveryMs: 500 };

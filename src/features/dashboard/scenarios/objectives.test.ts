@@ -1,7 +1,7 @@
 // Outcomes drive health: objectives, open circuits and full disks, and one reading of it everywhere.
 
 import { expect, test } from "vitest";
-import { readAgents, readTeam } from "../../../platform/cluster/index.ts";
+import { readAgents, readTeam } from "../../../mabeam/platform/index.ts";
 import { readLeader } from "../../../foundation/consensus/index.ts";
 import { watchHealth } from "../testkit/watch-health.ts";
 

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { type Parameters, resolveParameters } from "../../../beam/world/scenario.ts";
-import { readPredictions, summarizePlatform } from "../../../platform/cluster/index.ts";
+import { readPredictions, summarizePlatform } from "../../../mabeam/platform/index.ts";
 import { provideTableReader } from "../../../ml/learning/index.ts";
 import { readTableTask } from "../../../ml/tables/index.ts";
 import { platform } from "./platform.ts";

@@ -8,7 +8,7 @@ import { drawFaults } from "../../../dev/testkit/sim/random-faults.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import type { Action } from "../../../beam/world/input.ts";
-import { readAlertHistory, readHealth, readServices } from "../../../platform/cluster/index.ts";
+import { readAlertHistory, readHealth, readServices } from "../../../mabeam/platform/index.ts";
 
 /** Runs with these actions, each at its second. `tasks` counts the training tasks from second 3 on. */
 function play(steps: readonly (readonly [number, Action])[], untilSecond: number, seed = 1) {

@@ -8,7 +8,7 @@ import { PHASES } from "../../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readServices, summarizePlatform, takePlatformSample } from "../../../platform/cluster/index.ts";
+import { readServices, summarizePlatform, takePlatformSample } from "../../../mabeam/platform/index.ts";
 import { missesAmong } from "../testkit/team-accuracy.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

@@ -18,9 +18,9 @@ import {
   readTeam,
   summarizePlatform,
   takePlatformSample,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { readConfiguration } from "../../../foundation/consensus/index.ts";
-import { variablesOf } from "../../../platform/mabeam/variables/index.ts";
+import { variablesOf } from "../../../mabeam/variables/index.ts";
 import { platform } from "./platform.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };

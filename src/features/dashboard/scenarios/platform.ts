@@ -41,19 +41,19 @@ import {
   takePlatformSample,
   takeTelemetrySample,
   whyExpected,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { ALERT_ACTIONS } from "../../../foundation/alerts/index.ts";
 import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../foundation/checkers/index.ts";
 import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../foundation/consensus/index.ts";
 import { copiesMatchOwner, keepsMetadata } from "../../../foundation/registry/switching/index.ts";
-import { VARIABLE_CHECKERS } from "../../../platform/mabeam/checkers/index.ts";
+import { VARIABLE_CHECKERS } from "../../../mabeam/checkers/index.ts";
 import {
   MINORITY_CHECKERS,
   PROTOCOL_CHECKERS,
   SAFEGUARD_CHECKERS,
   whyLieExpected,
-} from "../../../platform/mabeam/protocols/index.ts";
-import { VARIABLE_ACTIONS } from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/protocols/index.ts";
+import { VARIABLE_ACTIONS } from "../../../mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 import { PLATFORM_MESSAGES } from "../text/messages.ts";
 

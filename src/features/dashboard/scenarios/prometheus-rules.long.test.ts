@@ -9,7 +9,7 @@ import { readRules } from "../../../analysis/promql/rules-file.ts";
 import { promtoolVersion, testRules } from "../../../dev/testkit/promql/answers.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { PROMETHEUS_RULES, readAlertHistory } from "../../../platform/cluster/index.ts";
+import { PROMETHEUS_RULES, readAlertHistory } from "../../../mabeam/platform/index.ts";
 import { platform } from "./platform.ts";
 
 const PLAN = `at 4 s: suspend n2:config_server for 4 s

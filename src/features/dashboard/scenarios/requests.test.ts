@@ -5,9 +5,9 @@ import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { ManagerState } from "../../../platform/cluster/index.ts";
-import { memberOf, readServerState, readTeam } from "../../../platform/cluster/index.ts";
-import { variableOf } from "../../../platform/mabeam/variables/index.ts";
+import type { ManagerState } from "../../../mabeam/platform/index.ts";
+import { memberOf, readServerState, readTeam } from "../../../mabeam/platform/index.ts";
+import { variableOf } from "../../../mabeam/variables/index.ts";
 import { platform } from "./platform.ts";
 
 const QUIET = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs: 2_000 };

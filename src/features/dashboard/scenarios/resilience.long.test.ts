@@ -7,7 +7,7 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import type { Node, Process } from "../../../beam/kernel/index.ts";
 import { readSupervisor } from "../../../beam/otp/index.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import { PARAMETERS, readAlertHistory, stateOn } from "../../../platform/cluster/index.ts";
+import { PARAMETERS, readAlertHistory, stateOn } from "../../../mabeam/platform/index.ts";
 import { HEALTH_MONITOR, healthStateOf } from "../../../foundation/health/index.ts";
 
 const PROTOCOLS = PARAMETERS.find(({ name }) => name === "protocol").choices;

@@ -11,7 +11,7 @@ import {
   readHealth,
   readStatus,
   summarizePlatform,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 
 const SMALL = { nodes: 1, agentsPerNode: 2 };
 

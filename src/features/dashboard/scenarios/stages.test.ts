@@ -14,7 +14,7 @@ import {
   readHealth,
   readProposals,
   readStage,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { platform } from "../index.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };

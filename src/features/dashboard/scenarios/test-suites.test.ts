@@ -5,7 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readTests } from "../../../platform/cluster/index.ts";
+import { readTests } from "../../../mabeam/platform/index.ts";
 
 const BENCHMARK = "at 2 s: run the benchmark tests on n1";
 

@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { readAlertHistory, readProposals, readTuning } from "../../../platform/cluster/index.ts";
+import { readAlertHistory, readProposals, readTuning } from "../../../mabeam/platform/index.ts";
 
 /**
  * A whole decision reaches from the start of the winning trial to its rejection, or else to the end of its probation.

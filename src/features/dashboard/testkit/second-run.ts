@@ -20,7 +20,7 @@ import { findProcess } from "../../../beam/world/find-process.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import type { Action, InputRecord } from "../../../beam/world/input.ts";
 import { readOffers } from "../../../pages/shared/view/offers.ts";
-import { readClientFigures } from "../../../platform/cluster/index.ts";
+import { readClientFigures } from "../../../mabeam/platform/index.ts";
 
 /** The titles of the buttons that are pressed in pairs. */
 export const BUTTONS = {

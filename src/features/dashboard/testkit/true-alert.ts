@@ -6,8 +6,8 @@
 import { expect } from "vitest";
 import { memoizeByObject } from "../../../beam/base/index.ts";
 import { barsOf, type Histogram, subtractHistogram, sumBy } from "../../../beam/numeric/index.ts";
-import { readAgentStates, readTuning, VALIDATION_SET } from "../../../platform/cluster/index.ts";
-import { getDataset } from "../../../platform/mabeam/agents/index.ts";
+import { readAgentStates, readTuning, VALIDATION_SET } from "../../../mabeam/platform/index.ts";
+import { getDataset } from "../../../mabeam/agents/core/index.ts";
 import { type PackedModel, validationOf } from "../../../ml/learning/index.ts";
 import { readClients } from "../../serving/read-clients.ts";
 import type { watchHealth } from "./watch-health.ts";

@@ -13,7 +13,7 @@ import {
   readObjectives,
   readStatus,
   type summarizePlatform,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 
 const STEP_US = 100_000;
 

@@ -2,10 +2,10 @@
 
 import { PROPOSAL_DECIDED } from "../../../analysis/narration/english/agents.ts";
 import type { WorldMessage } from "../../../analysis/narration/narrate.ts";
-import { RETURN_NOTE } from "../../../analysis/tuning/returns.ts";
-import { variableNames, withCapitalArticle, withTitles } from "../../../analysis/tuning/variable-wording.ts";
-import { countedBallots, decidingRule } from "../../../analysis/tuning/vote-wording.ts";
-import { figureText } from "../../../analysis/tuning/wording.ts";
+import { RETURN_NOTE } from "../../../analysis/trials/returns.ts";
+import { variableNames, withCapitalArticle, withTitles } from "../../../analysis/narration/variable-wording.ts";
+import { countedBallots, decidingRule } from "../../../analysis/narration/vote-wording.ts";
+import { figureText } from "../../../analysis/trials/wording.ts";
 import type { DomainEvent } from "../../../beam/world/domain-log.ts";
 import type { World } from "../../../beam/world/world.ts";
 import {
@@ -17,7 +17,7 @@ import {
   readTrialResult,
   readTuning,
   TUNING_MESSAGES,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 
 type TrialEvent = DomainEvent<
   "tuning.trial_started" | "tuning.trial_ended" | "tuning.vote_overruled" | "tuning.probation_waits"

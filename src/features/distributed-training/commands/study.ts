@@ -21,7 +21,7 @@ import {
   parseOptions,
   wholeNumbers,
 } from "../../../host/node/subcommand.ts";
-import { readVariables, variableOf } from "../../../platform/mabeam/variables/index.ts";
+import { readVariables, variableOf } from "../../../mabeam/variables/index.ts";
 
 const USAGE = `usage: mabeam study [options]
 

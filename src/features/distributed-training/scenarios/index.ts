@@ -4,7 +4,7 @@ import { summaryIn } from "../../../analysis/catalog.ts";
 import { inviteToCutMinority, inviteToKillLeader } from "../../../analysis/run/invitations.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import type { Scenario } from "../../../beam/world/scenario.ts";
-import type { PlatformFeature } from "../../../platform/cluster/index.ts";
+import type { PlatformFeature } from "../../../mabeam/platform/index.ts";
 import { platform } from "../../dashboard/index.ts";
 import { manifest } from "../manifest.ts";
 import { rolloutPreset, trainingPreset } from "./preset.ts";

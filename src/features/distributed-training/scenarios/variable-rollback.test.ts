@@ -6,8 +6,8 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import type { InputRecord } from "../../../beam/world/input.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import { readAgent } from "../../../platform/mabeam/agents/index.ts";
-import { readVariables } from "../../../platform/mabeam/variables/read-cluster-variables.ts";
+import { readAgent } from "../../../mabeam/agents/core/index.ts";
+import { readVariables } from "../../../mabeam/variables/read-cluster-variables.ts";
 
 function runFor(
   seconds: number,

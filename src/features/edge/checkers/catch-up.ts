@@ -3,7 +3,7 @@
 import type { Node } from "../../../beam/kernel/index.ts";
 import type { Checker, WorldView } from "../../../beam/world/checkers/checker.ts";
 import { readLeader } from "../../../foundation/consensus/index.ts";
-import { agentsUp, readVariables, variablesOf } from "../../../platform/mabeam/variables/index.ts";
+import { agentsUp, readVariables, variablesOf } from "../../../mabeam/variables/index.ts";
 import { syncUsOf } from "../model/budgets.ts";
 import { deviceOf, meterOf, shortageOf } from "../model/device.ts";
 import { syncPauseUs, syncTimeoutUs } from "../model/sync.ts";

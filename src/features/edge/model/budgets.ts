@@ -2,8 +2,8 @@
 
 import type { Term } from "../../../beam/kernel/index.ts";
 import { QUEUE_MAX_US, wireBytes } from "../../../beam/world/link-bandwidth.ts";
-import type { AgentState, RoleWork } from "../../../platform/cluster/index.ts";
-import { optionsOf, optionsWith } from "../../../platform/mabeam/agents/index.ts";
+import type { AgentState, RoleWork } from "../../../mabeam/platform/index.ts";
+import { optionsOf, optionsWith } from "../../../mabeam/agents/core/index.ts";
 import { flopsOfForward, type StepOptions, weightCount } from "../../../ml/learning/index.ts";
 import type { EdgeParameters } from "../feature.ts";
 

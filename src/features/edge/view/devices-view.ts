@@ -3,9 +3,9 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { DomainEvent } from "../../../beam/world/domain-log.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { memberNodes, readTeam } from "../../../platform/cluster/index.ts";
+import { memberNodes, readTeam } from "../../../mabeam/platform/index.ts";
 import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
-import { variableOf, variablesOf } from "../../../platform/mabeam/variables/index.ts";
+import { variableOf, variablesOf } from "../../../mabeam/variables/index.ts";
 import type { EdgeParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import { budgetOf } from "../model/budgets.ts";

@@ -16,9 +16,9 @@ import {
   requestTrialIfDue,
   roleOf,
   roleState,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
-import { getDataset, optionsOf, saveAgent } from "../../../platform/mabeam/agents/index.ts";
+import { getDataset, optionsOf, saveAgent } from "../../../mabeam/agents/core/index.ts";
 import {
   type StepOptions,
   startBatches,
@@ -27,7 +27,7 @@ import {
   weightsAtWidth,
   withWeights,
 } from "../../../ml/learning/index.ts";
-import { heldAnswer, type Request, requestIn, sendIfAnswer } from "../../../platform/mabeam/rounds/index.ts";
+import { heldAnswer, type Request, requestIn, sendIfAnswer } from "../../../mabeam/rounds/index.ts";
 import {
   behaviourOf,
   type GlobalModel,

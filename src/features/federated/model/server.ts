@@ -1,8 +1,8 @@
 /** The server's side of FedAvg: one step of the round coordinator aggregates the updates and validates the result. */
 
 import { type Context, type EventsOf, emit } from "../../../beam/kernel/index.ts";
-import { MODEL_NAME, shapeFor } from "../../../platform/cluster/index.ts";
-import { currentRows, initialModelOf } from "../../../platform/mabeam/agents/index.ts";
+import { MODEL_NAME, shapeFor } from "../../../mabeam/platform/index.ts";
+import { currentRows, initialModelOf } from "../../../mabeam/agents/core/index.ts";
 import {
   type Dataset,
   emptyPredictions,
@@ -13,7 +13,7 @@ import {
   weightsAtWidth,
   withWeights,
 } from "../../../ml/learning/index.ts";
-import type { Agreed, Answer, RoundProtocol } from "../../../platform/mabeam/rounds/index.ts";
+import type { Agreed, Answer, RoundProtocol } from "../../../mabeam/rounds/index.ts";
 import { aggregate, trimmedCount, updatesNeeded } from "./aggregators.ts";
 import {
   configure,

@@ -3,8 +3,8 @@
 import { createPrng } from "../../../beam/base/index.ts";
 import { isTagged, type Term } from "../../../beam/kernel/index.ts";
 import { shuffledIndices } from "../../../beam/numeric/index.ts";
-import { type AgentState, roleState } from "../../../platform/cluster/index.ts";
-import { optionsOf, type TrainingComparison } from "../../../platform/mabeam/agents/index.ts";
+import { type AgentState, roleState } from "../../../mabeam/platform/index.ts";
+import { optionsOf, type TrainingComparison } from "../../../mabeam/agents/core/index.ts";
 import { compareLosses, PENDING, SAMPLE_ROWS } from "../../../ml/learning/index.ts";
 import { keyOfOptions, keyOfTrial, type TrialRequest, type TrialResult } from "./trials.ts";
 

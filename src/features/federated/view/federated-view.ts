@@ -10,8 +10,8 @@ import {
   featureSample,
   readServerState,
   readTeam,
-} from "../../../platform/cluster/index.ts";
-import { getDataset } from "../../../platform/mabeam/agents/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import { getDataset } from "../../../mabeam/agents/core/index.ts";
 import { manifest } from "../manifest.ts";
 import { shardName } from "../model/client.ts";
 import { type Behaviour, behaviourOf, type Contribution } from "../model/federation.ts";

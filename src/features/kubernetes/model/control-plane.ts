@@ -16,7 +16,7 @@ import {
 } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { reportDone } from "../../../beam/world/outcomes.ts";
-import { ENDPOINTS, OUTSIDE_CLIENTS, outsideNode } from "../../../platform/cluster/index.ts";
+import { ENDPOINTS, OUTSIDE_CLIENTS, outsideNode } from "../../../mabeam/platform/index.ts";
 import { autoscale } from "./autoscaler.ts";
 import {
   type Cluster,

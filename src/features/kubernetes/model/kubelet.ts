@@ -11,7 +11,7 @@ import {
   type Term,
 } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started, tryCall } from "../../../beam/otp/index.ts";
-import { extraNodeIndex, GEOGRAPHY, READINESS_CHECKS } from "../../../platform/cluster/index.ts";
+import { extraNodeIndex, GEOGRAPHY, READINESS_CHECKS } from "../../../mabeam/platform/index.ts";
 import {
   CONSENSUS,
   type LocalRead,

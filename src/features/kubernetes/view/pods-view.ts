@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import type { PlatformParameters } from "../../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
 import type { Cluster } from "../model/cluster.ts";
 import { quorumTimeIn, readVoters, timelinesIn } from "../quorum.ts";
 import {

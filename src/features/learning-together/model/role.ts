@@ -7,9 +7,9 @@
 
 import { createPrng } from "../../../beam/base/index.ts";
 import type { Context } from "../../../beam/kernel/index.ts";
-import { type AgentRole, type AgentState, roleState } from "../../../platform/cluster/index.ts";
+import { type AgentRole, type AgentState, roleState } from "../../../mabeam/platform/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
-import { getDataset, initialModelOf, optionsOf, type Plain } from "../../../platform/mabeam/agents/index.ts";
+import { getDataset, initialModelOf, optionsOf, type Plain } from "../../../mabeam/agents/core/index.ts";
 import {
   type BatchCursor,
   evaluate,

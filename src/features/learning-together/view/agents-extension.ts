@@ -5,7 +5,7 @@ import { SECOND_US } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
 import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
-import { featureSample, readAgentSteps, readAgents, readMetric } from "../../../platform/cluster/index.ts";
+import { featureSample, readAgentSteps, readAgents, readMetric } from "../../../mabeam/platform/index.ts";
 import { manifest } from "../manifest.ts";
 import { readAnswers, readTrainedClasses, type TogetherSample, takeTogetherSample } from "../readings.ts";
 

@@ -2,7 +2,7 @@
 
 import { createPrng, percentText } from "../../../beam/base/index.ts";
 import { nextIndex, sum } from "../../../beam/numeric/index.ts";
-import { type LearningTask, shapeFor } from "../../../platform/cluster/index.ts";
+import { type LearningTask, shapeFor } from "../../../mabeam/platform/index.ts";
 import {
   applyLayers,
   type Dataset,

@@ -2,7 +2,7 @@
 
 import { createPrng } from "../../../beam/base/index.ts";
 import { nextIndex, nextOpenUnit, power } from "../../../beam/numeric/index.ts";
-import { roundTo2Digits } from "../../../platform/mabeam/agents/index.ts";
+import { roundTo2Digits } from "../../../mabeam/agents/core/index.ts";
 import { evaluate } from "../../../ml/learning/index.ts";
 import { flopsOfScoring, trainNewModel } from "./data.ts";
 import type { Workflow } from "./workflow.ts";

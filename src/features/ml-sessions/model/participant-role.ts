@@ -5,7 +5,7 @@ import {
   canComputeNow,
   computeThen,
   observeAgentStep,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import type { SessionData } from "../kinds/data.ts";
 import { WORKFLOWS } from "../kinds/index.ts";
 import { envelope, messageIn } from "./messages.ts";

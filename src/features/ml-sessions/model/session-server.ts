@@ -5,7 +5,7 @@
 
 import type { Blocking, Context, Module, Term } from "../../../beam/kernel/index.ts";
 import { defineServer, type NoreplyResult, noreply, started } from "../../../beam/otp/index.ts";
-import { statusOf, type TeamState } from "../../../platform/cluster/index.ts";
+import { statusOf, type TeamState } from "../../../mabeam/platform/index.ts";
 import {
   handleLogMessage,
   isQueued,

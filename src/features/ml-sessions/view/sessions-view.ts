@@ -2,7 +2,7 @@
 
 import type { World } from "../../../beam/world/world.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { readTeam } from "../../../platform/cluster/index.ts";
+import { readTeam } from "../../../mabeam/platform/index.ts";
 import type { MlSessionsParameters } from "../feature.ts";
 import { isRegression } from "../kinds/data.ts";
 import { sessionsIn } from "../model/session-server.ts";

@@ -2,7 +2,7 @@
 
 import { type Context, isTagged, type Module, type Pid, type Term } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { AGENT_MANAGER, LIFECYCLE } from "../../../platform/cluster/index.ts";
+import { AGENT_MANAGER, LIFECYCLE } from "../../../mabeam/platform/index.ts";
 import { CONSENSUS, type StateMachine, submitAsync } from "../../../foundation/consensus/index.ts";
 import { ACKS_BEFORE_COMMIT, DISPATCHER, REGION_GATEWAY } from "./names.ts";
 import type { OnDemandSettings } from "./on-demand-role.ts";

@@ -12,7 +12,7 @@ import {
   type Term,
 } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { readServerState } from "../../../platform/cluster/index.ts";
+import { readServerState } from "../../../mabeam/platform/index.ts";
 import { mayWrite } from "../../../foundation/service/index.ts";
 
 const TICK_US = 200_000;

@@ -9,7 +9,7 @@ import {
   observeAgentStep,
   publishAsAgent,
   roleState,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { countOf, mergeClocks, NO_CLOCK, tick } from "../../../foundation/shared-data/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
 import {

@@ -7,7 +7,7 @@
 
 import { type Context, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
 import { type CallResult, defineServer, noreply, reply, started } from "../../../beam/otp/index.ts";
-import { shapeFor, taskOf } from "../../../platform/cluster/index.ts";
+import { shapeFor, taskOf } from "../../../mabeam/platform/index.ts";
 import {
   handleLogMessage,
   type LogClient,
@@ -19,9 +19,9 @@ import {
 import { asService, HEALTHY } from "../../../foundation/service/index.ts";
 import { mergeClocks, NO_CLOCK } from "../../../foundation/shared-data/index.ts";
 import { record } from "../../../foundation/telemetry/index.ts";
-import { localView } from "../../../platform/mabeam/coordination/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
 import { shapeOfWeights, weightsAtWidth } from "../../../ml/learning/index.ts";
-import { agentsUp } from "../../../platform/mabeam/variables/index.ts";
+import { agentsUp } from "../../../mabeam/variables/index.ts";
 import { note } from "./facts.ts";
 import type { Write } from "./model-store.ts";
 import { MODEL_STORE, ROUNDS } from "./names.ts";

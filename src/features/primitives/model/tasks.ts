@@ -11,7 +11,7 @@ import {
 import { cast, tryCall } from "../../../beam/otp/index.ts";
 import { submit } from "../../../foundation/consensus/index.ts";
 import { acquireLock, awaitBarrier, releaseLock } from "../../../foundation/primitives/index.ts";
-import { getDataset } from "../../../platform/mabeam/agents/index.ts";
+import { getDataset } from "../../../mabeam/agents/core/index.ts";
 import { evaluate, type ModelShape } from "../../../ml/learning/index.ts";
 import { note } from "./facts.ts";
 import type { PublishedModel } from "./model-store.ts";

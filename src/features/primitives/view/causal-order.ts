@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../beam/kernel/index.ts";
 import { textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
-import { readStoredEvents } from "../../../platform/cluster/index.ts";
+import { readStoredEvents } from "../../../mabeam/platform/index.ts";
 import { type Causality, countOf } from "../../../foundation/shared-data/index.ts";
 import { comparePairs, idOf, type ModelEvent, RECEIVED, SHARED } from "../model/causality.ts";
 import { type History, readHistory, readMachines } from "../readings.ts";

@@ -3,7 +3,7 @@
 import { summaryIn } from "../../../analysis/catalog.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
-import type { PlatformParameters, Preset } from "../../../platform/cluster/index.ts";
+import type { PlatformParameters, Preset } from "../../../mabeam/platform/index.ts";
 import { platform, platformPreset } from "../../dashboard/index.ts";
 import { SERVING } from "../../serving/index.ts";
 import { manifest, SERVED_VOTE } from "../manifest.ts";

@@ -5,7 +5,7 @@
 
 import type { Node } from "../../../beam/kernel/index.ts";
 import type { RunResult } from "../../../beam/world/run-result.ts";
-import { costsOf, readSessions } from "../../../platform/cluster/index.ts";
+import { costsOf, readSessions } from "../../../mabeam/platform/index.ts";
 
 export function voteResults(nodes: readonly Node[]): readonly RunResult[] {
   const { decisionMs, messages, fanIn } = costsOf(readSessions(nodes));

@@ -7,7 +7,7 @@ import type { CommandContext, FeatureCommandBody } from "../../../host/node/feat
 import { NATS_OPTIONS, type NatsServer, natsServerOf, natsUsage } from "../../../host/node/nats-options.ts";
 import { startProgress } from "../../../host/node/progress.ts";
 import { fail, note, noteUnused, parseOptions, wholeNumbers } from "../../../host/node/subcommand.ts";
-import { LAST_STAGE } from "../../../platform/cluster/index.ts";
+import { LAST_STAGE } from "../../../mabeam/platform/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import { CRITERION_BUGS } from "../criteria/bugs.ts";
 import type { Configuration, Criterion, Readings } from "../criteria/criterion.ts";

@@ -2,7 +2,7 @@
 
 import type { Process } from "../../../beam/kernel/index.ts";
 import { serverModuleOf } from "../../../beam/otp/index.ts";
-import { LEARNER } from "../../../platform/mabeam/agents/index.ts";
+import { LEARNER } from "../../../mabeam/agents/core/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
 
 interface CallEdge {

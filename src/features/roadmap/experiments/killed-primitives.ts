@@ -2,7 +2,7 @@
 
 import { ensure } from "../../../beam/base/index.ts";
 import type { DeclaredEvents, EventName } from "../../../beam/kernel/index.ts";
-import { readAgents } from "../../../platform/cluster/index.ts";
+import { readAgents } from "../../../mabeam/platform/index.ts";
 import { SCENARIOS } from "../../primitives/index.ts";
 import type { Lab, Readings } from "../criteria/criterion.ts";
 import { named } from "./observe.ts";

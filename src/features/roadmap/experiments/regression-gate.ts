@@ -1,6 +1,6 @@
 /** Benchmarks every service three times: as the baseline, unchanged, and on a node that has become 10% slower. */
 
-import { readServices, type TestResult } from "../../../platform/cluster/index.ts";
+import { readServices, type TestResult } from "../../../mabeam/platform/index.ts";
 import { CONSENSUS } from "../../../foundation/consensus/index.ts";
 import { EVENT_STORE } from "../../../foundation/event-store/index.ts";
 import type { Experiment } from "../criteria/criterion.ts";

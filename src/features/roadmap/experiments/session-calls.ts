@@ -3,8 +3,8 @@
 import { ensure } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
 import { sameTerm } from "../../../beam/otp/index.ts";
-import { readCalls } from "../../../platform/cluster/index.ts";
-import { readVariables } from "../../../platform/mabeam/variables/index.ts";
+import { readCalls } from "../../../mabeam/platform/index.ts";
+import { readVariables } from "../../../mabeam/variables/index.ts";
 import { SCENARIOS as WORKLOAD } from "../../agent-pools/index.ts";
 import { allReputations, SCENARIOS as ECONOMICS, economyIn, pricesOf } from "../../compute-market/index.ts";
 import type { Experiment, ObservedRun, Readings } from "../criteria/criterion.ts";

@@ -3,7 +3,7 @@
 import { type Node, takeSnapshot } from "../../../beam/kernel/index.ts";
 import { sumBy } from "../../../beam/numeric/index.ts";
 import { serverStateOf } from "../../../beam/otp/index.ts";
-import { CLEAN_CYCLES, LEAKY_CYCLES } from "../../../platform/cluster/index.ts";
+import { CLEAN_CYCLES, LEAKY_CYCLES } from "../../../mabeam/platform/index.ts";
 import { CONSENSUS, type ConsensusState } from "../../../foundation/consensus/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 import { QUIET_CLUSTER, resultsOf, totalOf } from "./test-results.ts";

@@ -2,7 +2,7 @@
 
 import { sum } from "../../../beam/numeric/index.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import { readTests, type Suite, type TestResult } from "../../../platform/cluster/index.ts";
+import { readTests, type Suite, type TestResult } from "../../../mabeam/platform/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
 
 /** The agents train slowly, because these experiments are about the services under them. */

@@ -9,7 +9,7 @@ import {
   readAgents,
   readProposals,
   readStoredEvents,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { readMetrics } from "../../../foundation/telemetry/index.ts";
 import type { Experiment, ObservedRun, Readings } from "../criteria/criterion.ts";
 import { fieldOf, named, THREE_AGENTS } from "./observe.ts";

@@ -4,7 +4,7 @@ import { ensure, SECOND_US } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
 import { sum } from "../../../beam/numeric/index.ts";
 import type { InputRecord } from "../../../beam/world/input.ts";
-import { readAgents, readCensus, readStage } from "../../../platform/cluster/index.ts";
+import { readAgents, readCensus, readStage } from "../../../mabeam/platform/index.ts";
 import { HEALTH_MONITOR } from "../../../foundation/health/index.ts";
 import { countLegacyNames, readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
 import type { ObservedRun, ShownAt } from "../criteria/criterion.ts";

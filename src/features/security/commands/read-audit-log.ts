@@ -1,7 +1,7 @@
 /** Finds the audit log in a cluster's replicated state. */
 
 import type { Node } from "../../../beam/kernel/index.ts";
-import { readVariables } from "../../../platform/mabeam/variables/index.ts";
+import { readVariables } from "../../../mabeam/variables/index.ts";
 import type { AuditEntry } from "../../../foundation/security/audit/index.ts";
 
 /** Its field in the replicated state. */

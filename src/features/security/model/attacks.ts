@@ -5,8 +5,8 @@
 
 import type { Term } from "../../../beam/kernel/index.ts";
 import type { CommandRule } from "../../../foundation/consensus/index.ts";
-import type { BallotRule } from "../../../platform/mabeam/protocols/index.ts";
-import type { AnswerRule } from "../../../platform/mabeam/rounds/index.ts";
+import type { BallotRule } from "../../../mabeam/protocols/index.ts";
+import type { AnswerRule } from "../../../mabeam/rounds/index.ts";
 import { localPolicy } from "./local-policy.ts";
 import { FORGER } from "./names.ts";
 import { isBody } from "./requests.ts";

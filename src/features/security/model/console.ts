@@ -19,13 +19,13 @@ import {
   submitAsync,
   tickLog,
 } from "../../../foundation/consensus/index.ts";
-import { localView } from "../../../platform/mabeam/coordination/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
 import {
   agentsUp,
   changeOf,
   isUndecidedOrPending,
   type VariablesState,
-} from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/variables/index.ts";
 import { type AuditEntry, describeRequest } from "../../../foundation/security/audit/index.ts";
 import type { Decided } from "./access.ts";
 import { commandFor, proposalIdOf, type Voting } from "./console-commands.ts";

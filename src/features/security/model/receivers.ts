@@ -4,9 +4,9 @@
  */
 
 import type { Context } from "../../../beam/kernel/index.ts";
-import { localView } from "../../../platform/mabeam/coordination/index.ts";
-import type { BallotRule } from "../../../platform/mabeam/protocols/index.ts";
-import type { AnswerRule } from "../../../platform/mabeam/rounds/index.ts";
+import { localView } from "../../../mabeam/coordination/index.ts";
+import type { BallotRule } from "../../../mabeam/protocols/index.ts";
+import type { AnswerRule } from "../../../mabeam/rounds/index.ts";
 import { type Decided, decide, recordOf } from "./access.ts";
 import { localPolicy } from "./local-policy.ts";
 import { BUGS, CONSOLE, RECORD, SEND_BALLOT } from "./names.ts";

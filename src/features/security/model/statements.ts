@@ -4,8 +4,8 @@
  */
 
 import type { Term } from "../../../beam/kernel/index.ts";
-import type { BallotTopic } from "../../../platform/mabeam/protocols/index.ts";
-import type { Answer } from "../../../platform/mabeam/rounds/index.ts";
+import type { BallotTopic } from "../../../mabeam/protocols/index.ts";
+import type { Answer } from "../../../mabeam/rounds/index.ts";
 import { type AccessRequest, type Body, credentialsFor, credentialsOf } from "./requests.ts";
 
 export function ballotRequest(ballot: Body, { proposal, agent, values }: BallotTopic): AccessRequest {

@@ -2,8 +2,8 @@
 
 import type { Sample } from "../../../analysis/run/samples.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import { featureSample, type PlatformSample, readMetric } from "../../../platform/cluster/index.ts";
-import { openStepsIn } from "../../../platform/mabeam/rounds/index.ts";
+import { featureSample, type PlatformSample, readMetric } from "../../../mabeam/platform/index.ts";
+import { openStepsIn } from "../../../mabeam/rounds/index.ts";
 import type { AuditEntry } from "../../../foundation/security/audit/index.ts";
 import { manifest } from "../manifest.ts";
 import type { Role } from "../model/names.ts";

@@ -21,7 +21,7 @@ import {
   GEOGRAPHY,
   NODES_WITHOUT_TRAFFIC,
   ORCHESTRATOR,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { HANDLER_DEADLINE_US } from "./attempts.ts";
 import { WINDOW_US } from "./gateway-counts.ts";
 import { BALANCER, DRAIN_DOES_NOT_WAIT, GATEWAY } from "./names.ts";

@@ -6,7 +6,7 @@
  */
 
 import type { Context, Ref } from "../../../beam/kernel/index.ts";
-import { connectedMembers } from "../../../platform/cluster/index.ts";
+import { connectedMembers } from "../../../mabeam/platform/index.ts";
 import {
   admitCall,
   type BreakerConfig,

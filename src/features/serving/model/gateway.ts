@@ -16,7 +16,7 @@ import {
   type Term,
 } from "../../../beam/kernel/index.ts";
 import { type ChildSpec, defineServer, noreply, sameTerm, started } from "../../../beam/otp/index.ts";
-import type { LearningTask } from "../../../platform/cluster/index.ts";
+import type { LearningTask } from "../../../mabeam/platform/index.ts";
 import { recordMetrics } from "../../../foundation/telemetry/index.ts";
 import { type Attempt, HANDLER_DEADLINE_US, type Route } from "./attempts.ts";
 import {

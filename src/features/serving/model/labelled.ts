@@ -16,8 +16,8 @@ import {
   type LearningTask,
   MODEL_SOURCES,
   taskOf,
-} from "../../../platform/cluster/index.ts";
-import { getDataset, optionsOf } from "../../../platform/mabeam/agents/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import { getDataset, optionsOf } from "../../../mabeam/agents/core/index.ts";
 import {
   type Dataset,
   drawRows,

@@ -6,7 +6,7 @@ import {
   type Outcomes,
   reportOutcomes,
   type ServiceLevelObjective,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { TOLERANCE } from "./canary-analysis.ts";
 import { HIDES_LATE } from "./names.ts";
 import { localRegistry } from "./registry-server.ts";

@@ -4,8 +4,8 @@
  */
 
 import { isTagged } from "../../../beam/kernel/index.ts";
-import { type AgentRole, computeThen } from "../../../platform/cluster/index.ts";
-import { currentRows } from "../../../platform/mabeam/agents/index.ts";
+import { type AgentRole, computeThen } from "../../../mabeam/platform/index.ts";
+import { currentRows } from "../../../mabeam/agents/core/index.ts";
 import {
   type Dataset,
   evaluate,

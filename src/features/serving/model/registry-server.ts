@@ -12,7 +12,7 @@ import {
 } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
 import { userRequestIn } from "../../../beam/world/requests.ts";
-import { currentTaskOf } from "../../../platform/cluster/index.ts";
+import { currentTaskOf } from "../../../mabeam/platform/index.ts";
 import {
   type Answered,
   handleLogMessage,
@@ -26,7 +26,7 @@ import {
   submitOnce,
   tickLog,
 } from "../../../foundation/consensus/index.ts";
-import { hasDrifted } from "../../../platform/mabeam/agents/index.ts";
+import { hasDrifted } from "../../../mabeam/agents/core/index.ts";
 import type { ModelShape } from "../../../ml/learning/index.ts";
 import { flawedCopy } from "./flaws.ts";
 import { parseLabelled } from "./labelled.ts";

@@ -5,7 +5,7 @@
 
 import { ensure, ok } from "../../../beam/base/index.ts";
 import { quoted } from "../../../beam/world/faults/tokens.ts";
-import type { LearningTask } from "../../../platform/cluster/index.ts";
+import type { LearningTask } from "../../../mabeam/platform/index.ts";
 import {
   applyLayers,
   compressTail,

@@ -5,7 +5,7 @@
 
 import type { Context, Module, Term } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import type { ModelSource } from "../../../platform/cluster/index.ts";
+import type { ModelSource } from "../../../mabeam/platform/index.ts";
 import {
   handleLogMessage,
   type LogClient,

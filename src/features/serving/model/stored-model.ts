@@ -2,7 +2,7 @@
 
 import { mistake } from "../../../beam/base/index.ts";
 import type { Context, Term } from "../../../beam/kernel/index.ts";
-import { MODEL_SOURCES, shapeFor, taskOf } from "../../../platform/cluster/index.ts";
+import { MODEL_SOURCES, shapeFor, taskOf } from "../../../mabeam/platform/index.ts";
 import {
   areWeightsOf,
   type Layer,

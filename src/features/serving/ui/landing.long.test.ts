@@ -8,7 +8,7 @@ import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { journalOf } from "../../../beam/world/journal.ts";
-import { readAccuracy, readAgentStates } from "../../../platform/cluster/index.ts";
+import { readAccuracy, readAgentStates } from "../../../mabeam/platform/index.ts";
 import { pixelsOf } from "../../../ml/drawing.ts";
 import { readLeader } from "../../../foundation/consensus/index.ts";
 import { readRegistry, summarizeServing } from "../readings.ts";

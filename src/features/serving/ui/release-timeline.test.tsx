@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { sumBy } from "../../../beam/numeric/index.ts";
-import { featureSample } from "../../../platform/cluster/index.ts";
+import { featureSample } from "../../../mabeam/platform/index.ts";
 import { manifest } from "../manifest.ts";
 import { readRegistry } from "../readings.ts";
 import { createReleaseReading } from "../view/release.ts";

@@ -7,7 +7,7 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { domainRow } from "../../../host/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../../../host/views/index.ts";
-import { featureSample, readAgents, readClientFigures } from "../../../platform/cluster/index.ts";
+import { featureSample, readAgents, readClientFigures } from "../../../mabeam/platform/index.ts";
 import { declareTelemetry, explainServing } from "./telemetry.ts";
 
 async function landing(more = {}) {

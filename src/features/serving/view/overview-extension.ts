@@ -4,7 +4,7 @@ import type { PictureClients, PictureRequests } from "../../../analysis/cluster/
 import type { Node } from "../../../beam/kernel/index.ts";
 import type { World } from "../../../beam/world/world.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
-import { readOwnService, readServerState } from "../../../platform/cluster/index.ts";
+import { readOwnService, readServerState } from "../../../mabeam/platform/index.ts";
 import type { ServingParameters } from "../feature.ts";
 import type { Client } from "../model/client.ts";
 import { type GatewayCounts, WINDOW_US } from "../model/gateway-counts.ts";

@@ -7,7 +7,7 @@ import {
   currentTaskOf,
   type LearningTask,
   type PlatformParameters,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { isSameInput, whyNoLabels } from "../model/labelled.ts";
 import { probabilitiesOf } from "../model/measurement.ts";
 import { parseRequest, requestBody } from "../model/protocol.ts";

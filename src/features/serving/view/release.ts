@@ -10,7 +10,7 @@ import {
   memberNodes,
   type RequestFigures,
   readStatus,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, type Tallies } from "../model/canary-analysis.ts";
 import { sourceOfFlawed } from "../model/flaws.ts";

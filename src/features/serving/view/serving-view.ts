@@ -10,7 +10,7 @@ import {
   memberNodes,
   type RequestFigures,
   readServerState,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { breakerOn } from "../../../foundation/circuit-breaker/index.ts";
 import type { ServingParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";

@@ -5,7 +5,7 @@ import { useStore } from "zustand";
 import { givenNameOf } from "../../../beam/world/attachments.ts";
 import { defaultsOf } from "../../../beam/world/parameter-defaults.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import type { PlatformParameters } from "../../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
 import { UNRECORDED_READER } from "../../../ml/learning/index.ts";
 import { TabList, TabPanel, Tabs } from "../../../web/aria/tabs.tsx";
 import { firstPageOf, pagesOf } from "../../../web/navigation/index.ts";

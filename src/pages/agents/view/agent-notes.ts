@@ -2,8 +2,8 @@
 
 import { formatVariableValue } from "../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { isBackground, isTrainingBesideService } from "../../../analysis/tuning/in-play.ts";
-import { variableNames } from "../../../analysis/tuning/variable-wording.ts";
+import { isBackground, isTrainingBesideService } from "../../../analysis/trials/in-play.ts";
+import { variableNames } from "../../../analysis/narration/variable-wording.ts";
 import { listed, nodeName, pluralize } from "../../../beam/base/index.ts";
 import type { RowNote } from "../../../host/assigns/agents.ts";
 import {
@@ -14,7 +14,7 @@ import {
   readTeam,
   readTuning,
   type TimedStep,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { type Exchange, RECENT_US, wholeSecondUs } from "./agent-exchanges.ts";
 import type { StepSentence } from "./assigns.ts";
 

@@ -1,8 +1,8 @@
 /** The Agents page: the team's picture and learning curve, and the steps, votes and predictions of one agent. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { isBackground } from "../../../analysis/tuning/in-play.ts";
-import { labelVariable, variableWords, withTitles } from "../../../analysis/tuning/variable-wording.ts";
+import { isBackground } from "../../../analysis/trials/in-play.ts";
+import { labelVariable, variableWords, withTitles } from "../../../analysis/narration/variable-wording.ts";
 import { labelAgent, nodeName, SECOND_US } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
 import type { TeamData } from "../../../host/assigns/agents.ts";
@@ -20,7 +20,7 @@ import {
   readStatus,
   readTeam,
   readVotes,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { readOffers } from "../../shared/view/offers.ts";
 import { encodePixels, predictionsOf } from "../../shared/view/rows.ts";

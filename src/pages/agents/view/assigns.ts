@@ -1,7 +1,7 @@
 /** The assigns of the Agents page. Accuracies are from 0 to 1. */
 
 import type { AgentsAdditions, TeamData } from "../../../host/assigns/agents.ts";
-import type { AgentReading, ProposalReading, VoteReading } from "../../../platform/cluster/index.ts";
+import type { AgentReading, ProposalReading, VoteReading } from "../../../mabeam/platform/index.ts";
 import type { Metric } from "../../../ml/learning/index.ts";
 import type { PageAssigns, Predictions } from "../../shared/view/assigns.ts";
 import type { Offers } from "../../shared/view/offers.ts";

@@ -1,7 +1,7 @@
 /** The data dialog: what the open run learns from, and the Agents page behind it. */
 
 import type { LiveView } from "../../../host/live-view.ts";
-import { describeData } from "../../../platform/cluster/index.ts";
+import { describeData } from "../../../mabeam/platform/index.ts";
 import type { TaskDescription } from "../../../ml/learning/index.ts";
 import { createAgentsView } from "./agents-view.ts";
 

@@ -6,7 +6,7 @@
 import { unwrap } from "../../../analysis/console/sequence.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { isTrainingBesideService } from "../../../analysis/tuning/in-play.ts";
+import { isTrainingBesideService } from "../../../analysis/trials/in-play.ts";
 import { nodeName } from "../../../beam/base/index.ts";
 import {
   EVENT_KIND,
@@ -32,9 +32,9 @@ import {
   readInterests,
   readMetric,
   SLICE_OVER,
-} from "../../../platform/cluster/index.ts";
-import type { Submission } from "../../../platform/mabeam/comms/index.ts";
-import { VARIABLES } from "../../../platform/mabeam/coordination/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import type { Submission } from "../../../mabeam/comms/index.ts";
+import { VARIABLES } from "../../../mabeam/coordination/index.ts";
 import { inspectError } from "../../shared/view/errors.ts";
 import { inspectMechanism } from "../../shared/view/mechanism.ts";
 import { capitalised, decimal, METRICS, voteText } from "../../shared/view/messages.ts";

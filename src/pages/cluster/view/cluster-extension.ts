@@ -2,7 +2,7 @@
 
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import type { ViewExtension } from "../../../host/live-view.ts";
-import { readOutage, readPlacement, readStatus } from "../../../platform/cluster/index.ts";
+import { readOutage, readPlacement, readStatus } from "../../../mabeam/platform/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 
 export function createClusterExtension(): ViewExtension<"cluster"> {

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { readLane } from "../../../host/raft-log/reading.ts";
-import { readProposals } from "../../../platform/cluster/index.ts";
+import { readProposals } from "../../../mabeam/platform/index.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { createConsensusView } from "../view/consensus-view.ts";
 import { crashAction, cutAction } from "./consensus-actions.ts";

@@ -10,7 +10,7 @@ import { formatTerm, type Term } from "../../../beam/kernel/index.ts";
 import type { Scenario } from "../../../beam/world/scenario.ts";
 import type { Context } from "../../../host/raft-log/context.ts";
 import type { EntryReading } from "../../../host/raft-log/reading.ts";
-import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
+import type { Proposal } from "../../../mabeam/variables/index.ts";
 import type { LogColumn } from "./consensus-assigns.ts";
 
 /** Of committed entries. What is required is shown in any case, and the rest while it fits. */

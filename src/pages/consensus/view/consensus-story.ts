@@ -7,7 +7,7 @@ import { nodeName } from "../../../beam/base/index.ts";
 import type { Context } from "../../../host/raft-log/context.ts";
 import type { Lane } from "../../../host/raft-log/reading.ts";
 import { OPEN_MAX } from "../../../foundation/consensus/index.ts";
-import type { Proposal } from "../../../platform/mabeam/variables/index.ts";
+import type { Proposal } from "../../../mabeam/variables/index.ts";
 import type { InterruptedVote, LogServer, LogStory } from "./consensus-assigns.ts";
 import { termAt } from "./consensus-columns.ts";
 

@@ -20,7 +20,7 @@ import {
   readLane,
 } from "../../../host/raft-log/reading.ts";
 import { readElection, type SettledElection, termsOf } from "../../../host/raft-log/story.ts";
-import { proposerName, readProposals } from "../../../platform/cluster/index.ts";
+import { proposerName, readProposals } from "../../../mabeam/platform/index.ts";
 import { isServerHung } from "../../../foundation/consensus/index.ts";
 import {
   changeOf,
@@ -30,7 +30,7 @@ import {
   readVariables,
   type VariablesState,
   variablesOf,
-} from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/variables/index.ts";
 import {
   type DecisionLog,
   LISTED_ENTRIES,

@@ -9,7 +9,7 @@ import { DAY } from "../../../analysis/variants/day.ts";
 import { scriptedDigits } from "../../../dev/testkit/scripted-digits.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { createPrng } from "../../../beam/base/index.ts";
-import { readTeam } from "../../../platform/cluster/index.ts";
+import { readTeam } from "../../../mabeam/platform/index.ts";
 import { pixelsOf } from "../../../ml/drawing.ts";
 import { runStore, uiStore } from "../../../web/state/hooks.ts";
 import { specOfHash } from "../../../web/state/run-spec.ts";

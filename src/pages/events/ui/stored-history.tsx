@@ -2,7 +2,7 @@
 
 import type { CSSProperties, ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import type { StoredAgent, StoredHistory, StoredVariable } from "../../../platform/cluster/index.ts";
+import type { StoredAgent, StoredHistory, StoredVariable } from "../../../mabeam/platform/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";

@@ -1,6 +1,6 @@
 /** What the platform adds to the assigns of the Events page. */
 
-import type { EventTotals } from "../../../platform/cluster/index.ts";
+import type { EventTotals } from "../../../mabeam/platform/index.ts";
 import type { ErrorRow } from "../../shared/view/assigns.ts";
 
 export interface StoredEventRow {

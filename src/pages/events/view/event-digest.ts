@@ -13,7 +13,7 @@ import { field } from "../../../analysis/narration/facts.ts";
 import { isRoutine } from "../../../analysis/narration/narrate.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { nameVariablesInFull } from "../../../analysis/tuning/variable-wording.ts";
+import { nameVariablesInFull } from "../../../analysis/narration/variable-wording.ts";
 import type { AnyEvent, DomainEvent } from "../../../beam/world/domain-log.ts";
 import type { EventRow, Level } from "../../../host/assigns/events.ts";
 import { numberParam, textParam, type ViewParams } from "../../../host/live-view.ts";
@@ -21,7 +21,7 @@ import { createAlertFilter } from "../../../host/views/domain-log-rows.ts";
 import { domainRow, inputRow, topicOf } from "../../../host/views/domain-rows.ts";
 import { levelOf } from "../../../host/views/names.ts";
 import { notableEvents } from "../../../host/views/why-subject.ts";
-import { readTeam, readTuning } from "../../../platform/cluster/index.ts";
+import { readTeam, readTuning } from "../../../mabeam/platform/index.ts";
 
 export interface DigestRow {
   readonly id: string;

@@ -3,13 +3,13 @@
 import { tellEvent } from "../../../analysis/narration/narrate.ts";
 import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { RETURN_NOTE } from "../../../analysis/tuning/returns.ts";
+import { RETURN_NOTE } from "../../../analysis/trials/returns.ts";
 import {
   nameVariablesInFull,
   variableNames,
   withCapitalArticle,
-} from "../../../analysis/tuning/variable-wording.ts";
-import { decidingRule } from "../../../analysis/tuning/vote-wording.ts";
+} from "../../../analysis/narration/variable-wording.ts";
+import { decidingRule } from "../../../analysis/narration/vote-wording.ts";
 import { formatTerm, type Term } from "../../../beam/kernel/index.ts";
 import type { AnyEvent, DomainEvent } from "../../../beam/world/domain-log.ts";
 import type { World } from "../../../beam/world/world.ts";
@@ -23,7 +23,7 @@ import {
   readInterestVote,
   readStoredEvents,
   readTeam,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { readErrorRows } from "../../shared/view/errors.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { type Offers, readOffers } from "../../shared/view/offers.ts";

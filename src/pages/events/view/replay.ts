@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import { textParam, type ViewParams } from "../../../host/live-view.ts";
-import { readStoredHistory, type StoredHistory } from "../../../platform/cluster/index.ts";
+import { readStoredHistory, type StoredHistory } from "../../../mabeam/platform/index.ts";
 
 export interface ReplayData {
   readonly history: StoredHistory;

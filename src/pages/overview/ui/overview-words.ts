@@ -4,7 +4,7 @@ import { failedShareOf, isOverloaded, type PictureClients } from "../../../analy
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { settingsText } from "../../../analysis/incident/words.ts";
 import { givenNameOf } from "../../../beam/world/attachments.ts";
-import type { PlatformParameters } from "../../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
 import { counted, shortened } from "../../../web/widgets/words.ts";
 import type { Figures, OverviewData } from "../view/assigns.ts";
 

@@ -9,7 +9,7 @@ import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { actionText } from "../../../analysis/narration/action-descriptions.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { incidentLines } from "../../../cli/summary-brief.ts";
-import { isAboutOwnSystem } from "../../../platform/cluster/index.ts";
+import { isAboutOwnSystem } from "../../../mabeam/platform/index.ts";
 import { openFigure } from "../../../teaching/course/checker/figure-run.ts";
 import type { FigureBlock } from "../../../teaching/course/model/chapter.ts";
 import { figuresOf } from "../../../teaching/course/model/contents.ts";

@@ -1,7 +1,7 @@
 /** Validation samples with what an agent's model predicts for each. */
 import { memo, type ReactNode } from "react";
 import { givenNameOf } from "../../../beam/world/attachments.ts";
-import type { PlatformParameters } from "../../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";

@@ -1,9 +1,9 @@
 /** One variable on a track: its value, the one before, what became of the others that were tried, and what it is judged by. */
 
 import { type CSSProperties, memo, type ReactNode } from "react";
-import type { VariableWords } from "../../../analysis/tuning/variable-wording.ts";
-import { goalLevelText } from "../../../platform/cluster/index.ts";
-import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
+import type { VariableWords } from "../../../analysis/narration/variable-wording.ts";
+import { goalLevelText } from "../../../mabeam/platform/index.ts";
+import type { VariableValue } from "../../../mabeam/variables/index.ts";
 import { describeRange, RangeShade } from "../../../web/parts/range-shade.tsx";
 import { placeText, textWidth, variableAxis, withoutOverlap } from "../../../web/picture/search/scales.ts";
 import { openPage } from "../../shared/ui/page-elements.tsx";

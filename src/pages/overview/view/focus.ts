@@ -8,7 +8,7 @@ import { observedSpec, roleOf } from "../../../analysis/run/action-role.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
 import { isScripted } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
+import { readSearchedVariables } from "../../../analysis/trials/in-play.ts";
 import {
   clientFiguresOf,
   isAboutOwnSystem,
@@ -19,8 +19,8 @@ import {
   readOwnService,
   readSource,
   readTeam,
-} from "../../../platform/cluster/index.ts";
-import { variableOf } from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import { variableOf } from "../../../mabeam/variables/index.ts";
 
 export interface Focus {
   /** Undefined until the variables are declared. */

@@ -12,7 +12,7 @@ import {
   ownTeamOf,
   readClientFigures,
   readObjectiveSeries,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import type { History } from "../../shared/view/assigns.ts";
 import { readTrialSpans, type TrialSpan } from "../../shared/view/trial-spans.ts";
 import type { Focus } from "./focus.ts";

@@ -17,7 +17,7 @@ import {
   readStage,
   readStatus,
   sizeOf,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { readOffers } from "../../shared/view/offers.ts";

@@ -17,8 +17,8 @@ import {
   networkOf,
   SEARCHED_UNITS_MAX,
   shapeFor,
-} from "../../../platform/cluster/index.ts";
-import { initialModelOf } from "../../../platform/mabeam/agents/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import { initialModelOf } from "../../../mabeam/agents/core/index.ts";
 import {
   type BatchCursor,
   type Dataset,

@@ -1,7 +1,7 @@
 /** Opens one side of a step as the live run or as a program, or a criterion's paired runs in Compare. */
 
 import type { ShownRun, Side } from "../../../features/roadmap/index.ts";
-import type { PlatformParameters } from "../../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
 import type { ComparisonActions } from "../../../web/compare/use-comparison.ts";
 import { expectRefusals } from "../../../web/faults/outcome-notice.ts";
 import type { PageId } from "../../../web/navigation/index.ts";

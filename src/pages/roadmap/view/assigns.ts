@@ -1,7 +1,7 @@
 /** The assigns of the Roadmap page. The worker evaluates the criteria, so that the page loads no simulation code. */
 
 import type { CriterionKind, Job, Phase, Readings, ShownRun } from "../../../features/roadmap/index.ts";
-import type { CallsReading, Flag, StageReading, Suite, TestResult } from "../../../platform/cluster/index.ts";
+import type { CallsReading, Flag, StageReading, Suite, TestResult } from "../../../mabeam/platform/index.ts";
 import type { RegistryStatus } from "../../../foundation/registry/switching/index.ts";
 import type { RoadmapPageId } from "./steps.ts";
 

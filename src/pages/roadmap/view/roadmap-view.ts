@@ -28,7 +28,7 @@ import {
   readTests,
   SUITES,
   TEST_RUNNER,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
 import type { Bench, Cell, Measurement, RegistryData, Report, TestsData } from "./assigns.ts";
 import { findStep, type RoadmapPageId, type StepId } from "./steps.ts";

@@ -3,7 +3,7 @@
 import { describeInput } from "../../../analysis/narration/action-descriptions.ts";
 import { isScripted } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { variableNames } from "../../../analysis/tuning/variable-wording.ts";
+import { variableNames } from "../../../analysis/narration/variable-wording.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { fieldOf } from "../../../beam/world/faults/action.ts";
 import type { Happening } from "../../../host/assigns/board.ts";

@@ -4,10 +4,10 @@ import { expect, test } from "vitest";
 import { findResponse } from "../../../analysis/incident/incident.ts";
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../analysis/run/run.ts";
-import { readInPlay } from "../../../analysis/tuning/in-play.ts";
+import { readInPlay } from "../../../analysis/trials/in-play.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { readProposals, readTeam } from "../../../platform/cluster/index.ts";
+import { readProposals, readTeam } from "../../../mabeam/platform/index.ts";
 
 test("after a drift the picture shows the change on probation, not the proposal that it has overtaken", () => {
   const run = new Run({ ...optionsFor("platform", 5, DEFAULT_SCENARIO.preset), checks: false });

@@ -12,7 +12,7 @@ import { describeIncident } from "../../../dev/testkit/incident-words.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import type { Action } from "../../../beam/world/input.ts";
-import { featureSample } from "../../../platform/cluster/index.ts";
+import { featureSample } from "../../../mabeam/platform/index.ts";
 
 const SMALL = {
   nodes: 3,

@@ -27,14 +27,14 @@ import { inLowerCase } from "../../../analysis/incident/words.ts";
 import { eventsFrom } from "../../../analysis/run/event-index.ts";
 import type { InputNote } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { variableTitle, variableWords } from "../../../analysis/narration/variable-wording.ts";
 import { listedUpTo, nodeName, SECOND_US } from "../../../beam/base/index.ts";
 import { eventsNamed } from "../../../beam/world/domain-log.ts";
 import type { InspectorAssigns } from "../../../host/assigns/views.ts";
 import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../host/telemetry-rows.ts";
 import { inputRow } from "../../../host/views/domain-rows.ts";
 import { evidenceOf, proposalDecidedBy, proposalOpenedBy, voteSteps } from "../../../host/views/why-vote.ts";
-import { readClientFigures, type TelemetrySample } from "../../../platform/cluster/index.ts";
+import { readClientFigures, type TelemetrySample } from "../../../mabeam/platform/index.ts";
 import { explainRequests } from "./service-telemetry.ts";
 
 /** A feature explains the seconds up to this long after the incident's end. */

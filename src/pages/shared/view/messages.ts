@@ -1,7 +1,7 @@
 /** How figures, proposals and votes are worded, on the pages and in the inspector. */
 
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
-import type { ProposalReading, VoteReading } from "../../../platform/cluster/index.ts";
+import type { ProposalReading, VoteReading } from "../../../mabeam/platform/index.ts";
 import type { Metric } from "../../../ml/learning/index.ts";
 
 export function decimal(value: number | null): string {

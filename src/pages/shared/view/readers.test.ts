@@ -12,7 +12,7 @@ import {
   readProposals,
   readStatus,
   takePlatformSample,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
 
 let run: Run;

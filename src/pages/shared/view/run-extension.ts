@@ -16,7 +16,7 @@ import {
   readAlertHistory,
   readClientFigures,
   readCurrentGoals,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
 import { readAlertBook } from "../../../foundation/health/index.ts";
 import { hasPlatform } from "./has-platform.ts";

@@ -3,14 +3,14 @@
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { withAuthor } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import type { InPlay } from "../../../analysis/tuning/in-play.ts";
-import { variableNames } from "../../../analysis/tuning/variable-wording.ts";
+import type { InPlay } from "../../../analysis/trials/in-play.ts";
+import { variableNames } from "../../../analysis/narration/variable-wording.ts";
 import {
   decidingRule,
   groundsText,
   isByInterest,
   reasonText,
-} from "../../../analysis/tuning/vote-wording.ts";
+} from "../../../analysis/narration/vote-wording.ts";
 import { listed, nodeName, pluralize } from "../../../beam/base/index.ts";
 import {
   type PlatformParameters,
@@ -20,10 +20,10 @@ import {
   readProposals,
   readTeam,
   readTuning,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
-import { awaitsProbation, variableOf } from "../../../platform/mabeam/variables/index.ts";
-import { holdsLease, type Trial } from "../../../platform/tuning/model/index.ts";
+import { awaitsProbation, variableOf } from "../../../mabeam/variables/index.ts";
+import { holdsLease, type Trial } from "../../../mabeam/tuning/model/index.ts";
 import { capitalised, rounded, STATE_WORDS } from "./messages.ts";
 
 export interface SearchStatus {

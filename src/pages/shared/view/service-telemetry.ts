@@ -18,7 +18,7 @@ import {
   type ClientFigures,
   type RequestFigures,
   readClientFigures,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 
 export const declareTelemetry: DeclareTelemetry = ({ world }) => {
   const clients = readClientFigures(world.nodes);

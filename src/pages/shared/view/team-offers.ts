@@ -4,7 +4,7 @@ import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { labelAgent, listedUpTo, nodeName } from "../../../beam/base/index.ts";
-import { readMistake, readOwnAgents, readStatus } from "../../../platform/cluster/index.ts";
+import { readMistake, readOwnAgents, readStatus } from "../../../mabeam/platform/index.ts";
 import {
   aimAtLeader,
   killOffer,

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo } from "react";
 import { percentText } from "../../../beam/base/index.ts";
-import type { AlertRecord, ObjectiveRow } from "../../../platform/cluster/index.ts";
+import type { AlertRecord, ObjectiveRow } from "../../../mabeam/platform/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { StatCards } from "../../../web/parts/stat-cards.tsx";

@@ -9,7 +9,7 @@ import {
   type PrometheusVersion,
 } from "../../../analysis/promql/version.ts";
 import { decodeText } from "../../../beam/base/index.ts";
-import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../../../platform/cluster/index.ts";
+import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../../../mabeam/platform/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Section } from "../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../web/parts/table.tsx";

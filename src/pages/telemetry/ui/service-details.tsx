@@ -1,9 +1,9 @@
 /** The sections below the Services tab's grid: the settings with the agents' fallback, dependencies, and coordination. */
 import { type ReactNode, useState } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import type { Census, ConfigReading, ServiceRow } from "../../../platform/cluster/index.ts";
+import type { Census, ConfigReading, ServiceRow } from "../../../mabeam/platform/index.ts";
 import { checkUpdate } from "../../../foundation/config/index.ts";
-import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
+import type { ProposalHealth } from "../../../mabeam/coordination/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Form, type FormProps } from "../../../web/parts/form.tsx";
 import type { Field } from "../../../web/parts/form-fields.ts";

@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type ReactNode, useState } from "react";
 import { formatExactSeconds } from "../../../analysis/figures/numbers.ts";
 import { nodeName } from "../../../beam/base/index.ts";
-import type { ServiceRow } from "../../../platform/cluster/index.ts";
+import type { ServiceRow } from "../../../mabeam/platform/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx";

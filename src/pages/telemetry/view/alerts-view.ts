@@ -10,7 +10,7 @@ import {
 } from "../../../analysis/promql/version.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
-import { listedObjectives } from "../../../analysis/tuning/in-play.ts";
+import { listedObjectives } from "../../../analysis/trials/in-play.ts";
 import type { AssignsByView } from "../../../host/assigns/views.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
@@ -18,7 +18,7 @@ import {
   memberNodes,
   readAlertHistory,
   readObjectiveRows,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import type { MetricRow, PrometheusData, RuleRow } from "./prometheus-assigns.ts";
 

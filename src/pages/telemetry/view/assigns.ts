@@ -7,8 +7,8 @@ import type {
   ConfigReading,
   ObjectiveRow,
   ServiceRow,
-} from "../../../platform/cluster/index.ts";
-import type { ProposalHealth } from "../../../platform/mabeam/coordination/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import type { ProposalHealth } from "../../../mabeam/coordination/index.ts";
 import type { HealthFigure, PageAssigns } from "../../shared/view/assigns.ts";
 import type { MetricRow, PrometheusData } from "./prometheus-assigns.ts";
 

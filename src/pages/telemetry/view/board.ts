@@ -25,8 +25,8 @@ import {
   readStatus,
   readTeam,
   type TelemetrySample,
-} from "../../../platform/cluster/index.ts";
-import { variableOf } from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import { variableOf } from "../../../mabeam/variables/index.ts";
 import { readActionMarks } from "../../shared/view/action-marks.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { type Offers, readOffers } from "../../shared/view/offers.ts";

@@ -22,7 +22,7 @@ import {
   shownMetrics,
   TEAM_RESULTS,
   type TelemetrySample,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import type { MetricDefinition } from "../../../foundation/telemetry/index.ts";
 import { METRICS } from "../../shared/view/messages.ts";
 

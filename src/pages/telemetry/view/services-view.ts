@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
 import type { LiveView } from "../../../host/live-view.ts";
-import type { ManagerState } from "../../../platform/cluster/index.ts";
+import type { ManagerState } from "../../../mabeam/platform/index.ts";
 import {
   AGENT_MANAGER,
   agentSettingsIn,
@@ -16,10 +16,10 @@ import {
   readProposalHealth,
   readServerState,
   readStatus,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import type { ConfigClient } from "../../../foundation/config/index.ts";
 import { readNodeCounter } from "../../../foundation/service/index.ts";
-import { FALLBACK_TURNS } from "../../../platform/mabeam/agents/index.ts";
+import { FALLBACK_TURNS } from "../../../mabeam/agents/core/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { healthFigure } from "../../shared/view/rows.ts";
 import type { Fallback, ServicesData } from "./assigns.ts";

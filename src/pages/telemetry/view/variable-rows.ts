@@ -3,7 +3,7 @@
 import { formatVariableValue } from "../../../analysis/figures/numbers.ts";
 import { readTimedProposals } from "../../../analysis/incident/decisions.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { variableTitle, variableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { variableTitle, variableWords } from "../../../analysis/narration/variable-wording.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import type { Happening, Row } from "../../../host/assigns/board.ts";
 import type { Moment, RowHeading } from "../../../host/telemetry-rows.ts";
@@ -13,13 +13,13 @@ import {
   readSource,
   readTeam,
   type TelemetrySample,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import {
   needsVote,
   type Variable,
   type VariableValue,
   variablesOf,
-} from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/variables/index.ts";
 import { capitalised } from "../../shared/view/messages.ts";
 import { readTrialSpans } from "../../shared/view/trial-spans.ts";
 

@@ -3,7 +3,7 @@
 import { type ReactNode, useRef, useState } from "react";
 import { UNTUNED } from "../../../analysis/variants/variation.ts";
 import type { Action } from "../../../host/protocol.ts";
-import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
+import type { VariableValue } from "../../../mabeam/variables/index.ts";
 import type { MenuEntry } from "../../../web/aria/menu.tsx";
 import { MenuButton } from "../../../web/aria/menu-button.tsx";
 import { Popover } from "../../../web/aria/popover.tsx";

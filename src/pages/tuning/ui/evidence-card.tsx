@@ -2,9 +2,9 @@
 
 import type { CSSProperties, ReactNode } from "react";
 import { NBSP } from "../../../analysis/figures/numbers.ts";
-import type { SearchData } from "../../../analysis/tuning/search-data.ts";
-import { listTriedRows } from "../../../analysis/tuning/tried-rows.ts";
-import { figureText } from "../../../analysis/tuning/wording.ts";
+import type { SearchData } from "../../../analysis/trials/search-data.ts";
+import { listTriedRows } from "../../../analysis/trials/tried-rows.ts";
+import { figureText } from "../../../analysis/trials/wording.ts";
 import { placeText } from "../../../web/picture/search/scales.ts";
 import { quantityText } from "../../../web/picture/search/search-layout.ts";
 import { SearchPlot } from "../../../web/picture/search/search-plot.tsx";

@@ -2,7 +2,7 @@
 
 import type { Band } from "../../../analysis/variants/band.ts";
 import { DAY } from "../../../analysis/variants/day.ts";
-import type { VariableValue } from "../../../platform/mabeam/variables/index.ts";
+import type { VariableValue } from "../../../mabeam/variables/index.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { nearestStop, variableAxis } from "../../../web/picture/search/scales.ts";
 import { parseBySpec } from "../../../web/variables/variable-values.ts";

@@ -4,7 +4,7 @@ import type { Band, Contender } from "../../../analysis/variants/band.ts";
 import { isClearlyMore } from "../../../analysis/variants/chance.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { sumBy } from "../../../beam/numeric/index.ts";
-import { levelText, limitText } from "../../../platform/cluster/index.ts";
+import { levelText, limitText } from "../../../mabeam/platform/index.ts";
 import type { RunSecond, TuningData } from "../view/assigns.ts";
 
 export interface Standing extends Pick<Contender, "value" | "lost" | "breaksConstraint" | "problem"> {

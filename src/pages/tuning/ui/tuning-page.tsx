@@ -2,11 +2,11 @@
 
 import type { CSSProperties, ReactNode } from "react";
 import { formatCount } from "../../../analysis/figures/numbers.ts";
-import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
+import { labelVariable } from "../../../analysis/narration/variable-wording.ts";
 import type { Band } from "../../../analysis/variants/band.ts";
 import { DAY } from "../../../analysis/variants/day.ts";
 import { pluralize } from "../../../beam/base/index.ts";
-import type { Forecast } from "../../../platform/cluster/index.ts";
+import type { Forecast } from "../../../mabeam/platform/index.ts";
 import { findGoodValues, useCanSearch } from "../../../web/measure/open-sweep.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";

@@ -1,7 +1,7 @@
 /** Judges the agents against no tuning and the best fixed value, and writes the headline from that verdict. */
 
 import { formatCount } from "../../../analysis/figures/numbers.ts";
-import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
+import { labelVariable } from "../../../analysis/narration/variable-wording.ts";
 import type { Band } from "../../../analysis/variants/band.ts";
 import { isClearlyMore } from "../../../analysis/variants/chance.ts";
 import { pluralize } from "../../../beam/base/index.ts";

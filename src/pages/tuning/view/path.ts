@@ -2,12 +2,12 @@
 
 import { isYourProposal } from "../../../analysis/run/proposers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { readSoloTrials } from "../../../analysis/tuning/comparisons.ts";
-import { trialTimesIn } from "../../../analysis/tuning/trial-times.ts";
+import { readSoloTrials } from "../../../analysis/trials/comparisons.ts";
+import { trialTimesIn } from "../../../analysis/trials/trial-times.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
-import { isReturn, readTeam, readTuning } from "../../../platform/cluster/index.ts";
-import { findProposal, type Variable, variableOf } from "../../../platform/mabeam/variables/index.ts";
-import { isProbation, TRIALS_KEPT, type Trial } from "../../../platform/tuning/model/index.ts";
+import { isReturn, readTeam, readTuning } from "../../../mabeam/platform/index.ts";
+import { findProposal, type Variable, variableOf } from "../../../mabeam/variables/index.ts";
+import { isProbation, TRIALS_KEPT, type Trial } from "../../../mabeam/tuning/model/index.ts";
 import type { LiveTrials, Variable as ShownVariable, Step, TrialMark } from "./assigns.ts";
 
 interface TimedTrial extends TrialMark, Pick<Trial, "epoch" | "proposal"> {}

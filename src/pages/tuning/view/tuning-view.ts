@@ -6,9 +6,9 @@ import { joinFaults, listRecent } from "../../../analysis/faults/fault.ts";
 import { observedSpec } from "../../../analysis/run/action-role.ts";
 import { isScripted } from "../../../analysis/run/input-note.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { isTrainingBesideService, readSearchedVariables } from "../../../analysis/tuning/in-play.ts";
-import { readSearch } from "../../../analysis/tuning/read-search.ts";
-import { variableWords } from "../../../analysis/tuning/variable-wording.ts";
+import { isTrainingBesideService, readSearchedVariables } from "../../../analysis/trials/in-play.ts";
+import { readSearch } from "../../../analysis/trials/read-search.ts";
+import { variableWords } from "../../../analysis/narration/variable-wording.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
 import {
@@ -22,8 +22,8 @@ import {
   readTeam,
   readTrialsOf,
   readVariableValues,
-} from "../../../platform/cluster/index.ts";
-import { findProposal, variableOf } from "../../../platform/mabeam/variables/index.ts";
+} from "../../../mabeam/platform/index.ts";
+import { findProposal, variableOf } from "../../../mabeam/variables/index.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { readOffers } from "../../shared/view/offers.ts";
 import { createSearchReading, type SearchReading } from "../../shared/view/search-reading.ts";

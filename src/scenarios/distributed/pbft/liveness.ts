@@ -10,7 +10,7 @@ import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
 import type { ChangeDetector } from "../../../beam/world/checkers/subscriptions.ts";
 import { watch } from "../../../beam/world/checkers/watch.ts";
 import { processAt } from "../../../beam/world/process-at.ts";
-import type { Group } from "../../../platform/mabeam/pbft/index.ts";
+import type { Group } from "../../../mabeam/pbft/index.ts";
 import { REPLICA, TRAINER } from "./model/names.ts";
 import { VIEW_TIMEOUT_US } from "./model/setup.ts";
 import { outstandingOf } from "./model/trainer.ts";

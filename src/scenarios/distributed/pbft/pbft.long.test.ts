@@ -3,7 +3,7 @@ import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
-import { BEHAVIOURS } from "../../../platform/mabeam/pbft/index.ts";
+import { BEHAVIOURS } from "../../../mabeam/pbft/index.ts";
 import { summarize } from "./readings.ts";
 
 test.each(BEHAVIOURS)(

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { openRun, optionsFor, scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { BEHAVIOURS } from "../../../platform/mabeam/pbft/index.ts";
+import { BEHAVIOURS } from "../../../mabeam/pbft/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { readReplicas, summarize } from "./readings.ts";
 import { createPbftView } from "./view/pbft-view.ts";

@@ -3,7 +3,7 @@
 import type { Node } from "../../../beam/kernel/index.ts";
 import { serverStateOf } from "../../../beam/otp/index.ts";
 import { processAt } from "../../../beam/world/process-at.ts";
-import { primaryOf } from "../../../platform/mabeam/pbft/index.ts";
+import { primaryOf } from "../../../mabeam/pbft/index.ts";
 import { REPLICA, replicaName, TRAINER } from "./model/names.ts";
 import { isModelVersion } from "./model/registry.ts";
 import type { ReplicaServer } from "./model/replica-server.ts";

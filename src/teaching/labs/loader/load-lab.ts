@@ -9,7 +9,7 @@ import type { ProjectFile } from "../../../elixir/project/bundle.ts";
 import { isElixirFile } from "../../../elixir/project/files.ts";
 import type { Term } from "../../../beam/kernel/index.ts";
 import type { UserCode } from "../../../host/user-code.ts";
-import { ownTeamOf, recordPrinted } from "../../../platform/cluster/index.ts";
+import { ownTeamOf, recordPrinted } from "../../../mabeam/platform/index.ts";
 import { CodeError } from "../../../user-code/code-error.ts";
 import { globalsFor } from "../../../user-code/globals.ts";
 import { Guard, type Source } from "../../../user-code/guard.ts";

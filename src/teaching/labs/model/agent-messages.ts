@@ -6,7 +6,7 @@ import {
   type ObservationLog,
   readObservations,
 } from "../../../beam/kernel/index.ts";
-import { countSentMessages } from "../../../platform/cluster/index.ts";
+import { countSentMessages } from "../../../mabeam/platform/index.ts";
 
 const SENT_BY_LAB: ObservationLog = {
   name: "lab.agent_messages",

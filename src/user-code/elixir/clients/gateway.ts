@@ -13,7 +13,7 @@ import {
   type Term,
 } from "../../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { outsideNode } from "../../../platform/cluster/index.ts";
+import { outsideNode } from "../../../mabeam/platform/index.ts";
 import { recordUse } from "../unused-options.ts";
 import { type Answer, CLIENTS, type ClientOptions, GATEWAY, type Ready, TICK_US } from "./protocol.ts";
 

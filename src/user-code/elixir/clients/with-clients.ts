@@ -35,7 +35,7 @@ import {
   OUTSIDE_CLIENTS,
   type PlatformFeature,
   reportOutcomes,
-} from "../../../platform/cluster/index.ts";
+} from "../../../mabeam/platform/index.ts";
 import { createGateway, type GatewayOptions } from "./gateway.ts";
 import { type Answer, CLIENTS, type ClientOptions, GATEWAY, type Ready, TICK_US } from "./protocol.ts";
 

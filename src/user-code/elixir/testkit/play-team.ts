@@ -6,7 +6,7 @@ import { resourcesFor } from "../../../dev/testkit/sim/open-run.ts";
 import { OUTPUT_EVENT, outputTextOf } from "../../../elixir/index.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { type Parameters, resolveParameters } from "../../../beam/world/scenario.ts";
-import { type OwnAgentReading, readOwnAgents } from "../../../platform/cluster/own-agents/readings.ts";
+import { type OwnAgentReading, readOwnAgents } from "../../../mabeam/agents/own/readings.ts";
 import { scenarioOfElixir } from "../load-elixir.ts";
 
 interface TeamOptions {

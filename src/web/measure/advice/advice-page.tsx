@@ -11,9 +11,9 @@ import type {
   SearchPlan,
   SearchSpace,
 } from "../../../analysis/experiments/search-types.ts";
-import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
+import { labelVariable } from "../../../analysis/narration/variable-wording.ts";
 import { err, listed, pluralize, type Result, SECOND_US } from "../../../beam/base/index.ts";
-import { RANGES_PARAMETER } from "../../../platform/tuning/model/index.ts";
+import { RANGES_PARAMETER } from "../../../mabeam/tuning/model/index.ts";
 import { MenuButton } from "../../aria/menu-button.tsx";
 import type { PageProps } from "../../page.ts";
 import { type PlainColumn, PlainTable } from "../../parts/plain-table.tsx";

@@ -3,7 +3,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { RunOrder } from "../../../analysis/experiments/order.ts";
 import type { SearchPlan, SearchState } from "../../../analysis/experiments/search-types.ts";
-import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
+import { labelVariable } from "../../../analysis/narration/variable-wording.ts";
 import { pluralize } from "../../../beam/base/index.ts";
 import { runSearch } from "../../../host/run-search.ts";
 import { codeIn } from "../../../host/user-code.ts";

@@ -2,8 +2,8 @@
 
 import { type ReactNode, useMemo, useRef, useState } from "react";
 import type { SearchAnswer, SearchVariable } from "../../../analysis/experiments/search-types.ts";
-import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
-import { hasOneValue } from "../../../platform/tuning/model/index.ts";
+import { labelVariable } from "../../../analysis/narration/variable-wording.ts";
+import { hasOneValue } from "../../../mabeam/tuning/model/index.ts";
 import { XyChart } from "../../charts/xy-chart.tsx";
 import { useContainerSize } from "../../widgets/use-container-size.ts";
 import { useRunPicker } from "../use-run-picker.ts";

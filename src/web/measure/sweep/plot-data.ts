@@ -8,7 +8,7 @@ import {
 } from "../../../analysis/experiments/sweep-answer.ts";
 import { markText } from "../../../analysis/experiments/sweep-runs.ts";
 import { limitText, pointText, resultText } from "../../../analysis/experiments/sweep-text.ts";
-import { variableTitle, withCapitalArticle } from "../../../analysis/tuning/variable-wording.ts";
+import { variableTitle, withCapitalArticle } from "../../../analysis/narration/variable-wording.ts";
 import { median } from "../../../beam/numeric/index.ts";
 import type { XyData, XyDot } from "../../charts/chart-types.ts";
 import { fitAxis } from "../../charts/fit-axis.ts";

@@ -7,7 +7,7 @@ import type { Factor } from "../../../analysis/experiments/sweep.ts";
 import { answerSweep, type SweepAnswer } from "../../../analysis/experiments/sweep-answer.ts";
 import { sweepCsv } from "../../../analysis/experiments/sweep-table.ts";
 import { absentActionText, answerText } from "../../../analysis/experiments/sweep-text.ts";
-import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
+import { labelVariable } from "../../../analysis/narration/variable-wording.ts";
 import { pluralize } from "../../../beam/base/index.ts";
 import type { MenuEntry } from "../../aria/menu.tsx";
 import { MenuButton } from "../../aria/menu-button.tsx";

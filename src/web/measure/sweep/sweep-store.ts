@@ -2,7 +2,7 @@
 
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { SweepPlan } from "../../../analysis/experiments/sweep.ts";
-import { labelVariable } from "../../../analysis/tuning/variable-wording.ts";
+import { labelVariable } from "../../../analysis/narration/variable-wording.ts";
 import { pluralize } from "../../../beam/base/index.ts";
 import { createExperimentPool, type ExperimentPool, poolSizeFor } from "../../../host/experiment-pool.ts";
 import { runRefinedSweep, runSweep, type SweepProgress } from "../../../host/experiments.ts";

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import type { Place, SearchData } from "../../../analysis/tuning/search-data.ts";
+import type { Place, SearchData } from "../../../analysis/trials/search-data.ts";
 import { Box, Label } from "../shapes.tsx";
 import { MARGIN } from "./figure-grid.tsx";
 import { placeText, textWidth, withoutOverlap } from "./scales.ts";

@@ -1,6 +1,6 @@
 /** The outcome, action and picture of a study of any objective function. */
 
-import type { StudyData } from "../../../analysis/tuning/study-data.ts";
+import type { StudyData } from "../../../analysis/trials/study-data.ts";
 import type { ViewName } from "../../../host/assigns/views.ts";
 import { counted } from "../../widgets/words.ts";
 import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../contract.ts";

@@ -2,7 +2,7 @@
 import { openPlan, planOf } from "../../../../cli/run-plan.ts";
 import { printTable } from "../../../commands/measuring/table.ts";
 import { loadSimd } from "../../../../host/load-simd.ts";
-import { readAccuracy, readProposals } from "../../../../platform/cluster/index.ts";
+import { readAccuracy, readProposals } from "../../../../mabeam/platform/index.ts";
 import { act } from "../landing-run.mjs";
 
 const TRAINING_S = 30;

@@ -4,7 +4,7 @@ import {
   readProposals,
   readVariableValues,
   summarizePlatform,
-} from "../../../../platform/cluster/index.ts";
+} from "../../../../mabeam/platform/index.ts";
 import { advance, enter, openLanding, schedule } from "../landing-run.mjs";
 
 /** @typedef {Awaited<ReturnType<typeof playConflict>>} Played */

@@ -12,7 +12,7 @@ import type { Parameters } from "../../../../beam/world/scenario.ts";
 import { createExperimentPool } from "../../../../host/experiment-pool.ts";
 import { startExperimentWorker } from "../../../../host/start-experiment-worker.ts";
 import { CANCELLED } from "../../../../host/worker-pool.ts";
-import type { PlatformParameters } from "../../../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../../../mabeam/platform/index.ts";
 import { DEFAULT_SEED } from "../../../../web/state/session-address.ts";
 import type { Trained } from "../../jobs.ts";
 import type { TrainingResult } from "../../model-file/of-run.ts";

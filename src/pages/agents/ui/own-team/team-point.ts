@@ -2,7 +2,7 @@
 
 import { formatExactSeconds, formatRoundedDuration } from "../../../../analysis/figures/numbers.ts";
 import { labelAgent, listed, listedUpTo, pluralize } from "../../../../beam/base/index.ts";
-import type { Fields } from "../../../../platform/cluster/index.ts";
+import type { Fields } from "../../../../mabeam/platform/index.ts";
 import type {
   ChosenField,
   FieldLine,

@@ -6,7 +6,7 @@
 
 import { nodeName } from "../../../../beam/base/index.ts";
 import type { World } from "../../../../beam/world/world.ts";
-import { type AgentMessage, messageText, readRecentMessages } from "../../../../platform/cluster/index.ts";
+import { type AgentMessage, messageText, readRecentMessages } from "../../../../mabeam/platform/index.ts";
 import type { OwnArrow, OwnRow } from "./assigns.ts";
 
 /** Time is divided into periods of this length, and the sample has the first message of each. */

@@ -2,7 +2,7 @@
 
 import type { RowNote } from "../../../../host/assigns/agents.ts";
 import type { FaultSpan } from "../../../../host/assigns/views.ts";
-import type { CurvePoint, Fields, MessageCounts, Mistake } from "../../../../platform/cluster/index.ts";
+import type { CurvePoint, Fields, MessageCounts, Mistake } from "../../../../mabeam/platform/index.ts";
 import type { Offers } from "../../../shared/view/offers.ts";
 
 declare module "../../../../host/assigns/views.ts" {

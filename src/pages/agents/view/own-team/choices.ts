@@ -14,7 +14,7 @@ import {
   hasReplied,
   ownAgentsIn,
   ownTeamOf,
-} from "../../../../platform/cluster/index.ts";
+} from "../../../../mabeam/platform/index.ts";
 import { findNamedAgent } from "./agent-names.ts";
 import type { OwnRow, PictureName, TeamMap } from "./assigns.ts";
 import { isBlank, isNumeric, valueIn } from "./field-history.ts";

@@ -12,7 +12,7 @@ import {
   type Fields,
   indexOfAgent,
   ownAgentsIn,
-} from "../../../../platform/cluster/index.ts";
+} from "../../../../mabeam/platform/index.ts";
 import type { ChosenField, FieldLine, OwnRow, Statistic } from "./assigns.ts";
 import type { TeamPast } from "./team-past.ts";
 

@@ -11,7 +11,7 @@ import {
   readCurrentState,
   readFirstState,
   readTeamNetwork,
-} from "../../../../platform/cluster/index.ts";
+} from "../../../../mabeam/platform/index.ts";
 import { findNamedAgent } from "./agent-names.ts";
 import type { MapLink, MapSpace, TeamMap } from "./assigns.ts";
 import { extentOf } from "./field-history.ts";

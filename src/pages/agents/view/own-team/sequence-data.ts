@@ -13,7 +13,7 @@ import {
   readFirstMessages,
   readMessageHistory,
   readStarts,
-} from "../../../../platform/cluster/index.ts";
+} from "../../../../mabeam/platform/index.ts";
 import { createNamer } from "./agent-names.ts";
 import { copyId, createEndFinder, shortText } from "./arrows.ts";
 import {

@@ -10,7 +10,7 @@ import {
   readFirstChanges,
   readFirstState,
   readStateChanges,
-} from "../../../../platform/cluster/index.ts";
+} from "../../../../mabeam/platform/index.ts";
 import type { OwnRow } from "./assigns.ts";
 
 interface FieldChange {

@@ -25,7 +25,7 @@ import {
   readStatus,
   readTeamNotes,
   spellResultName,
-} from "../../../../platform/cluster/index.ts";
+} from "../../../../mabeam/platform/index.ts";
 import { teamOffers } from "../../../shared/view/team-offers.ts";
 import { TROUBLE } from "../agent-notes.ts";
 import { createNamer, spellAgentNames } from "./agent-names.ts";

@@ -1,7 +1,7 @@
 /** The headline between votes: what is wrong, which values are in force, and what the agents are trying. */
 
-import { sentenceOf } from "../../../../analysis/tuning/vote-wording.ts";
-import { effectText, figureText } from "../../../../analysis/tuning/wording.ts";
+import { sentenceOf } from "../../../../analysis/narration/vote-wording.ts";
+import { effectText, figureText } from "../../../../analysis/trials/wording.ts";
 import { listed, nodeName } from "../../../../beam/base/index.ts";
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
 import { valueText } from "../../../../web/variables/variable-values.ts";

@@ -7,10 +7,10 @@ import {
   groundsText,
   reasonText,
   sentenceOf,
-} from "../../../../analysis/tuning/vote-wording.ts";
-import { figureText } from "../../../../analysis/tuning/wording.ts";
+} from "../../../../analysis/narration/vote-wording.ts";
+import { figureText } from "../../../../analysis/trials/wording.ts";
 import { pluralize } from "../../../../beam/base/index.ts";
-import { quorumSize } from "../../../../platform/mabeam/pbft/index.ts";
+import { quorumSize } from "../../../../mabeam/pbft/index.ts";
 import { withOutage } from "../../../../web/picture/outage.ts";
 import type { TopicOutcome } from "../../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../../web/widgets/format.ts";

@@ -1,7 +1,7 @@
 /** The Decisions page: the conflict or one proposal's vote as a picture. Its evidence and the protocol open in its place. */
 
 import { type CSSProperties, type ReactNode, useMemo } from "react";
-import { withFullTitle } from "../../../../analysis/tuning/variable-wording.ts";
+import { withFullTitle } from "../../../../analysis/narration/variable-wording.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { PageIntro } from "../../../../web/parts/story-cards.tsx";

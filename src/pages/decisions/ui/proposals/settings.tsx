@@ -2,8 +2,8 @@
 
 import type { ReactNode } from "react";
 import { labelAgent } from "../../../../beam/base/index.ts";
-import type { PlatformParameters } from "../../../../platform/cluster/index.ts";
-import { BALLOT_HANDLINGS } from "../../../../platform/mabeam/protocols/index.ts";
+import type { PlatformParameters } from "../../../../mabeam/platform/index.ts";
+import { BALLOT_HANDLINGS } from "../../../../mabeam/protocols/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Form } from "../../../../web/parts/form.tsx";
 import type { Field } from "../../../../web/parts/form-fields.ts";

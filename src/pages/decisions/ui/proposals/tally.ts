@@ -1,6 +1,6 @@
 /** What the pictures and the outcome sentence both derive from a vote. */
 
-import { isAccepted } from "../../../../analysis/tuning/vote-wording.ts";
+import { isAccepted } from "../../../../analysis/narration/vote-wording.ts";
 import { percentText } from "../../../../beam/base/index.ts";
 import type { ShownProposal, Voter } from "../../view/proposals/assigns.ts";
 

@@ -8,8 +8,8 @@ import {
   readTeam,
   readTuning,
   type SessionReading,
-} from "../../../../platform/cluster/index.ts";
-import { agreedValues, includesValues, valuesOf } from "../../../../platform/tuning/model/index.ts";
+} from "../../../../mabeam/platform/index.ts";
+import { agreedValues, includesValues, valuesOf } from "../../../../mabeam/tuning/model/index.ts";
 import type { Activity } from "./assigns.ts";
 
 /** A decided vote keeps the headline for this long, unless an objective is missed. */

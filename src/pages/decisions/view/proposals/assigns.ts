@@ -1,8 +1,8 @@
 /** What the proposals tab of the Decisions page draws. */
 
 import type { Change } from "../../../../analysis/incident/incident.ts";
-import type { Place, SearchData } from "../../../../analysis/tuning/search-data.ts";
-import type { TriedRow } from "../../../../analysis/tuning/tried-rows.ts";
+import type { Place, SearchData } from "../../../../analysis/trials/search-data.ts";
+import type { TriedRow } from "../../../../analysis/trials/tried-rows.ts";
 import type { InputRecord } from "../../../../beam/world/input.ts";
 import type {
   Evidence,
@@ -14,17 +14,17 @@ import type {
   SessionReading,
   TradeOff,
   VoteReading,
-} from "../../../../platform/cluster/index.ts";
-import type { TracedMessage } from "../../../../platform/mabeam/coordination/index.ts";
+} from "../../../../mabeam/platform/index.ts";
+import type { TracedMessage } from "../../../../mabeam/coordination/index.ts";
 import type { Metric } from "../../../../ml/learning/index.ts";
 import type {
   Behaviour,
   ProtocolName,
   RefinementProgress,
   TallyFact,
-} from "../../../../platform/mabeam/protocols/index.ts";
-import type { VariableSpec, VariableValue } from "../../../../platform/mabeam/variables/index.ts";
-import type { Trial } from "../../../../platform/tuning/model/index.ts";
+} from "../../../../mabeam/protocols/index.ts";
+import type { VariableSpec, VariableValue } from "../../../../mabeam/variables/index.ts";
+import type { Trial } from "../../../../mabeam/tuning/model/index.ts";
 
 export interface ProposalRow {
   readonly id: string;

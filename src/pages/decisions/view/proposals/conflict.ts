@@ -17,14 +17,14 @@ import {
   readTrialsOf,
   readTuning,
   type SessionReading,
-} from "../../../../platform/cluster/index.ts";
+} from "../../../../mabeam/platform/index.ts";
 import {
   agreedValues,
   includesValues,
   type Trial,
   type Values,
   valuesOf,
-} from "../../../../platform/tuning/model/index.ts";
+} from "../../../../mabeam/tuning/model/index.ts";
 import type { Activity, Conflict, ConflictInterest } from "./assigns.ts";
 
 /** An order that the Raft log has not committed by then is no longer drawn. */

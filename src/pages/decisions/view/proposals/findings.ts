@@ -7,9 +7,9 @@
 
 import { changesOf } from "../../../../analysis/incident/decisions.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { listTriedRows } from "../../../../analysis/tuning/tried-rows.ts";
-import { isAccepted, isByInterest } from "../../../../analysis/tuning/vote-wording.ts";
-import { isReturn, readEvidence, readFinding, readTrialsOf } from "../../../../platform/cluster/index.ts";
+import { listTriedRows } from "../../../../analysis/trials/tried-rows.ts";
+import { isAccepted, isByInterest } from "../../../../analysis/narration/vote-wording.ts";
+import { isReturn, readEvidence, readFinding, readTrialsOf } from "../../../../mabeam/platform/index.ts";
 import type { CoordinationData, Findings, ShownProposal } from "./assigns.ts";
 
 const ROWS_MAX = 8;

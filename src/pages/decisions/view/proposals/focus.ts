@@ -4,14 +4,14 @@
  */
 
 import type { Run } from "../../../../analysis/run/run.ts";
-import { decidingRule } from "../../../../analysis/tuning/vote-wording.ts";
+import { decidingRule } from "../../../../analysis/narration/vote-wording.ts";
 import { hasContestedWeights } from "../../../../analysis/variants/contested-weights.ts";
 import {
   type PlatformParameters,
   readTeam,
   type SessionReading,
-} from "../../../../platform/cluster/index.ts";
-import { COUNTING_RULES } from "../../../../platform/mabeam/protocols/index.ts";
+} from "../../../../mabeam/platform/index.ts";
+import { COUNTING_RULES } from "../../../../mabeam/protocols/index.ts";
 import type { ComparedVote, Focus } from "./assigns.ts";
 import { recount } from "./recount.ts";
 

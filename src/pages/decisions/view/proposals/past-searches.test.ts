@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { featureWith, openTuned, workFeature } from "../../../../dev/testkit/sim/tuned-platform.ts";
-import { readTuning } from "../../../../platform/cluster/index.ts";
+import { readTuning } from "../../../../mabeam/platform/index.ts";
 import { createProposalsView } from "./proposals-view.ts";
 
 const render = (run, params = {}) => createProposalsView().render(run, { playing: false }, params).data;

@@ -2,7 +2,7 @@
 
 import { SECOND_US } from "../../../../beam/base/index.ts";
 import type { RunSpec } from "../../../../host/compare-protocol.ts";
-import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
+import type { VariableValue } from "../../../../mabeam/variables/index.ts";
 import { markRunSaved, recall, remember } from "../../../../web/saved/tab.ts";
 import { untilState } from "../../../../web/state/arrival.ts";
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";

@@ -2,12 +2,12 @@
 
 import { type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } from "react";
 import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
-import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
+import { variableTitle } from "../../../../analysis/narration/variable-wording.ts";
 import type { VariantSecond } from "../../../../analysis/variants/recorder.ts";
 import type { RunSpec } from "../../../../host/compare-protocol.ts";
 import { reasonOf } from "../../../../host/load-code.ts";
 import { loadCompare } from "../../../../host/load-compare.ts";
-import { breachText, goalLevelText, shownLevel } from "../../../../platform/cluster/index.ts";
+import { breachText, goalLevelText, shownLevel } from "../../../../mabeam/platform/index.ts";
 import { startSweepOf } from "../../../../web/measure/open-sweep.ts";
 import { copyResultLink } from "../../../../web/menus/copy-link.ts";
 import type { PageProps } from "../../../../web/page.ts";

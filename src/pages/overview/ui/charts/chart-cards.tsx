@@ -2,8 +2,8 @@
 
 import { memo, type ReactNode } from "react";
 import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
-import { figureText } from "../../../../analysis/tuning/wording.ts";
-import type { CurvePoint, Quantity } from "../../../../platform/cluster/index.ts";
+import { figureText } from "../../../../analysis/trials/wording.ts";
+import type { CurvePoint, Quantity } from "../../../../mabeam/platform/index.ts";
 import type { TableBaselines } from "../../../../ml/scoring/index.ts";
 import { roundTicks } from "../../../../web/charts/ticks.ts";
 import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";

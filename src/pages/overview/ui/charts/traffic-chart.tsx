@@ -3,9 +3,9 @@
 import { memo, type ReactNode } from "react";
 import { listCapacities, type TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { formatCount } from "../../../../analysis/figures/numbers.ts";
-import { figureText } from "../../../../analysis/tuning/wording.ts";
+import { figureText } from "../../../../analysis/trials/wording.ts";
 import { sumBy } from "../../../../beam/numeric/index.ts";
-import type { CurvePoint } from "../../../../platform/cluster/index.ts";
+import type { CurvePoint } from "../../../../mabeam/platform/index.ts";
 import { pathOf, type Scales } from "../../../../web/charts/light-plot.tsx";
 import { CHAR_WIDTH_PX, roundBelow } from "../../../../web/charts/ticks.ts";
 import { Label } from "../../../../web/picture/shapes.tsx";

@@ -5,8 +5,8 @@
  */
 
 import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
-import { variableTitle } from "../../../../analysis/tuning/variable-wording.ts";
-import { ballotOf } from "../../../../analysis/tuning/vote-wording.ts";
+import { variableTitle } from "../../../../analysis/narration/variable-wording.ts";
+import { ballotOf } from "../../../../analysis/narration/vote-wording.ts";
 import type { TuningMarks } from "../../../../web/picture/cluster/marks.ts";
 import type { Note } from "../../../../web/picture/cluster/wording.ts";
 import { shortened } from "../../../../web/widgets/words.ts";

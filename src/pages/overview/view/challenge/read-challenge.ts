@@ -3,7 +3,7 @@
 import { readSurge } from "../../../../analysis/cluster/surge.ts";
 import { readTrafficSeconds } from "../../../../analysis/cluster/traffic.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { variableWords } from "../../../../analysis/tuning/variable-wording.ts";
+import { variableWords } from "../../../../analysis/narration/variable-wording.ts";
 import { SECOND_US } from "../../../../beam/base/index.ts";
 import type { World } from "../../../../beam/world/world.ts";
 import {
@@ -14,8 +14,8 @@ import {
   readGoalsUntil,
   readLiveStudy,
   readTeam,
-} from "../../../../platform/cluster/index.ts";
-import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
+} from "../../../../mabeam/platform/index.ts";
+import type { VariableValue } from "../../../../mabeam/variables/index.ts";
 import { type Challenge, hasInput, movedValue, ROUND, type Round, type Rules } from "./rules.ts";
 
 /** A move has reached a config server by then. */

@@ -5,7 +5,7 @@ import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { SECOND_US } from "../../../../beam/base/index.ts";
 import { sumBy } from "../../../../beam/numeric/index.ts";
 import type { RunSpec } from "../../../../host/compare-protocol.ts";
-import type { GoalLevel } from "../../../../platform/cluster/index.ts";
+import type { GoalLevel } from "../../../../mabeam/platform/index.ts";
 import { hasInput, movedValue, ROUND, type Rules } from "./rules.ts";
 
 export interface Score {

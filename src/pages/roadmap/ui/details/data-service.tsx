@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { Action } from "../../../../host/protocol.ts";
-import type { CallsReading, HotCallReading } from "../../../../platform/cluster/index.ts";
+import type { CallsReading, HotCallReading } from "../../../../mabeam/platform/index.ts";
 import { Form } from "../../../../web/parts/form.tsx";
 import type { Field } from "../../../../web/parts/form-fields.ts";
 import { Card, Grid } from "../../../../web/parts/page.tsx";

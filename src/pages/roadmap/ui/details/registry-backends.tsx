@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { percentText } from "../../../../beam/base/index.ts";
 import { sumBy } from "../../../../beam/numeric/index.ts";
-import { DRILL_TITLES, type LegacyFault, SWITCHABLE_BACKENDS } from "../../../../platform/cluster/index.ts";
+import { DRILL_TITLES, type LegacyFault, SWITCHABLE_BACKENDS } from "../../../../mabeam/platform/index.ts";
 import type { RegistryStatus } from "../../../../foundation/registry/switching/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Form } from "../../../../web/parts/form.tsx";

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { STAGE_TITLES } from "../../../../features/roadmap/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
-import type { Flag, StageReading } from "../../../../platform/cluster/index.ts";
+import type { Flag, StageReading } from "../../../../mabeam/platform/index.ts";
 
 interface ControlProps {
   readonly running: StageReading;

@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { formatValue } from "../../../../features/roadmap/index.ts";
 import type { Action } from "../../../../host/protocol.ts";
-import type { Suite } from "../../../../platform/cluster/index.ts";
+import type { Suite } from "../../../../mabeam/platform/index.ts";
 import { Card } from "../../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../../web/parts/table.tsx";
 import { Button } from "../../../../web/widgets/button.tsx";

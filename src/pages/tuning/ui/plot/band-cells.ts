@@ -2,7 +2,7 @@
 
 import type { Band } from "../../../../analysis/variants/band.ts";
 import { listed } from "../../../../beam/base/index.ts";
-import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
+import type { VariableValue } from "../../../../mabeam/variables/index.ts";
 import { placeText } from "../../../../web/picture/search/scales.ts";
 import type { Layout, Scene } from "./layout.ts";
 import { type Rectangle, spreadOver, type WantedLabel } from "./place-labels.ts";

@@ -2,8 +2,8 @@
 
 import type { PointerEvent, ReactNode } from "react";
 import { formatCount, formatSeconds } from "../../../../analysis/figures/numbers.ts";
-import { labelVariable } from "../../../../analysis/tuning/variable-wording.ts";
-import type { VariableValue } from "../../../../platform/mabeam/variables/index.ts";
+import { labelVariable } from "../../../../analysis/narration/variable-wording.ts";
+import type { VariableValue } from "../../../../mabeam/variables/index.ts";
 import { describeRange } from "../../../../web/parts/range-shade.tsx";
 import { preventScrolling, sliderProps } from "../../../../web/parts/slider-props.ts";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";

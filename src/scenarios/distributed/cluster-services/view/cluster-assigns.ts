@@ -5,7 +5,7 @@
 
 import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
 import type { NodeStatus } from "../../../../host/assigns/views.ts";
-import type { ClusterStatus, Outage, readPlacement } from "../../../../platform/cluster/index.ts";
+import type { ClusterStatus, Outage, readPlacement } from "../../../../mabeam/platform/index.ts";
 
 export interface PlatformCluster extends Pick<ClusterStatus, "word"> {
   readonly outage: Outage | null;

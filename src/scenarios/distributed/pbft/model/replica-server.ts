@@ -28,7 +28,7 @@ import {
   slotAt,
   stepWithFault,
   type Timer,
-} from "../../../../platform/mabeam/pbft/index.ts";
+} from "../../../../mabeam/pbft/index.ts";
 import { REPLICA, type ReplicaBehaviour, SET_BEHAVIOUR, TRAINER } from "./names.ts";
 import { CLIENT_LANE, laneOf, type Receipt, recordsReceipts, withReceipt } from "./receipts.ts";
 import { describeOperation, MODEL_REGISTRY } from "./registry.ts";

@@ -30,7 +30,7 @@ import {
   membersOf,
   type Reply,
   tallyReply,
-} from "../../../../platform/mabeam/pbft/index.ts";
+} from "../../../../mabeam/pbft/index.ts";
 import { REPLICA, TRAINER } from "./names.ts";
 import { CLIENT_LANE, type Receipt, withReceipt } from "./receipts.ts";
 import { isModelVersion, type ModelVersion } from "./registry.ts";

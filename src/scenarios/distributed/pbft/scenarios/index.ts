@@ -12,7 +12,7 @@ import { SUPERVISION_CHECKERS } from "../../../../beam/world/checkers/supervisio
 import { ROOT } from "../../../../beam/world/root.ts";
 import type { ParameterSpec, ParametersOf, Scenario } from "../../../../beam/world/scenario.ts";
 import { digitsOf } from "../../../../ml/learning/index.ts";
-import { BEHAVIOURS } from "../../../../platform/mabeam/pbft/index.ts";
+import { BEHAVIOURS } from "../../../../mabeam/pbft/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { SAFETY_CHECKERS } from "../checkers.ts";
 import { liveness } from "../liveness.ts";

@@ -2,7 +2,7 @@
 
 import { pluralize } from "../../../../beam/base/index.ts";
 import type { Action, InputRecord } from "../../../../beam/world/input.ts";
-import { quorumSize, toleratedFaults } from "../../../../platform/mabeam/pbft/index.ts";
+import { quorumSize, toleratedFaults } from "../../../../mabeam/pbft/index.ts";
 import type { ReplicaBehaviour } from "../model/names.ts";
 import type { PbftAssigns, ReplicaRow } from "../view/pbft-view.ts";
 

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { percentText } from "../../../../beam/base/index.ts";
-import { quorumSize, toleratedFaults } from "../../../../platform/mabeam/pbft/index.ts";
+import { quorumSize, toleratedFaults } from "../../../../mabeam/pbft/index.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import {

@@ -2,7 +2,7 @@
 
 import type { Node } from "../../../../beam/kernel/index.ts";
 import { type LiveView, numberParam } from "../../../../host/live-view.ts";
-import { type Group, lowWatermark, membersOf, primaryOf } from "../../../../platform/mabeam/pbft/index.ts";
+import { type Group, lowWatermark, membersOf, primaryOf } from "../../../../mabeam/pbft/index.ts";
 import { type ReplicaBehaviour, replicaName } from "../model/names.ts";
 import { CLIENT_LANE, laneOf, OWN_LANES, type Receipt } from "../model/receipts.ts";
 import { isModelVersion } from "../model/registry.ts";

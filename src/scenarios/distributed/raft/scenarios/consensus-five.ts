@@ -27,7 +27,7 @@ import {
   type StateMachine,
   submitAsync,
 } from "../../../../foundation/consensus/index.ts";
-import { VARIABLE_ACTIONS } from "../../../../platform/mabeam/variables/index.ts";
+import { VARIABLE_ACTIONS } from "../../../../mabeam/variables/index.ts";
 
 const NODES = 5;
 const MACHINE = "register_machine";

@@ -41,7 +41,7 @@ import {
   submitAsync,
   subscribe,
 } from "../../../../foundation/consensus/index.ts";
-import { VARIABLE_ACTIONS } from "../../../../platform/mabeam/variables/index.ts";
+import { VARIABLE_ACTIONS } from "../../../../mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 
 const NODES = 7;

@@ -2,7 +2,7 @@
 
 import { type Context, isTagged, type Term } from "../../../../beam/kernel/index.ts";
 import { cast, defineServer, noreply, started } from "../../../../beam/otp/index.ts";
-import { getDataset } from "../../../../platform/mabeam/agents/index.ts";
+import { getDataset } from "../../../../mabeam/agents/core/index.ts";
 import {
   type BatchCursor,
   drawRows,

@@ -12,7 +12,7 @@ import {
   recordValue,
 } from "../../../../beam/numeric/index.ts";
 import { defineServer, noreply, serverStateOf, started } from "../../../../beam/otp/index.ts";
-import { getDataset } from "../../../../platform/mabeam/agents/index.ts";
+import { getDataset } from "../../../../mabeam/agents/core/index.ts";
 import {
   evaluate,
   initModel,

@@ -21,7 +21,7 @@ import type {
   Scenario,
   ScenarioChart,
 } from "../../../../beam/world/scenario.ts";
-import { createDatasetModule, createShardModules } from "../../../../platform/mabeam/agents/index.ts";
+import { createDatasetModule, createShardModules } from "../../../../mabeam/agents/core/index.ts";
 import { DIGITS_SHAPE, digitsOf } from "../../../../ml/learning/index.ts";
 import { manifest } from "../manifest.ts";
 import {

@@ -5,7 +5,7 @@
  */
 
 import { mistake } from "../../../../beam/base/index.ts";
-import { LEARNER_PACE } from "../../../../platform/mabeam/agents/index.ts";
+import { LEARNER_PACE } from "../../../../mabeam/agents/core/index.ts";
 import type { ModelShape, StepOptions } from "../../../../ml/learning/index.ts";
 import { DIGITS_SHAPE } from "../../../../ml/learning/index.ts";
 import type { Point, Space } from "../../../../ml/samplers/index.ts";

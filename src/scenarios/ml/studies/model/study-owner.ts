@@ -30,8 +30,8 @@ import {
   started,
   tryCall,
 } from "../../../../beam/otp/index.ts";
-import { ACCURACIES, AGENT_STATES } from "../../../../platform/mabeam/agents/index.ts";
-import { localView, propose } from "../../../../platform/mabeam/coordination/index.ts";
+import { ACCURACIES, AGENT_STATES } from "../../../../mabeam/agents/core/index.ts";
+import { localView, propose } from "../../../../mabeam/coordination/index.ts";
 import {
   findProposal,
   isTerminal,
@@ -40,7 +40,7 @@ import {
   type RefusalCode,
   type VariablesState,
   variableOf,
-} from "../../../../platform/mabeam/variables/index.ts";
+} from "../../../../mabeam/variables/index.ts";
 import { STUDY, STUDY_OWNER } from "./names.ts";
 import { RESULT, type Settings } from "./study-server.ts";
 

@@ -10,7 +10,7 @@
 import { createPrng } from "../../../../beam/base/index.ts";
 import type { Blocking, Context } from "../../../../beam/kernel/index.ts";
 import { defineServer, type NoreplyResult, noreply, started, tryCall } from "../../../../beam/otp/index.ts";
-import { getDataset } from "../../../../platform/mabeam/agents/index.ts";
+import { getDataset } from "../../../../mabeam/agents/core/index.ts";
 import {
   type BatchCursor,
   evaluate,

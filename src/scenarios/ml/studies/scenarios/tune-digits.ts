@@ -16,7 +16,7 @@ import type {
   Scenario,
   ScenarioChart,
 } from "../../../../beam/world/scenario.ts";
-import { createDatasetModule } from "../../../../platform/mabeam/agents/index.ts";
+import { createDatasetModule } from "../../../../mabeam/agents/core/index.ts";
 import { digitsOf } from "../../../../ml/learning/index.ts";
 import { SAMPLERS } from "../../../../ml/samplers/index.ts";
 import { STUDY_CHECKERS } from "../checkers/index.ts";

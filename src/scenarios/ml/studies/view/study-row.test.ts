@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
-import { readVariables } from "../../../../platform/mabeam/variables/index.ts";
+import { readVariables } from "../../../../mabeam/variables/index.ts";
 import { readStudy } from "../readings/study.ts";
 import { createStudyExtension, createStudyRow } from "./study-extension.ts";
 

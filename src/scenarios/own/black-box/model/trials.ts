@@ -1,6 +1,6 @@
 /** Reads the study's trials in the objective's own terms: parameter values, and values with their original sign. */
 
-import type { StudyData } from "../../../../analysis/tuning/study-data.ts";
+import type { StudyData } from "../../../../analysis/trials/study-data.ts";
 import type { Node } from "../../../../beam/kernel/index.ts";
 import type { World } from "../../../../beam/world/world.ts";
 import { type Point, pointAt, type TrialState } from "../../../../ml/samplers/index.ts";

@@ -1,7 +1,7 @@
 /** A study of an objective function: the best point, the optimisation history and every trial. */
 
 import type { ReactNode } from "react";
-import type { StudyData, TrialData } from "../../../../analysis/tuning/study-data.ts";
+import type { StudyData, TrialData } from "../../../../analysis/trials/study-data.ts";
 import type { XyData } from "../../../../web/charts/chart-types.ts";
 import { fitAxis } from "../../../../web/charts/fit-axis.ts";
 import type { PageProps } from "../../../../web/page.ts";

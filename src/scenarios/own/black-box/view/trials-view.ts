@@ -1,6 +1,6 @@
 /** The Trials page: the study of an objective function. */
 
-import type { StudyData } from "../../../../analysis/tuning/study-data.ts";
+import type { StudyData } from "../../../../analysis/trials/study-data.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { createStudyReader } from "../model/trials.ts";
 

@@ -7,7 +7,7 @@ import {
   adaptScenario,
   type FeatureSummary,
   type PlatformFeature,
-} from "../../../../platform/cluster/index.ts";
+} from "../../../../mabeam/platform/index.ts";
 import { callCheckers } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
 import { callLogChild, callLogModule, readCallTotals } from "../model/call-log.ts";

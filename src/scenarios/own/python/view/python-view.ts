@@ -1,6 +1,6 @@
 /** Reads the nodes' call logs into the rows that the page shows. */
 
-import type { StudyData } from "../../../../analysis/tuning/study-data.ts";
+import type { StudyData } from "../../../../analysis/trials/study-data.ts";
 import type { World } from "../../../../beam/world/world.ts";
 import type { LiveView } from "../../../../host/live-view.ts";
 import { createStudyReader } from "../../black-box/index.ts";

@@ -2,7 +2,7 @@
 
 import type { Sample } from "../../../../analysis/run/samples.ts";
 import { type DeclareTelemetry, growthOf } from "../../../../host/telemetry-rows.ts";
-import { featureSample } from "../../../../platform/cluster/index.ts";
+import { featureSample } from "../../../../mabeam/platform/index.ts";
 import type { CallTotals } from "../model/call-log.ts";
 
 const totalsAt = ({ telemetry }: Sample): CallTotals => featureSample(telemetry, "python-policy");

@@ -1,6 +1,6 @@
 /** An interest's limit in the trade-off plot: a line with a handle for pointer and keys. */
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useEffect, useState } from "react";
-import { figureText } from "../../../../../analysis/tuning/wording.ts";
+import { figureText } from "../../../../../analysis/trials/wording.ts";
 import { preventScrolling } from "../../../../../web/parts/slider-props.ts";
 import { Link } from "../../../../../web/picture/links.tsx";
 import { textWidth } from "../../../../../web/picture/search/scales.ts";

@@ -1,7 +1,7 @@
 /** Where the same run ends up under other protocols. */
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
-import { figureText } from "../../../../../analysis/tuning/wording.ts";
+import { figureText } from "../../../../../analysis/trials/wording.ts";
 import type { ComparisonRow } from "../../../../../analysis/variants/protocol-comparison.ts";
 import { Card } from "../../../../../web/parts/page.tsx";
 import { useRunState } from "../../../../../web/state/hooks.ts";

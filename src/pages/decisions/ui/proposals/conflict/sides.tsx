@@ -2,10 +2,10 @@
 
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../../../analysis/figures/numbers.ts";
-import { ballotOf, ballotsText, sentenceOf } from "../../../../../analysis/tuning/vote-wording.ts";
-import { figureText } from "../../../../../analysis/tuning/wording.ts";
+import { ballotOf, ballotsText, sentenceOf } from "../../../../../analysis/narration/vote-wording.ts";
+import { figureText } from "../../../../../analysis/trials/wording.ts";
 import { labelAgent } from "../../../../../beam/base/index.ts";
-import type { InterestSide } from "../../../../../platform/cluster/index.ts";
+import type { InterestSide } from "../../../../../mabeam/platform/index.ts";
 import { interestFill } from "../../../../../web/picture/cluster/agents.tsx";
 import { Control } from "../../../../../web/picture/control.tsx";
 import { translate } from "../../../../../web/picture/geometry.ts";

@@ -1,6 +1,6 @@
 /** The tried values between two interests' metrics, with both limits. */
 import type { ReactNode } from "react";
-import { figureText, metricDescription } from "../../../../../analysis/tuning/wording.ts";
+import { figureText, metricDescription } from "../../../../../analysis/trials/wording.ts";
 import { listed } from "../../../../../beam/base/index.ts";
 import { Control } from "../../../../../web/picture/control.tsx";
 import type { Point } from "../../../../../web/picture/geometry.ts";

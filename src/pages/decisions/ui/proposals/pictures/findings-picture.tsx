@@ -2,10 +2,10 @@
 
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../../../analysis/figures/numbers.ts";
-import type { SearchData } from "../../../../../analysis/tuning/search-data.ts";
-import type { TriedRow } from "../../../../../analysis/tuning/tried-rows.ts";
-import { ballotOf } from "../../../../../analysis/tuning/vote-wording.ts";
-import { figureText } from "../../../../../analysis/tuning/wording.ts";
+import type { SearchData } from "../../../../../analysis/trials/search-data.ts";
+import type { TriedRow } from "../../../../../analysis/trials/tried-rows.ts";
+import { ballotOf } from "../../../../../analysis/narration/vote-wording.ts";
+import { figureText } from "../../../../../analysis/trials/wording.ts";
 import { labelAgent, listed, SECOND_US } from "../../../../../beam/base/index.ts";
 import { sumBy } from "../../../../../beam/numeric/index.ts";
 import { interestFill } from "../../../../../web/picture/cluster/agents.tsx";

@@ -1,8 +1,8 @@
 /** A vote as agents above a bar that fills towards its threshold. An auction's bar has the widths of the bids. */
 
 import type { ReactNode } from "react";
-import { isByInterest, tallyText } from "../../../../../analysis/tuning/vote-wording.ts";
-import type { InterestSide } from "../../../../../platform/cluster/index.ts";
+import { isByInterest, tallyText } from "../../../../../analysis/narration/vote-wording.ts";
+import type { InterestSide } from "../../../../../mabeam/platform/index.ts";
 import { Link } from "../../../../../web/picture/links.tsx";
 import { Box, type Fill, Label } from "../../../../../web/picture/shapes.tsx";
 import { formatDuration } from "../../../../../web/widgets/format.ts";

@@ -1,7 +1,7 @@
 /** The picture of the proposal in view, by protocol. */
 
 import type { ReactNode } from "react";
-import { verdictLabel } from "../../../../../analysis/tuning/wording.ts";
+import { verdictLabel } from "../../../../../analysis/trials/wording.ts";
 import { listed, nodeName } from "../../../../../beam/base/index.ts";
 import type { PageProps } from "../../../../../web/page.ts";
 import { Link } from "../../../../../web/picture/links.tsx";

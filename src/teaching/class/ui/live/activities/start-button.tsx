@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { DEFAULT_SCENARIO } from "../../../../../catalog/provided.ts";
-import type { PlatformParameters } from "../../../../../platform/cluster/index.ts";
+import type { PlatformParameters } from "../../../../../mabeam/platform/index.ts";
 import { addedFeatures } from "../../../../../web/state/feature-choices.ts";
 import { runStore, useAssigns, useRun } from "../../../../../web/state/hooks.ts";
 import type { Session } from "../../../../../web/state/session.ts";

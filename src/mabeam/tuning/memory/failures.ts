@@ -1,0 +1,189 @@
+/** Which values a study's memory rules out, and which it recommends, under the present load. */
+
+import { checkValue, variableOf } from "../../variables/index.ts";
+import {
+  type Failure,
+  type FeatureVariable,
+  includesValues,
+  isKnownHarm,
+  type LiveStudy,
+  type LoopView,
+  type Memory,
+  type Values,
+  type Visit,
+} from "../model/index.ts";
+
+/** Loads within this factor count as the same. */
+const SAME_LOAD = 1.25;
+/** A failure holds up to this multiple of its load. */
+const FAILURE_LOAD_MAX = 2;
+/** The cure of more than this multiple of the present load is not recalled: the miss probably has another cause. */
+const CURE_LOAD_MAX = 2;
+/** A failure under up to this multiple of the present load is still a reason for caution. */
+const WARNING_LOAD_MAX = 5;
+/** Some changes show neither in the load nor in the objective's level, so old evidence is dropped anyway. */
+export const EVIDENCE_US = 300_000_000;
+
+/** An unknown load is the same as any. */
+export function isSameLoad(a: number | null, b: number | null): boolean {
+  return a === null || b === null || Math.max(a, b) <= SAME_LOAD * Math.min(a, b);
+}
+
+export function areSameValues(a: Values, b: Values): boolean {
+  return includesValues(a, b) && includesValues(b, a);
+}
+
+/** The values of `values` that differ from `from`. */
+export function changedValues(values: Values, from: Values): Values {
+  return Object.fromEntries(Object.entries(values).filter(([name, value]) => from[name] !== value));
+}
+
+/** Whether the point has each failed value, or a number that is further in the same direction. */
+export function isAtOrBeyond({ values, from }: Pick<Failure, "values" | "from">, point: Values): boolean {
+  const repeats = ([name, failed]: readonly [string, Values[string]]): boolean => {
+    const [start, own] = [from[name], point[name]];
+    if (typeof failed !== "number" || typeof start !== "number" || typeof own !== "number")
+      return own === failed;
+    return (own - failed) * (failed - start) >= 0;
+  };
+  return Object.entries(values).every(repeats);
+}
+
+/** Whether the point moves any variable towards its failed value, further than both the failure's start and the agreed value. */
+function movesTowards({ values, from }: Failure, agreed: Values, point: Values): boolean {
+  return Object.entries(values).some(([name, failed]) => {
+    const [start, now, own] = [from[name], agreed[name], point[name]];
+    if (
+      typeof failed !== "number" ||
+      typeof start !== "number" ||
+      typeof now !== "number" ||
+      typeof own !== "number"
+    )
+      return own === failed && now !== failed;
+    return (own - start) * (failed - start) > 0 && (own - now) * (failed - start) > 0;
+  });
+}
+
+/** The failures that hold under the present load. One that showed only on other nodes does not stand in the way of a repair. */
+export function failuresNow({ failures, load, misses, missedUs, values }: Memory): readonly Failure[] {
+  return failures.filter((one) => {
+    // An outage shows that conditions have changed, perhaps in a way that the load does not tell.
+    if (misses.isSevere && one.atUs < missedUs) return false;
+    // An SLO outranks the objective, so a value that was only slow before the miss may be its cure, or better than its cure.
+    const mayBeCure = (misses.slos.length > 0 && one.atUs < missedUs) || isAtOrBeyond(one, values);
+    if (one.kind === "slow" && mayBeCure) return false;
+    if (one.kind === "elsewhere") return isSameLoad(one.load, load) && !misses.isSevere;
+    if (isSameLoad(one.load, load) || one.kind === "slow") return isSameLoad(one.load, load);
+    const factor = Number(load) / Number(one.load);
+    // The load at which late harm showed says little about the load that it needs.
+    if (factor < 1) return one.kind === "late";
+    // A new trial would overlook late harm again, so only a missed SLO is worth that risk.
+    if (one.kind === "late" && misses.slos.length === 0) return true;
+    return one.kind === "overload" || (factor <= FAILURE_LOAD_MAX && !misses.isSevere);
+  });
+}
+
+/** Whether a move from the agreed values to this point repeats a failure, or goes beyond one. */
+export function isRuledOut(memory: Memory, point: Values): boolean {
+  // Late harm is blamed on the variables that cured it, which may be others than those that caused it.
+  const isGood = memory.goods.some(
+    ({ values, missed }) => missed.length === 0 && areSameValues(values, point),
+  );
+  return failuresNow(memory).some((one) => {
+    if (one.kind === "late") return !isGood && movesTowards(one, memory.values, point);
+    if (one.kind === "slow" && isGood && memory.misses.slos.length > 0) return false;
+    return isAtOrBeyond(one, point) && !isAtOrBeyond(one, memory.values);
+  });
+}
+
+/** The node that alone has failed on an earlier move this way, under any load. A trial without it would overlook the same harm. */
+export function weakNodeFor({ failures, values }: Memory, point: Values): number | undefined {
+  return failures.findLast((one) => one.node !== undefined && movesTowards(one, values, point))?.node;
+}
+
+/** The SLOs that moves in this direction have missed, also under a load at which their values are no longer ruled out. */
+export function slosAtRisk({ failures, values, load, misses }: Memory, point: Values): readonly string[] {
+  if (misses.slos.length > 0) return [];
+  return failures
+    .filter((one) => Number(one.load) <= WARNING_LOAD_MAX * Number(load) && movesTowards(one, values, point))
+    .flatMap(({ slos }) => slos ?? []);
+}
+
+/** Whether a severe miss began before the last change, which therefore has not caused it. */
+export function isOlderOutage({ misses, changedUs, missedUs }: Memory): boolean {
+  return misses.isSevere && changedUs > missedUs;
+}
+
+/** Whether the miss came with a rise of the load, but these values have done well under the present load, as after a spike. */
+export function mayPassByItself({ goods, misses, load }: Memory, values: Values): boolean {
+  const good = goods.find((one) => areSameValues(one.values, values) && one.missed.length === 0);
+  return misses.followsLoad && good?.load != null && isSameLoad(good.load, load);
+}
+
+/** The good values to try next, or to stay with, while a regression is open. */
+export function returnTarget(memory: Memory): Values | undefined {
+  return memory.regression?.targets.find((one) => !isRuledOut(memory, one));
+}
+
+/** Whether the good values are back, and the harm has yet to fade. The search pauses meanwhile. */
+export function awaitsRecovery(memory: Memory): boolean {
+  const target = returnTarget(memory);
+  return (
+    memory.regression?.isReturning === true && target !== undefined && areSameValues(target, memory.values)
+  );
+}
+
+/** The values that have ended a miss under this load, or else under the next higher or lower one. Only a miss that came with a rise has them. */
+export function recalledCure(memory: Memory): Values | undefined {
+  const { cures, load, misses, missedWith, values } = memory;
+  if (!misses.isSevere || !misses.followsLoad || load === null || !includesValues(values, missedWith ?? {}))
+    return undefined;
+  const near = cures.filter((one) => one.load <= CURE_LOAD_MAX * load).toSorted((a, b) => a.load - b.load);
+  const cure = near.find((one) => one.load > load || isSameLoad(one.load, load)) ?? near.at(-1);
+  return cure === undefined || areSameValues(cure.values, values) || isRuledOut(memory, cure.values)
+    ? undefined
+    : cure.values;
+}
+
+/** Whether the present load, or a lower one, has overloaded the cluster before. */
+export function hasNeededCure({ cures, load }: Memory): boolean {
+  return cures.some((one) => one.load < Number(load) || isSameLoad(one.load, load));
+}
+
+/** Whether the load may be too much for the good values that are to be tried. */
+export function mayOverloadTarget(memory: Memory): boolean {
+  const good = memory.goods.find(({ values }) => areSameValues(values, returnTarget(memory) ?? {}));
+  return memory.misses.followsLoad || (hasNeededCure(memory) && !isSameLoad(good?.load ?? null, memory.load));
+}
+
+/** How the search ended when the load was last as it is now. */
+export function earlierVisit({ visits, load }: Memory, nowUs: number): Visit | undefined {
+  return visits.findLast(
+    (one) => load !== null && isSameLoad(one.load, load) && Math.abs(nowUs - one.atUs) < EVIDENCE_US,
+  );
+}
+
+/** Whether agents may change this variable: it is not frozen, and its definition does not keep them from it. */
+export function isFree(view: LoopView, { spec, definition }: FeatureVariable): boolean {
+  return (
+    definition.trialEveryTasks !== 0 &&
+    spec.writers?.includes("agent") !== false &&
+    variableOf(view, spec.name)?.isFrozen === false
+  );
+}
+
+/** Whether agents may move the study's variables to these values. */
+export function isAllowed(view: LoopView, study: LiveStudy, memory: Memory, values: Values): boolean {
+  const changed = study.variables.filter(({ spec }) => values[spec.name] !== memory.values[spec.name]);
+  const isValid = (one: FeatureVariable): boolean =>
+    isFree(view, one) && checkValue(one.spec, values[one.spec.name], one.validate).ok;
+  return (
+    changed.length > 0 && changed.every(isValid) && !isKnownHarm(view, values) && !isRuledOut(memory, values)
+  );
+}
+
+/** The good values that have to be tried before any others. */
+export function pendingReturn(view: LoopView, study: LiveStudy, memory: Memory): Values | undefined {
+  const target = returnTarget(memory);
+  return target !== undefined && isAllowed(view, study, memory, target) ? target : undefined;
+}
