@@ -3,7 +3,7 @@
 import { randomBytes } from "node:crypto";
 import { expect, type Page, test } from "playwright/test";
 import type { DiskRecording } from "../src/analysis/timeline/checkpoint-cache.ts";
-import { lockOf, SLOTS } from "../src/host/checkpoint-cache/slots.ts";
+import { lockOf, SLOTS } from "../src/worker/checkpoint-cache/slots.ts";
 import { openPopover } from "./frame.ts";
 import { inPage } from "./page.ts";
 import { openPaused, seek } from "./virtual-time.ts";

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
-import { journalOfFailure } from "../src/teaching/labs/host/lab-files.ts";
+import { journalOfFailure } from "../src/worker/labs/lab-files.ts";
 import { idleCounter } from "../src/teaching/labs/loader/testkit/tampering.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseExport, chooseFromCourse, openCodeEditor } from "./frame.ts";

@@ -3,7 +3,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "playwright/test";
-import { attachmentOf } from "../src/host/attachments/reference.ts";
+import { attachmentOf } from "../src/worker/attachments/reference.ts";
 import { axeFindings } from "./axe.ts";
 import { inPage, openPage, readRun, waitForRun } from "./page.ts";
 import { freshTest, test } from "./test.ts";

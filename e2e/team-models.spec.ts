@@ -2,8 +2,8 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect } from "playwright/test";
-import { attachmentOf } from "../src/host/attachments/reference.ts";
-import { EXAMPLE_REFERENCES } from "../src/host/examples/references.ts";
+import { attachmentOf } from "../src/worker/attachments/reference.ts";
+import { EXAMPLE_REFERENCES } from "../src/worker/examples/references.ts";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { dropPath } from "./drop.ts";
 import { openQuiz } from "./frame.ts";

@@ -211,7 +211,7 @@ const architecture: Architecture = {
     "src/teaching/class/phone/main.ts",
     "src/web/search/manual-search.ts",
     "src/teaching/course/model/search-text.ts",
-    "src/host/sim.worker.ts",
+    "src/worker/sim.worker.ts",
     "src/user-code/sandbox.worker.ts",
     "src/cli/main.ts",
     "src/index.ts",
@@ -278,7 +278,7 @@ describe("the codebase", () => {
 
   // Before you add a line, measure the first picture with e2e/start-up.spec.ts.
   it("loads the worker's first download with only these parts of the platform", () => {
-    expect(eagerImportsFrom("src/host/sim.worker.ts", "src/mabeam/")).toMatchInlineSnapshot(`
+    expect(eagerImportsFrom("src/worker/sim.worker.ts", "src/mabeam/")).toMatchInlineSnapshot(`
       [
         "src/analysis/faults/aftermath.ts imports src/foundation/consensus/index.ts",
         "src/analysis/faults/aftermath.ts imports src/foundation/election/index.ts",
@@ -291,12 +291,12 @@ describe("the codebase", () => {
         "src/analysis/run/samples.ts imports src/foundation/consensus/index.ts",
         "src/analysis/run/samples.ts imports src/foundation/telemetry/index.ts",
         "src/analysis/run/successor.ts imports src/foundation/consensus/index.ts",
-        "src/host/views/run-facts.ts imports src/foundation/consensus/index.ts",
+        "src/worker/views/run-facts.ts imports src/foundation/consensus/index.ts",
       ]
     `);
   });
 
-  it.each(["src/web/app/main.tsx", "src/host/sim.worker.ts"])(
+  it.each(["src/web/app/main.tsx", "src/worker/sim.worker.ts"])(
     "loads %s with only the pages' lists",
     (entry) => {
       const targets = eagerImportsFrom(entry, "src/pages/").map((edge) => edge.split(" ").at(-1));
@@ -431,10 +431,10 @@ describe("the checker", () => {
     ],
     ["layers", "src/analysis/campaign.ts", `import "../features/market/index.ts";`],
     ["layers", "src/analysis/campaign.ts", `import "../catalog/all.ts";`],
-    ["layers", "src/host/views.ts", `import "../features/market/index.ts";`],
+    ["layers", "src/worker/views.ts", `import "../features/market/index.ts";`],
     ["layers", "src/beam/world/world.ts", `import "../../platform/foundation/consensus/index.ts";`],
     ["layers", "src/web/more.ts", `import "../pages/overview/ui/index.ts";`],
-    ["layers", "src/host/more.ts", `import "../pages/shared/view/offers.ts";`],
+    ["layers", "src/worker/more.ts", `import "../pages/shared/view/offers.ts";`],
     ["layers", "src/features/market/ui/more.ts", `import "../../../pages/overview/ui/card.tsx";`],
     ["layers", "src/pages/shared/ui/more.ts", `import "../../overview/ui/card.tsx";`],
     ["layers", "src/pages/overview/view/more.ts", `import "../ui/card.tsx";`],
@@ -447,7 +447,7 @@ describe("the checker", () => {
     ["layers", "src/analysis/campaign.ts", `import "../teaching/labs/model/lab.ts";`],
     ["layers", "src/features/market/commands/index.ts", `import "../../../cli/main.ts";`],
     ["layers", "src/features/distributed-training/commands/index.ts", `import "../../../catalog/all.ts";`],
-    ["layers", "src/host/node/more.ts", `import "../../catalog/all.ts";`],
+    ["layers", "src/worker/node/more.ts", `import "../../catalog/all.ts";`],
     ["layers", "src/cli/more.ts", `import "../dev/commands/raft.ts";`],
     ["layers", "src/cli/more.ts", `import("../dev/bench/kernel/index.ts");`],
     ["layers", "src/web/more.ts", `loadCode(() => import("../dev/commands/raft.ts"));`],
@@ -704,8 +704,8 @@ describe("the checker", () => {
 
   it("takes a worker that is started by its address as used", () => {
     const changes = {
-      "src/host/index.ts": `// Index.\nexport const w = new Worker(new URL("./lab.worker.ts", import.meta.url), { type: "module" });`,
-      "src/host/lab.worker.ts": "// Worker.\nexport {};",
+      "src/worker/index.ts": `// Index.\nexport const w = new Worker(new URL("./lab.worker.ts", import.meta.url), { type: "module" });`,
+      "src/worker/lab.worker.ts": "// Worker.\nexport {};",
     };
     expect(violationsWith(changes)).toEqual([]);
   });

@@ -2,7 +2,7 @@
 
 import { mistake } from "../beam/base/index.ts";
 import type { RemoteName } from "../beam/kernel/index.ts";
-import * as labs from "../teaching/labs/model/lab.ts";
+import * as labs from "../worker/labs/model/lab.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { AgentOptions } from "./feature-options.ts";
 import { type LabDefinition, labOf } from "./lab-definition.ts";

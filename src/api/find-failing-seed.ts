@@ -7,7 +7,7 @@ import { planOfInputs } from "../beam/world/faults/plan.ts";
 import { writePlan } from "../beam/world/faults/plan-text.ts";
 import { migrateParameters } from "../beam/world/migration.ts";
 import { resolveParameters } from "../beam/world/scenario.ts";
-import { readResources } from "../host/node/resources.ts";
+import { readResources } from "../worker/node/resources.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
 import { firstOfSeeds, openScenario, orThrow, seededBugsOf } from "./options.ts";

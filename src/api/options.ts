@@ -8,9 +8,9 @@ import type { InputRecord } from "../beam/world/input.ts";
 import { parseSeed } from "../beam/world/journal.ts";
 import { retiredParametersNote, retiredSeededBugsNote } from "../beam/world/migration.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../beam/world/scenario.ts";
-import { loadSimd } from "../host/load-simd.ts";
-import { parseDuration } from "../host/node/duration.ts";
-import { readResources } from "../host/node/resources.ts";
+import { loadSimd } from "../worker/load-simd.ts";
+import { parseDuration } from "../worker/node/duration.ts";
+import { readResources } from "../worker/node/resources.ts";
 import type { RunOptions } from "./run-scenario.ts";
 import { checkSeededBugs, DEFAULT_SEED, DEFAULT_UNTIL_US, inputsOfPlan } from "./run-setup.ts";
 

@@ -9,9 +9,9 @@ import { Run } from "../analysis/run/run.ts";
 import { briefLines, incidentLines } from "../cli/summary-brief.ts";
 import { describeIncident } from "../dev/testkit/incident-words.ts";
 import { runCommand } from "../dev/testkit/released.ts";
-import { inputRow } from "../host/views/domain-rows.ts";
-import { createView, loadView, loadViewExtensions } from "../host/views/index.ts";
-import { notableEvents } from "../host/views/why-subject.ts";
+import { inputRow } from "../worker/views/domain-rows.ts";
+import { createView, loadView, loadViewExtensions } from "../worker/views/index.ts";
+import { notableEvents } from "../worker/views/why-subject.ts";
 import { outcomeOf } from "../pages/decisions/ui/proposals/outcome.ts";
 import { healthLineOf } from "../pages/overview/ui/overview-words.ts";
 import { explainRequests } from "../pages/shared/view/service-telemetry.ts";
@@ -57,7 +57,7 @@ test("Why? shows the overload, and not the later second in which the queues drai
 
 /** The example as 0.7.0 had it, with the long options and its clients on the nodes. Its code raises the traffic by itself. */
 const SURGING = readFileSync(
-  "src/host/examples/former/request-service.ex@ee42e006ac10e6a8b2e6a79885a22a16.txt",
+  "src/worker/examples/former/request-service.ex@ee42e006ac10e6a8b2e6a79885a22a16.txt",
   "utf8",
 )
   .replace("def workload do", "def workload(start \\\\ System.monotonic_time(:second)) do")

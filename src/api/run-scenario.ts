@@ -2,7 +2,7 @@
 
 import { Run } from "../analysis/run/run.ts";
 import { SUMMARIES } from "../catalog/summaries.ts";
-import { prepareInputs } from "../host/load-console.ts";
+import { prepareInputs } from "../worker/load-console.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
 import { openScenario, orThrow, settingsOf } from "./options.ts";

@@ -11,7 +11,7 @@ import type { Action, InputRecord } from "../beam/world/input.ts";
 import { migrateSeededBugs } from "../beam/world/migration.ts";
 import type { Parameters, Scenario } from "../beam/world/scenario.ts";
 import { World } from "../beam/world/world.ts";
-import { readResources } from "../host/node/resources.ts";
+import { readResources } from "../worker/node/resources.ts";
 
 export const DEFAULT_SEED = 42;
 export const DEFAULT_UNTIL_US = 60_000_000;

@@ -12,7 +12,7 @@ import { eventsOfNames } from "../analysis/run/event-index.ts";
 import { Run } from "../analysis/run/run.ts";
 import { describeVerdict } from "../analysis/variants/team-verdict.ts";
 import { runCommand } from "../dev/testkit/released.ts";
-import { voteSteps } from "../host/views/why-vote.ts";
+import { voteSteps } from "../worker/views/why-vote.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
 import { describeIncident } from "../pages/overview/ui/overview-topic.tsx";
 import { createOverviewView } from "../pages/overview/view/overview-view.ts";

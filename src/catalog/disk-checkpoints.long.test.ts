@@ -8,9 +8,9 @@ import { markPlace } from "../analysis/timeline/checkpoint.ts";
 import { Timeline } from "../analysis/timeline/timeline.ts";
 import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
 import { drawFaults } from "../dev/testkit/sim/random-faults.ts";
-import { DiskCache } from "../host/checkpoint-cache/disk-cache.ts";
-import { encodeGraph } from "../host/checkpoint-cache/graph-codec.ts";
-import { openTemporaryFile } from "../host/node/temporary-file.ts";
+import { DiskCache } from "../worker/checkpoint-cache/disk-cache.ts";
+import { encodeGraph } from "../worker/checkpoint-cache/graph-codec.ts";
+import { openTemporaryFile } from "../worker/node/temporary-file.ts";
 import { SCENARIOS } from "./scenarios.ts";
 
 const PHASES = { faultsUs: 1_500_000, healthyUs: 500_000, meanGapUs: 250_000 };

@@ -2,7 +2,7 @@
 
 import { ensure, type Result } from "../beam/base/index.ts";
 import type { Parameters, Scenario } from "../beam/world/scenario.ts";
-import { loadCode } from "../host/load-code.ts";
+import { loadCode } from "../worker/load-code.ts";
 import { FEATURE_LOADERS } from "./generated/feature-loaders.ts";
 import { PLATFORM_FEATURE_FOLDERS } from "./generated/folders.ts";
 import { addFeatures, requestedFeatures } from "./with-features.ts";

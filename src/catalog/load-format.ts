@@ -2,7 +2,7 @@
 
 import type { ExportFormat } from "../analysis/exports/export-format.ts";
 import { ensure } from "../beam/base/index.ts";
-import { loadCode } from "../host/load-code.ts";
+import { loadCode } from "../worker/load-code.ts";
 import { OF_FEATURES } from "./export-formats.ts";
 import { WRITER_LOADERS } from "./generated/export-writers.ts";
 

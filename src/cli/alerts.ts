@@ -9,11 +9,11 @@ import { DEFAULT_VERSION, PROMETHEUS_VERSIONS, type PrometheusVersion } from "..
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { decodeText, err, pluralize, type Result, SECOND_US } from "../beam/base/index.ts";
-import { readBytes } from "../host/node/files.ts";
-import { startProgress } from "../host/node/progress.ts";
-import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
-import { type CommandBody, fail, note, parseOptions } from "../host/node/subcommand.ts";
-import { tableNotesField } from "../host/node/table-text.ts";
+import { readBytes } from "../worker/node/files.ts";
+import { startProgress } from "../worker/node/progress.ts";
+import { PLAN_USAGE, type RunPlan } from "../worker/node/run-options.ts";
+import { type CommandBody, fail, note, parseOptions } from "../worker/node/subcommand.ts";
+import { tableNotesField } from "../worker/node/table-text.ts";
 import { PROMETHEUS_RULES } from "../mabeam/platform/index.ts";
 import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";
 import { reportFailure } from "./run-verdict.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { provideScenario } from "../catalog/load-scenario.ts";
 import { runScenario } from "../index.ts";
-import { journalOfFailure } from "../teaching/labs/host/lab-files.ts";
+import { journalOfFailure } from "../worker/labs/lab-files.ts";
 import { check, echoLab, elixirEcho } from "../teaching/labs/loader/testkit/small-lab.ts";
 import { loadCode } from "../user-code/load.ts";
 import { main } from "./main.ts";

@@ -5,7 +5,7 @@ import { narrate } from "../analysis/narration/narrate.ts";
 import type { Run } from "../analysis/run/run.ts";
 import { nodeName } from "../beam/base/index.ts";
 import { parsePid } from "../beam/world/faults/targets.ts";
-import { namesOf } from "../host/views/names.ts";
+import { namesOf } from "../worker/views/names.ts";
 
 const LINES_MAX = 200;
 

@@ -27,9 +27,9 @@ import {
 import { createIgnoreTest, GITIGNORE, markIgnored } from "../elixir/project/git-ignore.ts";
 import { type Entry, type Folder, readCheckout as readRest } from "../elixir/project/read-checkout.ts";
 import { decodeBytes, err, ok, type Result } from "../beam/base/index.ts";
-import { claimInput } from "../host/node/file-claims.ts";
-import { isFolder, readText, userPath, whyUnreadable } from "../host/node/files.ts";
-import { messageOf } from "../host/node/subcommand.ts";
+import { claimInput } from "../worker/node/file-claims.ts";
+import { isFolder, readText, userPath, whyUnreadable } from "../worker/node/files.ts";
+import { messageOf } from "../worker/node/subcommand.ts";
 
 /** A home folder that was named by mistake is refused before it has been searched. */
 const ENTRIES_MAX = 100_000;

@@ -3,8 +3,8 @@
 import { writeSync } from "node:fs";
 import { err, INPUT_LIMITS, ok, type Result } from "../beam/base/index.ts";
 import { warningText } from "../beam/world/console.ts";
-import { readText } from "../host/node/files.ts";
-import { type CommandBody, fail, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
+import { readText } from "../worker/node/files.ts";
+import { type CommandBody, fail, parseOptions, wholeNumbers } from "../worker/node/subcommand.ts";
 import { readLandingScript } from "./iex/landing-script.ts";
 
 const USAGE = `usage: mabeam elixir FILE.exs [--seed N]

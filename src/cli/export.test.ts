@@ -10,7 +10,7 @@ import { Run } from "../analysis/run/run.ts";
 import type { CliResult } from "../dev/testkit/binary.ts";
 import { runCommand } from "../dev/testkit/released.ts";
 import { optionsFor } from "../dev/testkit/sim/open-run.ts";
-import { loadExporter } from "../host/run-export.ts";
+import { loadExporter } from "../worker/run-export.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-export-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -19,8 +19,8 @@ import {
   outputFolder,
   outputPath,
   userPath,
-} from "../host/node/files.ts";
-import { PLAN_USAGE } from "../host/node/run-options.ts";
+} from "../worker/node/files.ts";
+import { PLAN_USAGE } from "../worker/node/run-options.ts";
 import {
   type CommandBody,
   durationOption,
@@ -29,8 +29,8 @@ import {
   note,
   type ParsedOptions,
   parseOptions,
-} from "../host/node/subcommand.ts";
-import { exportOf } from "../host/run-export.ts";
+} from "../worker/node/subcommand.ts";
+import { exportOf } from "../worker/run-export.ts";
 import { INCLUDE_PRIVATE, noteExportLeavesOut } from "./private-files.ts";
 import { notesOf, openPlan, planOf, planOptions, runPlan } from "./run-plan.ts";
 import { reportFailure } from "./run-verdict.ts";

@@ -2,7 +2,7 @@
 
 import { isElixirFile } from "../elixir/project/files.ts";
 import type { Scenario } from "../beam/world/scenario.ts";
-import { isPython, type UserCode } from "../host/user-code.ts";
+import { isPython, type UserCode } from "../worker/user-code.ts";
 import { loadLab, loadSolution } from "../teaching/labs/loader/load-lab.ts";
 import { restrictBuiltIns } from "../user-code/built-ins.ts";
 import { checkCode } from "../user-code/check.ts";

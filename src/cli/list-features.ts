@@ -3,7 +3,7 @@
 import { findScenario } from "../catalog/scenarios.ts";
 import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
 import type { ParameterSpec } from "../beam/world/scenario.ts";
-import { fail, noteUnused, type ParsedOptions } from "../host/node/subcommand.ts";
+import { fail, noteUnused, type ParsedOptions } from "../worker/node/subcommand.ts";
 import { type FeatureSummary, WITH_PARAMETER, whyInConflict } from "../mabeam/platform/index.ts";
 import { configure } from "./settings.ts";
 

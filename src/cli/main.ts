@@ -6,7 +6,7 @@
  */
 
 import { ENGINE_VERSION } from "../beam/world/engine.ts";
-import type { CommandBody } from "../host/node/subcommand.ts";
+import type { CommandBody } from "../worker/node/subcommand.ts";
 import { NeedsCheckout } from "./checkout.ts";
 import { VERSION } from "./nats/job.ts";
 import { ALL_GROUPS, FOR_USERS, SUBCOMMANDS } from "./subcommands.ts";
@@ -58,9 +58,9 @@ export async function main(argv: readonly string[]): Promise<number> {
 }
 
 async function run(name: string, subcommand: CommandBody, args: readonly string[]): Promise<number> {
-  const { fail, messageOf } = await import("../host/node/subcommand.ts");
-  const { FileClash, withFileClaims } = await import("../host/node/file-claims.ts");
-  if (!subcommand.skipsSimd) await (await import("../host/load-simd.ts")).loadSimd();
+  const { fail, messageOf } = await import("../worker/node/subcommand.ts");
+  const { FileClash, withFileClaims } = await import("../worker/node/file-claims.ts");
+  if (!subcommand.skipsSimd) await (await import("../worker/load-simd.ts")).loadSimd();
   try {
     return await withFileClaims(() => subcommand.run(args));
   } catch (error) {

@@ -1,9 +1,9 @@
 /** The searches of `optimise`, one for each sampler and seed: in this thread, or on workers. */
 
 import { ensure } from "../beam/base/index.ts";
-import type { NatsServer } from "../host/node/nats-options.ts";
-import { startProgress } from "../host/node/progress.ts";
-import { messageOf } from "../host/node/subcommand.ts";
+import type { NatsServer } from "../worker/node/nats-options.ts";
+import { startProgress } from "../worker/node/progress.ts";
+import { messageOf } from "../worker/node/subcommand.ts";
 import {
   type Found,
   OBJECTIVES,

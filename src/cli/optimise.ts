@@ -3,9 +3,9 @@
 import { writeFileSync } from "node:fs";
 import { trialsCsv } from "../analysis/exports/trials.ts";
 import { err, ok, pluralize, type Result } from "../beam/base/index.ts";
-import { outputPath } from "../host/node/files.ts";
-import { NATS_OPTIONS, natsServerOf, natsUsage } from "../host/node/nats-options.ts";
-import { type CommandBody, fail, noteUnused, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
+import { outputPath } from "../worker/node/files.ts";
+import { NATS_OPTIONS, natsServerOf, natsUsage } from "../worker/node/nats-options.ts";
+import { type CommandBody, fail, noteUnused, parseOptions, wholeNumbers } from "../worker/node/subcommand.ts";
 import {
   type Found,
   OBJECTIVES,

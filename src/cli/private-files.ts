@@ -11,9 +11,9 @@ import {
   completeProject,
   describeLeftOutFiles,
   matchesReference,
-} from "../host/attachments/left-out-files.ts";
-import { attachText } from "../host/node/resources.ts";
-import { note } from "../host/node/subcommand.ts";
+} from "../worker/attachments/left-out-files.ts";
+import { attachText } from "../worker/node/resources.ts";
+import { note } from "../worker/node/subcommand.ts";
 import { readCheckout } from "./elixir-project.ts";
 
 export const INCLUDE_PRIVATE = "include-private";

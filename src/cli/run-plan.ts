@@ -36,16 +36,16 @@ import {
 } from "../beam/world/journal.ts";
 import { retiredSeededBugsNote } from "../beam/world/migration.ts";
 import { type Parameters, type Scenario, settled } from "../beam/world/scenario.ts";
-import { prepareInputs } from "../host/load-console.ts";
-import { readText, userPath } from "../host/node/files.ts";
-import { startProgress } from "../host/node/progress.ts";
-import { readResources } from "../host/node/resources.ts";
-import type { Configured, RunPlan } from "../host/node/run-options.ts";
-import { durationOption, note, type OptionSpec, type ParsedOptions } from "../host/node/subcommand.ts";
-import { LINE_OPTIONS } from "../host/node/table-text.ts";
-import { codeIn } from "../host/user-code.ts";
+import { prepareInputs } from "../worker/load-console.ts";
+import { readText, userPath } from "../worker/node/files.ts";
+import { startProgress } from "../worker/node/progress.ts";
+import { readResources } from "../worker/node/resources.ts";
+import type { Configured, RunPlan } from "../worker/node/run-options.ts";
+import { durationOption, note, type OptionSpec, type ParsedOptions } from "../worker/node/subcommand.ts";
+import { LINE_OPTIONS } from "../worker/node/table-text.ts";
+import { codeIn } from "../worker/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../mabeam/platform/index.ts";
-import { labIn } from "../teaching/labs/host/lab-files.ts";
+import { labIn } from "../worker/labs/lab-files.ts";
 import {
   type ConsoleKind,
   isCodeFile,

@@ -2,7 +2,7 @@
 
 import type { Run } from "../analysis/run/run.ts";
 import { SECOND_US } from "../beam/base/index.ts";
-import type { RunPlan } from "../host/node/run-options.ts";
+import type { RunPlan } from "../worker/node/run-options.ts";
 import { runName } from "./settings.ts";
 import { printable } from "./summary-text.ts";
 

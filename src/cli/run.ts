@@ -11,7 +11,7 @@ import { listed, ok, pluralize, type Result } from "../beam/base/index.ts";
 import { sumBy } from "../beam/numeric/index.ts";
 import { fileNameOf } from "../beam/world/attachments.ts";
 import { tryReading } from "../beam/world/console-errors.ts";
-import { PLAN_USAGE, type RunPlan } from "../host/node/run-options.ts";
+import { PLAN_USAGE, type RunPlan } from "../worker/node/run-options.ts";
 import {
   type CommandBody,
   fail,
@@ -19,16 +19,16 @@ import {
   type ParsedOptions,
   parseOptions,
   shellWord,
-} from "../host/node/subcommand.ts";
-import { tableNotesField } from "../host/node/table-text.ts";
-import { codeIn, ELIXIR_APPLICATION } from "../host/user-code.ts";
+} from "../worker/node/subcommand.ts";
+import { tableNotesField } from "../worker/node/table-text.ts";
+import { codeIn, ELIXIR_APPLICATION } from "../worker/user-code.ts";
 import {
   hasRangesParameter,
   isAboutOwnSystem,
   type PlatformParameters,
   readClientFigures,
 } from "../mabeam/platform/index.ts";
-import { labIn } from "../teaching/labs/host/lab-files.ts";
+import { labIn } from "../worker/labs/lab-files.ts";
 import {
   compareUntuned,
   comparisonLines,

@@ -1,7 +1,7 @@
 /** `serve`: the dashboard on a local web server. */
 
 import { resolve } from "node:path";
-import { type CommandBody, fail, messageOf, parseOptions, wholeNumbers } from "../host/node/subcommand.ts";
+import { type CommandBody, fail, messageOf, parseOptions, wholeNumbers } from "../worker/node/subcommand.ts";
 import type { ServerExtension } from "../teaching/class/relay/class-site.ts";
 import { loadTool } from "./browser/load-tool.ts";
 import { isCheckout } from "./checkout.ts";

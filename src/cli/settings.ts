@@ -13,12 +13,12 @@ import {
 } from "../beam/world/migration.ts";
 import { overridesIn } from "../beam/world/parameter-defaults.ts";
 import { type Parameters, resolveParameters, type Scenario } from "../beam/world/scenario.ts";
-import { readResources } from "../host/node/resources.ts";
-import { type Configured, parseSettings } from "../host/node/run-options.ts";
-import { note, type ParsedOptions } from "../host/node/subcommand.ts";
-import { CODE_PARAMETER } from "../host/user-code.ts";
+import { readResources } from "../worker/node/resources.ts";
+import { type Configured, parseSettings } from "../worker/node/run-options.ts";
+import { note, type ParsedOptions } from "../worker/node/subcommand.ts";
+import { CODE_PARAMETER } from "../worker/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../mabeam/platform/index.ts";
-import { LAB_PARAMETER, labIn } from "../teaching/labs/host/lab-files.ts";
+import { LAB_PARAMETER, labIn } from "../worker/labs/lab-files.ts";
 import { attachEmbedded, attachSettings, FILE_OPTIONS, fileProblem } from "./file-parameters.ts";
 import { withPreset } from "./preset.ts";
 

@@ -1,8 +1,8 @@
 /** The subcommands, in the order of the overview. Listing them loads none of their code. */
 
 import { COMMAND_LISTS } from "../catalog/generated/commands.ts";
-import type { FeatureCommand } from "../host/node/feature-command.ts";
-import type { Subcommand } from "../host/node/subcommand.ts";
+import type { FeatureCommand } from "../worker/node/feature-command.ts";
+import type { Subcommand } from "../worker/node/subcommand.ts";
 
 const FIRST: readonly Subcommand[] = [
   {

@@ -4,10 +4,10 @@ import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import { isElixirFile } from "../elixir/project/files.ts";
 import { err, ok, type Result } from "../beam/base/index.ts";
-import { DUMP_ADVICE, TREE_LIMITS, treeSourceOf } from "../host/elixir/tree-source.ts";
-import { isFolder, readText, userPath } from "../host/node/files.ts";
-import { attachText } from "../host/node/resources.ts";
-import { note, type ParsedOptions } from "../host/node/subcommand.ts";
+import { DUMP_ADVICE, TREE_LIMITS, treeSourceOf } from "../worker/elixir/tree-source.ts";
+import { isFolder, readText, userPath } from "../worker/node/files.ts";
+import { attachText } from "../worker/node/resources.ts";
+import { note, type ParsedOptions } from "../worker/node/subcommand.ts";
 import { type Project, readProject } from "./elixir-project.ts";
 
 /** A shell makes `--tree a.ex b.ex` of `--tree *.ex`. */

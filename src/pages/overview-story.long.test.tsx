@@ -4,8 +4,8 @@
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { openLivePage } from "../dev/testkit/live-page.tsx";
-import { createNews } from "../host/views/run-view.ts";
-import { storyOf as whyOf } from "../host/views/why-rows.ts";
+import { createNews } from "../worker/views/run-view.ts";
+import { storyOf as whyOf } from "../worker/views/why-rows.ts";
 import { readProposals } from "../mabeam/platform/index.ts";
 import { runStore } from "../web/state/hooks.ts";
 import { outcomeOf } from "./decisions/ui/proposals/outcome.ts";

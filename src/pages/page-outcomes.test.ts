@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { optionsFor } from "../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../beam/world/give-input.ts";
-import { inspectNode } from "../host/views/inspect-node.ts";
+import { inspectNode } from "../worker/views/inspect-node.ts";
 import { LANDING_RUN } from "../web/state/session-address.ts";
 import { agentsOutcome } from "./agents/ui/agent-details.tsx";
 import { createAgentsView } from "./agents/view/agents-view.ts";

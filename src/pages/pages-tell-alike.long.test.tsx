@@ -5,7 +5,7 @@ import { act, fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { tellEvent } from "../analysis/narration/narrate.ts";
 import { openLivePage } from "../dev/testkit/live-page.tsx";
-import { createDomainRows } from "../host/views/domain-log-rows.ts";
+import { createDomainRows } from "../worker/views/domain-log-rows.ts";
 import { uiStore } from "../web/state/hooks.ts";
 
 const textOf = (selector: string): string =>

@@ -5,7 +5,7 @@ import { Run } from "../analysis/run/run.ts";
 import { openRun, optionsFor } from "../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../beam/world/give-input.ts";
 import type { Parameters } from "../beam/world/scenario.ts";
-import type { LiveView, ViewParams } from "../host/live-view.ts";
+import type { LiveView, ViewParams } from "../worker/live-view.ts";
 import { readTeam, summarizePlatform } from "../mabeam/platform/index.ts";
 import { createAgentsView } from "./agents/view/agents-view.ts";
 import { createInspectorExtension } from "./agents/view/inspect-agent.ts";

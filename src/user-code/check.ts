@@ -3,7 +3,7 @@
 import { isBuiltOnListed } from "../analysis/catalog.ts";
 import { resolveParameters, type Scenario } from "../beam/world/scenario.ts";
 import { World } from "../beam/world/world.ts";
-import type { UserCode } from "../host/user-code.ts";
+import type { UserCode } from "../worker/user-code.ts";
 import { CodeError } from "./code-error.ts";
 import { loadCode } from "./load.ts";
 

@@ -2,9 +2,9 @@
 
 import { provideScenario } from "../catalog/load-scenario.ts";
 import type { Parameters, Scenario } from "../beam/world/scenario.ts";
-import { CODE_PARAMETER } from "../host/user-code.ts";
+import { CODE_PARAMETER } from "../worker/user-code.ts";
 import { adaptScenario } from "../mabeam/platform/index.ts";
-import { LAB_PARAMETER } from "../teaching/labs/host/lab-files.ts";
+import { LAB_PARAMETER } from "../worker/labs/lab-files.ts";
 
 /** `initial` is the default of the `code` parameter, through which links and journals take the file along. `lab` is the same for a solution's lab. */
 export function installScenario(given: Scenario, initial = "", lab?: string): Scenario {

@@ -7,7 +7,7 @@
 import { isBuiltOnListed } from "../analysis/catalog.ts";
 import { RESERVED_SCENARIOS } from "../catalog/reserved-names.ts";
 import type { Scenario } from "../beam/world/scenario.ts";
-import { CODE_PARAMETER, type UserCode } from "../host/user-code.ts";
+import { CODE_PARAMETER, type UserCode } from "../worker/user-code.ts";
 import { CodeError, needsItsLab } from "./code-error.ts";
 import { freezeConstant } from "./freeze.ts";
 import { globalsFor } from "./globals.ts";

@@ -7,8 +7,8 @@ import type { Run } from "../analysis/run/run.ts";
 import { runPlatform } from "../api/testkit/platform.ts";
 import { ALL_ACTIONS } from "../catalog/actions.ts";
 import { parseJournal } from "../beam/world/journal.ts";
-import { faultFacade } from "../host/fault-facade.ts";
-import { inputFacts } from "../host/input-facts.ts";
+import { faultFacade } from "../worker/fault-facade.ts";
+import { inputFacts } from "../worker/input-facts.ts";
 import { readServices, readTeam } from "../mabeam/platform/index.ts";
 import { loadCode } from "./load.ts";
 

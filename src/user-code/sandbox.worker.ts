@@ -1,5 +1,5 @@
 /**
- * The program of a sandbox (host/sandbox/README.md): loads the user's file, then serves one role as an ordinary worker
+ * The program of a sandbox (worker/sandbox/README.md): loads the user's file, then serves one role as an ordinary worker
  * would. A sandbox can fetch nothing, so this is built as one script, and the page hands over more on first use.
  */
 
@@ -8,16 +8,16 @@ import { isElixirFile } from "../elixir/project/files.ts";
 import { decodeBytes, describeError, ensure } from "../beam/base/index.ts";
 import { fileNameOf } from "../beam/world/attachments.ts";
 import type { Scenario } from "../beam/world/scenario.ts";
-import { CompareHost } from "../host/compare-host.ts";
-import { createExperimentHost } from "../host/experiment-host.ts";
-import { loadSimd } from "../host/load-simd.ts";
-import type { Reply } from "../host/protocol.ts";
-import { progressReporter } from "../host/remote-worker.ts";
-import { RunHost } from "../host/run-host.ts";
-import type { ExtraScript, SandboxSignal, SandboxStart, SandboxStatus } from "../host/sandbox/protocol.ts";
-import { createYield } from "../host/ticker.ts";
-import type { UserCode } from "../host/user-code.ts";
-import { isLabFile } from "../host/user-code.ts";
+import { CompareHost } from "../worker/compare-host.ts";
+import { createExperimentHost } from "../worker/experiment-host.ts";
+import { loadSimd } from "../worker/load-simd.ts";
+import type { Reply } from "../worker/protocol.ts";
+import { progressReporter } from "../worker/remote-worker.ts";
+import { RunHost } from "../worker/run-host.ts";
+import type { ExtraScript, SandboxSignal, SandboxStart, SandboxStatus } from "../worker/sandbox/protocol.ts";
+import { createYield } from "../worker/ticker.ts";
+import type { UserCode } from "../worker/user-code.ts";
+import { isLabFile } from "../worker/user-code.ts";
 import { loadLab, loadSolution } from "../teaching/labs/loader/load-lab.ts";
 import { serveLab } from "../teaching/labs/loader/serve-lab.ts";
 import { freezeBuiltIns, restrictBuiltIns } from "./built-ins.ts";

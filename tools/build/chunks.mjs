@@ -39,7 +39,7 @@ export const workerChunks = [
       /^src\/beam\/otp\/((gen-server|registry|supervisor|task)\/|(core|platform)-modules\.)/,
       /^src\/analysis\/(catalog|run\/(invitations|proposers))\./,
       /^src\/mabeam\/platform\/features\/summary\./,
-      /^src\/host\/views\/scenario-series\./,
+      /^src\/worker\/views\/scenario-series\./,
       /^src\/catalog\/load-features\.|^node_modules\/valibot\//,
     ),
   },
@@ -63,7 +63,7 @@ export const workerChunks = [
     ),
   },
   { name: "landing", test: /^src\/features\/serving\/(feature|view\/overview-extension)\./ },
-  { name: "inspector", test: /^src\/host\/views\/(inspect|why-)/ },
+  { name: "inspector", test: /^src\/worker\/views\/(inspect|why-)/ },
   // Wanted by pool workers only.
   {
     name: "experiments",
@@ -117,7 +117,7 @@ export const pageChunks = [
 
 /**
  * The optional parts, each with the modules that mark its chunks. The service worker caches a part only after its first
- * use (src/host/keep-offline.ts).
+ * use (src/worker/keep-offline.ts).
  *
  * @type {{ id: string, test?: RegExp }[]}
  */

@@ -59,7 +59,7 @@ function stopAtFirstLiveEvent() {
       window
     );
   const isLive = () => (app.mabeam?.runStore.getState().assigns.run?.events ?? 0) > 0;
-  // The worker sends no further frame until the last one is acknowledged (src/host/worker-link.ts).
+  // The worker sends no further frame until the last one is acknowledged (src/worker/worker-link.ts).
   MessagePort.prototype.postMessage = new Proxy(MessagePort.prototype.postMessage, {
     apply: (post, port, args) =>
       args[0]?.ack !== undefined && isLive() ? undefined : Reflect.apply(post, port, args),

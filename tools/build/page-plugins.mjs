@@ -161,7 +161,7 @@ export function styleInPage() {
  * start-up work, then the worker and the landing page's code. The page's script runs only after the static placeholder is
  * painted, which it would otherwise delay; if it fails to load, the placeholder says so.
  *
- * `src/host/start-worker.ts` takes the worker over; one that failed before that is started again there, where somebody listens.
+ * `src/worker/start-worker.ts` takes the worker over; one that failed before that is started again there, where somebody listens.
  *
  * @param {string} html
  * @param {readonly string[]} files of the build

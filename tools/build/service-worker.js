@@ -222,7 +222,7 @@ async function assetsOf(page) {
   return (await page.text()).match(/(?<="\.\/)assets\/[^"]+/g) ?? [];
 }
 
-/** Removes the checkpoint files that no tab holds, once the closing tab's worker has ended (src/host/checkpoint-cache/slots.ts). */
+/** Removes the checkpoint files that no tab holds, once the closing tab's worker has ended (src/worker/checkpoint-cache/slots.ts). */
 async function removeCheckpoints() {
   await new Promise((resolve) => setTimeout(resolve, 3_000));
   const slots = await (await navigator.storage.getDirectory()).getDirectoryHandle("checkpoints");

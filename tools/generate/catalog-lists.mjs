@@ -96,7 +96,7 @@ export const catalogLists = [
     file: "view/index.ts",
     exported: "VIEWS",
     type: "T",
-    item: ["FeatureViews", "host/live-view.ts"],
+    item: ["FeatureViews", "worker/live-view.ts"],
     of: "both",
     isKeyed: true,
   },
@@ -125,7 +125,7 @@ export const catalogLists = [
     file: "commands/index.ts",
     exported: "COMMANDS",
     type: "readonly T[]",
-    item: ["FeatureCommand", "host/node/feature-command.ts"],
+    item: ["FeatureCommand", "worker/node/feature-command.ts"],
   },
   {
     output: "export-formats.ts",

@@ -116,7 +116,7 @@ export const MUTATIONS = [
   {
     id: "grader-seed",
     what: "the grader repeats one seed",
-    file: "src/teaching/labs/model/check.ts",
+    file: "src/worker/labs/model/check.ts",
     replace: ["options.seed + seedsPassed", "options.seed"],
     tests: ["src/teaching/labs/loader/check.test.ts"],
   },

@@ -8,8 +8,8 @@ import {
   referencesOf,
   startersOf,
 } from "../../src/teaching/labs/loader/testkit/solutions.ts";
-import { runSeed } from "../../src/teaching/labs/model/check.ts";
-import { type LabSession, stageOf } from "../../src/teaching/labs/model/lab.ts";
+import { runSeed } from "../../src/worker/labs/model/check.ts";
+import { type LabSession, stageOf } from "../../src/worker/labs/model/lab.ts";
 
 function reportOfStage(session: LabSession, stage: string, seeds: number): string {
   const start = process.cpuUsage().user;

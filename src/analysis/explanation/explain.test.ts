@@ -4,7 +4,7 @@ import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import type { DomainEvent } from "../../beam/world/domain-log.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import type { Action } from "../../beam/world/input.ts";
-import { storyOf } from "../../host/views/why-rows.ts";
+import { storyOf } from "../../worker/views/why-rows.ts";
 import { readLeader } from "../../foundation/consensus/index.ts";
 import { textOf } from "../narration/facts.ts";
 import { isNotable } from "../narration/narrate.ts";

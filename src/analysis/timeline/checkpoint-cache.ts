@@ -1,4 +1,4 @@
-/** What a timeline needs from a store of checkpoints outside memory. `host/checkpoint-cache/` implements it. */
+/** What a timeline needs from a store of checkpoints outside memory. `worker/checkpoint-cache/` implements it. */
 
 import type { Branch } from "./branch.ts";
 import type { Checkpoint } from "./checkpoint.ts";

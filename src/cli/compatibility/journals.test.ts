@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from "vitest";
 import { asTypedIn, runPythonInProcess } from "../../dev/testkit/released.ts";
-import type { RunPlan } from "../../host/node/run-options.ts";
-import { parseOptions } from "../../host/node/subcommand.ts";
+import type { RunPlan } from "../../worker/node/run-options.ts";
+import { parseOptions } from "../../worker/node/subcommand.ts";
 import { planOf, planOptions } from "../run-plan.ts";
 import { RETIRED_PARAMETERS } from "./testkit/fields.ts";
 import { JOURNALS } from "./testkit/journals.ts";

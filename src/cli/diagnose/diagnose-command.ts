@@ -22,7 +22,7 @@ import {
   outputPath,
   readText,
   userPath,
-} from "../../host/node/files.ts";
+} from "../../worker/node/files.ts";
 import {
   type CommandBody,
   durationOption,
@@ -31,7 +31,7 @@ import {
   type ParsedOptions,
   parseOptions,
   wholeNumbers,
-} from "../../host/node/subcommand.ts";
+} from "../../worker/node/subcommand.ts";
 import { alignedLines } from "../columns.ts";
 import { type Project, readCheckout } from "../elixir-project.ts";
 import { INCLUDE_PRIVATE, mustHideValues, VALUES_LEFT_OUT } from "../private-files.ts";

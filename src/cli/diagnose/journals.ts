@@ -8,9 +8,9 @@ import { bundleOf } from "../../elixir/project/bundle.ts";
 import { ensure } from "../../beam/base/index.ts";
 import { type Journal, journalOf } from "../../beam/world/journal.ts";
 import { World } from "../../beam/world/world.ts";
-import { attachText, readResources } from "../../host/node/resources.ts";
-import { note } from "../../host/node/subcommand.ts";
-import { CODE_PARAMETER } from "../../host/user-code.ts";
+import { attachText, readResources } from "../../worker/node/resources.ts";
+import { note } from "../../worker/node/subcommand.ts";
+import { CODE_PARAMETER } from "../../worker/user-code.ts";
 import type { DiagnosedScenario, PreparedDiagnosis } from "../../user-code/elixir/diagnose.ts";
 import { installScenario } from "../../user-code/install.ts";
 

@@ -12,9 +12,9 @@ import {
 import { bundleOf, filesOfBundle } from "../../elixir/project/bundle.ts";
 import { err, ok, type Result } from "../../beam/base/index.ts";
 import { warningText } from "../../beam/world/console.ts";
-import { userPath } from "../../host/node/files.ts";
-import { note } from "../../host/node/subcommand.ts";
-import type { UserCode } from "../../host/user-code.ts";
+import { userPath } from "../../worker/node/files.ts";
+import { note } from "../../worker/node/subcommand.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import { compileTests } from "../../user-code/elixir/test-scenario.ts";
 import { type Evidence, Journals, NO_EVIDENCE } from "./journals.ts";
 import type { Printer } from "./printer.ts";

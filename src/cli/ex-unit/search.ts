@@ -8,7 +8,7 @@ import {
   type UnsupportedUse,
   watchLeftovers,
 } from "../../elixir/index.ts";
-import { messageOf } from "../../host/node/subcommand.ts";
+import { messageOf } from "../../worker/node/subcommand.ts";
 
 export interface Search {
   readonly firstSeed: number;

@@ -13,7 +13,7 @@ import {
   TESTS_MARK,
 } from "../../elixir/project/files.ts";
 import { err, ok, type Result } from "../../beam/base/index.ts";
-import { isFolder, userPath } from "../../host/node/files.ts";
+import { isFolder, userPath } from "../../worker/node/files.ts";
 import { appsFolderOf, isWithin, readCheckout, readProject } from "../elixir-project.ts";
 
 interface Choice {

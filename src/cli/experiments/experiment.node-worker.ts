@@ -2,8 +2,8 @@
 
 import { parentPort } from "node:worker_threads";
 import { ensure } from "../../beam/base/index.ts";
-import { loadSimd } from "../../host/load-simd.ts";
-import { progressReporter } from "../../host/remote-worker.ts";
+import { loadSimd } from "../../worker/load-simd.ts";
+import { progressReporter } from "../../worker/remote-worker.ts";
 import { inheritCode } from "../code-file.ts";
 import { serveCalls } from "../thread.ts";
 import { createNodeHost } from "./node-host.ts";

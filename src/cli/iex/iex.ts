@@ -3,7 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
-import { isIncomplete } from "../../analysis/console/incomplete.ts";
+import { isIncomplete } from "../../elixir/console/incomplete.ts";
 import { nextEntryNumber } from "../../analysis/console/transcript.ts";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../analysis/run/run.ts";
@@ -13,10 +13,10 @@ import { consoleRuntime, ENTRY_LENGTH_MAX } from "../../beam/world/console.ts";
 import { nodeIndexOf } from "../../beam/world/input.ts";
 import { journalOf } from "../../beam/world/journal.ts";
 import type { World } from "../../beam/world/world.ts";
-import { loadConsole } from "../../host/load-console.ts";
-import { loadSimd } from "../../host/load-simd.ts";
-import { outputPath, readLines, readText } from "../../host/node/files.ts";
-import { PLAN_USAGE, type RunPlan } from "../../host/node/run-options.ts";
+import { loadConsole } from "../../worker/load-console.ts";
+import { loadSimd } from "../../worker/load-simd.ts";
+import { outputPath, readLines, readText } from "../../worker/node/files.ts";
+import { PLAN_USAGE, type RunPlan } from "../../worker/node/run-options.ts";
 import {
   type CommandBody,
   durationOption,
@@ -24,7 +24,7 @@ import {
   note,
   type ParsedOptions,
   parseOptions,
-} from "../../host/node/subcommand.ts";
+} from "../../worker/node/subcommand.ts";
 import { readLeader, readServer } from "../../foundation/consensus/index.ts";
 import { NOTHING_TO_RUN } from "../../user-code/code-error.ts";
 import { isProjectPath } from "../code-file.ts";

@@ -1,6 +1,6 @@
 /** Finds the scripts that call the platform's modules, which `mabeam iex` and `mabeam elixir` give to the landing run's console. */
 
-import { callsPlatform, PLATFORM_CODE_AT_US, removeFences } from "../../analysis/console/platform-code.ts";
+import { callsPlatform, PLATFORM_CODE_AT_US, removeFences } from "../../elixir/console/platform-code.ts";
 import { err, ok, type Result } from "../../beam/base/index.ts";
 import { ENTRY_LENGTH_MAX } from "../../beam/world/console.ts";
 

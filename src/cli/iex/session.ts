@@ -1,7 +1,7 @@
 /** Gives entries to the console of a run, and lets virtual time pass until each has ended. */
 
 import { setImmediate as yieldToHost } from "node:timers/promises";
-import { bindNames, listFreeNames } from "../../analysis/console/platform-code.ts";
+import { bindNames, listFreeNames } from "../../elixir/console/platform-code.ts";
 import {
   lintsOfEntry,
   nextEntryNumber,

@@ -19,7 +19,7 @@ import {
   type ResultSpec,
   TEAM_MESSAGES_RESULT,
 } from "../../beam/world/run-result.ts";
-import type { RunPlan } from "../../host/node/run-options.ts";
+import type { RunPlan } from "../../worker/node/run-options.ts";
 import { alignedLines } from "../columns.ts";
 import { runName } from "../settings.ts";
 import { printable } from "../summary-text.ts";

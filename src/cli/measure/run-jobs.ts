@@ -9,10 +9,10 @@ import type { Sweep, SweepJob, SweepPlan } from "../../analysis/experiments/swee
 import { type SweepRun, sweepRunOf } from "../../analysis/experiments/sweep-runs.ts";
 import type { Result } from "../../beam/base/index.ts";
 import { needsConsole } from "../../beam/world/console.ts";
-import { createExperimentPool } from "../../host/experiment-pool.ts";
-import { runSweep } from "../../host/experiments.ts";
-import type { NatsServer } from "../../host/node/nats-options.ts";
-import { startProgress } from "../../host/node/progress.ts";
+import { createExperimentPool } from "../../worker/experiment-pool.ts";
+import { runSweep } from "../../worker/experiments.ts";
+import type { NatsServer } from "../../worker/node/nats-options.ts";
+import { startProgress } from "../../worker/node/progress.ts";
 import { createNodeHost } from "../experiments/node-host.ts";
 import { startExperimentThread } from "../experiments/threads.ts";
 import { runOnWorkers } from "../nats/remote.ts";

@@ -8,8 +8,8 @@
 import { randomUUID } from "node:crypto";
 import { type Msg, type NatsConnection, RequestError, type Subscription } from "@nats-io/nats-core";
 import { pluralize, type Result } from "../../beam/base/index.ts";
-import type { NatsServer } from "../../host/node/nats-options.ts";
-import { note } from "../../host/node/subcommand.ts";
+import type { NatsServer } from "../../worker/node/nats-options.ts";
+import { note } from "../../worker/node/subcommand.ts";
 import { type Connection, connectTo } from "./connect.ts";
 import { type JobFiles, type JobMessage, type RemoteJob, VERSION } from "./job.ts";
 import {

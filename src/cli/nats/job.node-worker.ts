@@ -2,8 +2,8 @@
 
 import { workerData } from "node:worker_threads";
 import { err, ok, type Result } from "../../beam/base/index.ts";
-import { loadSimd } from "../../host/load-simd.ts";
-import { messageOf } from "../../host/node/subcommand.ts";
+import { loadSimd } from "../../worker/load-simd.ts";
+import { messageOf } from "../../worker/node/subcommand.ts";
 import { carryOut } from "../campaign/block.ts";
 import { adoptCode } from "../code-file.ts";
 import { createNodeHost } from "../experiments/node-host.ts";

@@ -3,8 +3,8 @@
 import { decodeBytes } from "../../beam/base/index.ts";
 import { referencesIn } from "../../beam/world/attachments.ts";
 import type { Parameters } from "../../beam/world/scenario.ts";
-import type { NatsServer } from "../../host/node/nats-options.ts";
-import { readResource } from "../../host/node/resources.ts";
+import type { NatsServer } from "../../worker/node/nats-options.ts";
+import { readResource } from "../../worker/node/resources.ts";
 import { loadedCode } from "../code-file.ts";
 import type { Work } from "./hand-out.ts";
 

@@ -2,8 +2,8 @@
 
 import { availableParallelism } from "node:os";
 import { pluralize, type Result } from "../../beam/base/index.ts";
-import { NATS_OPTIONS, natsServerOf } from "../../host/node/nats-options.ts";
-import { type CommandBody, fail, note, parseOptions, wholeNumbers } from "../../host/node/subcommand.ts";
+import { NATS_OPTIONS, natsServerOf } from "../../worker/node/nats-options.ts";
+import { type CommandBody, fail, note, parseOptions, wholeNumbers } from "../../worker/node/subcommand.ts";
 import { type JobMessage, type RemoteJob, VERSION } from "./job.ts";
 
 const USAGE = `usage: mabeam worker --nats URL [options]

@@ -8,9 +8,9 @@
 import type { Run } from "../../analysis/run/run.ts";
 import { openPlan, planOf } from "../../cli/run-plan.ts";
 import { runName } from "../../cli/settings.ts";
-import { startProgress } from "../../host/node/progress.ts";
-import { type CommandBody, fail, parseOptions } from "../../host/node/subcommand.ts";
-import { tableNotesField } from "../../host/node/table-text.ts";
+import { startProgress } from "../../worker/node/progress.ts";
+import { type CommandBody, fail, parseOptions } from "../../worker/node/subcommand.ts";
+import { tableNotesField } from "../../worker/node/table-text.ts";
 import { measurePairs, timeMs } from "./measuring/pairs.ts";
 import { quartilesOf } from "./measuring/statistics.ts";
 

@@ -15,10 +15,10 @@ import { createPrng } from "../../beam/base/index.ts";
 import { sum } from "../../beam/numeric/index.ts";
 import type { InputRecord } from "../../beam/world/input.ts";
 import { SEED_MAX } from "../../beam/world/journal.ts";
-import { DiskCache } from "../../host/checkpoint-cache/disk-cache.ts";
-import { startProgress } from "../../host/node/progress.ts";
-import { readResources } from "../../host/node/resources.ts";
-import type { Configured } from "../../host/node/run-options.ts";
+import { DiskCache } from "../../worker/checkpoint-cache/disk-cache.ts";
+import { startProgress } from "../../worker/node/progress.ts";
+import { readResources } from "../../worker/node/resources.ts";
+import type { Configured } from "../../worker/node/run-options.ts";
 import {
   type CommandBody,
   durationOption,
@@ -26,8 +26,8 @@ import {
   noteUnused,
   parseOptions,
   wholeNumbers,
-} from "../../host/node/subcommand.ts";
-import { openTemporaryFile } from "../../host/node/temporary-file.ts";
+} from "../../worker/node/subcommand.ts";
+import { openTemporaryFile } from "../../worker/node/temporary-file.ts";
 import { highestOf, medianOf, quantileOf } from "./measuring/statistics.ts";
 
 const USAGE = `usage: mabeam travel SCENARIO [options]

@@ -1,6 +1,6 @@
 /** A mock session and a mock client that record their calls, for tests of the shell and of the session. */
-import type { Client } from "../../host/client.ts";
-import type { Reply } from "../../host/protocol.ts";
+import type { Client } from "../../worker/client.ts";
+import type { Reply } from "../../worker/protocol.ts";
 import type { Session } from "../../web/state/session.ts";
 
 export interface Recorded<T> {

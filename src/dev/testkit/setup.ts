@@ -6,7 +6,7 @@
 import { relative } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, afterEach, expect, vi } from "vitest";
-import { computeInSimd } from "../../host/simd/compute-in-simd.ts";
+import { computeInSimd } from "../../worker/simd/compute-in-simd.ts";
 import { accumulateIn } from "../../ml/boosting/index.ts";
 import { computeIn } from "../../ml/learning/index.ts";
 

@@ -2,7 +2,7 @@
 
 /**
  * The dashboard prints an application's values with your `Inspect` implementations, cut to
- * {@value ../../host/views/inspect-process.ts#ELIXIR_STATE_TEXT} characters.
+ * {@value ../../worker/views/inspect-process.ts#ELIXIR_STATE_TEXT} characters.
  *
  * @difference Values and printing
  */

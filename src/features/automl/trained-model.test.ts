@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { writeOnnx } from "../../analysis/exports/onnx.ts";
 import { columnFeeds, expectClose, PENGUINS, pixelFeeds, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { exportOf } from "../../host/run-export.ts";
+import { exportOf } from "../../worker/run-export.ts";
 import { applyLayers, takeRows } from "../../ml/learning/index.ts";
 import { readTableTask } from "../../ml/tables/index.ts";
 import { decide } from "./model/families/family.ts";

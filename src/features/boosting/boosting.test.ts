@@ -4,7 +4,7 @@ import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { createPrng, ok } from "../../beam/base/index.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { installTableReader } from "../../host/table-reader.ts";
+import { installTableReader } from "../../worker/table-reader.ts";
 import { readHealth, readProposals } from "../../mabeam/platform/index.ts";
 import { fitBoosting } from "../../ml/boosting/index.ts";
 import { provideTableReader } from "../../ml/learning/index.ts";

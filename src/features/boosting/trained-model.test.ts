@@ -9,7 +9,7 @@ import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { createPrng } from "../../beam/base/index.ts";
 import { nextIndex } from "../../beam/numeric/index.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { exportOf } from "../../host/run-export.ts";
+import { exportOf } from "../../worker/run-export.ts";
 import { taskOf } from "../../mabeam/platform/index.ts";
 import { predictBoostedBatch } from "../../ml/boosting/index.ts";
 import { modelFileOf } from "./model-file/of-run.ts";

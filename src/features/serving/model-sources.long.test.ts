@@ -6,7 +6,7 @@ import { columnFeeds, expectClose, runOnnx } from "../../dev/testkit/onnx-oracle
 import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { exportOf } from "../../host/run-export.ts";
+import { exportOf } from "../../worker/run-export.ts";
 import { taskOf } from "../../mabeam/platform/index.ts";
 import { applyLayers, softmax } from "../../ml/learning/index.ts";
 import { inferenceResponse } from "./model/protocol.ts";

@@ -10,7 +10,7 @@ import { SECOND_US } from "../../beam/base/index.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { journalOf, parseJournal } from "../../beam/world/journal.ts";
-import { exportOf } from "../../host/run-export.ts";
+import { exportOf } from "../../worker/run-export.ts";
 import { learningTaskOf, readServerState } from "../../mabeam/platform/index.ts";
 import { applyLayers } from "../../ml/learning/index.ts";
 import { largestOf } from "./model/measurement.ts";

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { type IexSession, openIexSession } from "../../dev/testkit/iex-session.ts";
 import { bundleOf, type ProjectFile } from "../../elixir/project/bundle.ts";
 import { readCheckout } from "../../elixir/project/read-checkout.ts";
-import { createConsoleView } from "../../host/console/console-view.ts";
+import { createConsoleView } from "../../worker/console/console-view.ts";
 import { createSupervisionView } from "../../pages/supervisors/view/supervision-view.ts";
 
 const SEQUENCE = `defmodule Sequence do

@@ -3,7 +3,7 @@
 import type { CompiledProject } from "../../elixir/index.ts";
 import { bundleOf } from "../../elixir/project/bundle.ts";
 import type { Scenario } from "../../beam/world/scenario.ts";
-import { attachmentOf } from "../../host/attachments/reference.ts";
+import { attachmentOf } from "../../worker/attachments/reference.ts";
 
 /** What earlier scenarios of the project have read at run time no longer counts. */
 export function codeReadOf({ disk }: CompiledProject, fileName: string): Pick<Scenario, "codeThatWasRead"> {

@@ -2,8 +2,8 @@
 
 import type { Progress } from "../../elixir/diagnosis/report.ts";
 import { describeError, err, ok } from "../../beam/base/index.ts";
-import type { DiagnosisApi } from "../../host/diagnosis/protocol.ts";
-import type { UserCode } from "../../host/user-code.ts";
+import type { DiagnosisApi } from "../../worker/diagnosis/protocol.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import { diagnoseProject } from "./diagnose.ts";
 import { withElixir } from "./load-elixir.ts";
 

@@ -50,20 +50,20 @@ import {
   whyTooMuch,
 } from "../../elixir/project/files.ts";
 import type { Scenario } from "../../beam/world/scenario.ts";
-import { describeLeftOutFiles } from "../../host/attachments/left-out-files.ts";
-import { loadConsole } from "../../host/load-console.ts";
+import { describeLeftOutFiles } from "../../worker/attachments/left-out-files.ts";
+import { loadConsole } from "../../worker/load-console.ts";
 import {
   isSessionFile,
   NOTEBOOK_HEADING,
   notebookFileName,
   sessionFileName,
   sourceFileName,
-} from "../../host/session-file.ts";
-import type { UserCode } from "../../host/user-code.ts";
+} from "../../worker/session-file.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import { adaptScenario, MAX_LEARNING_RATE } from "../../mabeam/platform/index.ts";
 import { TRAINING_VARIABLES } from "../../mabeam/tuning/model/index.ts";
 import type { AgentSolver } from "../../teaching/labs/loader/agent-session.ts";
-import type { Solver } from "../../teaching/labs/model/lab.ts";
+import type { Solver } from "../../worker/labs/model/lab.ts";
 import { CodeError, needsItsLab } from "../code-error.ts";
 import { reportingFailures } from "../report-failures.ts";
 import { applicationIn, applicationScenario } from "./application-scenario.ts";

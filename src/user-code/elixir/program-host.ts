@@ -2,8 +2,8 @@
 
 import { loadElixir } from "../../elixir/index.ts";
 import { ok } from "../../beam/base/index.ts";
-import type { UserCode } from "../../host/user-code.ts";
-import { type ProgramApi, type ProgramResult, runAndDraw } from "../../teaching/course/host/run-program.ts";
+import type { UserCode } from "../../worker/user-code.ts";
+import { type ProgramApi, type ProgramResult, runAndDraw } from "../../worker/program/run-program.ts";
 
 /** It resolves once Elixir has started, so that the start does not count against the program's time. */
 export async function createProgramHost(

@@ -3,7 +3,7 @@
 import { expect, it } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { runScenario } from "../../api/run-scenario.ts";
-import { inspectProcess } from "../../host/views/inspect-process.ts";
+import { inspectProcess } from "../../worker/views/inspect-process.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const text = `defmodule Light do

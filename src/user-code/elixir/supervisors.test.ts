@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { Timeline } from "../../analysis/timeline/timeline.ts";
 import { compareForecasts } from "../../dev/testkit/sim/compare-forecasts.ts";
-import { prepareInputs } from "../../host/load-console.ts";
+import { prepareInputs } from "../../worker/load-console.ts";
 import { createRegistryView } from "../../pages/registry/view/registry-view.ts";
 import { restartToDraw } from "../../pages/supervisors/ui/last-restart.tsx";
 import { createProcessesView } from "../../pages/supervisors/view/processes/processes-view.ts";

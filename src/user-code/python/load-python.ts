@@ -42,7 +42,7 @@ import {
 } from "../../catalog/builders/user-function.ts";
 import { createPrng } from "../../beam/base/index.ts";
 import type { Scenario } from "../../beam/world/scenario.ts";
-import type { UserCode } from "../../host/user-code.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import type { Point } from "../../ml/samplers/index.ts";
 import { CodeError, FatalCodeError } from "../code-error.ts";
 import { reportingFailures } from "../report-failures.ts";

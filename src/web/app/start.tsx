@@ -7,10 +7,10 @@
 import { Component, type ReactNode, startTransition } from "react";
 import { createRoot } from "react-dom/client";
 import { ensure } from "../../beam/base/index.ts";
-import { type Client, createClient } from "../../host/client.ts";
-import { loadCode, prefetchCode, tryLoadCode } from "../../host/load-code.ts";
-import { startSimWorker } from "../../host/start-worker.ts";
-import { codeIn } from "../../host/user-code.ts";
+import { type Client, createClient } from "../../worker/client.ts";
+import { loadCode, prefetchCode, tryLoadCode } from "../../worker/load-code.ts";
+import { startSimWorker } from "../../worker/start-worker.ts";
+import { codeIn } from "../../worker/user-code.ts";
 import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { setRendererLoader } from "../figure-export/renderer-loader.ts";
 import { prefetchPage } from "../navigation/use-page.tsx";
@@ -119,7 +119,7 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
   const unguarded = createClient({
     startWorker: startSimWorker,
     async startSandbox(parameters) {
-      const code = await tryLoadCode(() => import("../../host/sandbox/prepare.ts"));
+      const code = await tryLoadCode(() => import("../../worker/sandbox/prepare.ts"));
       return code.ok ? code.value.takeSandbox(parameters) : code;
     },
     onOpen: ({ scenario, seed, parameters, id }) =>

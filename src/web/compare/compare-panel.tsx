@@ -9,8 +9,8 @@
 import { useEffect, useMemo } from "react";
 import { formatCount, formatSeconds } from "../../analysis/figures/numbers.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
-import type { EventRow, MetricSeries } from "../../host/assigns/views.ts";
-import type { CompareFacts, DifferenceRow, DivergenceFacts } from "../../host/compare-protocol.ts";
+import type { EventRow, MetricSeries } from "../../worker/assigns/views.ts";
+import type { CompareFacts, DifferenceRow, DivergenceFacts } from "../../worker/compare-protocol.ts";
 import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { Chart } from "../charts/chart.tsx";
 import { ChartGroup } from "../charts/chart-group.tsx";

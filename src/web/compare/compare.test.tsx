@@ -5,7 +5,7 @@ import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { telemetryFixture } from "../../dev/testkit/assigns/telemetry.ts";
 import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
-import type { CompareFacts, DivergenceFacts } from "../../host/compare-protocol.ts";
+import type { CompareFacts, DivergenceFacts } from "../../worker/compare-protocol.ts";
 import { type ChartData, LINEAR_FROM_ZERO } from "../charts/chart-types.ts";
 import { withGhost } from "../charts/ghost.ts";
 import { SeriesChart } from "../charts/series-chart.tsx";

@@ -5,8 +5,8 @@
  * Invariant: B is read-only. To act on it, the user opens it as the main run.
  */
 import { useCallback, useEffect, useState } from "react";
-import type { AssignsByView } from "../../host/assigns/views.ts";
-import type { Action } from "../../host/protocol.ts";
+import type { AssignsByView } from "../../worker/assigns/views.ts";
+import type { Action } from "../../worker/protocol.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
 import { LoadFailure } from "../loading/load-failure.tsx";
 import { PAGE_ENTRIES, type PageId } from "../navigation/index.ts";

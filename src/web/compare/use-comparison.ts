@@ -3,8 +3,8 @@
 import type { Variation } from "../../analysis/variants/variation.ts";
 import { isReference } from "../../beam/world/attachments.ts";
 import type { InputRecord } from "../../beam/world/input.ts";
-import type { RunSpec } from "../../host/compare-protocol.ts";
-import { loadCompare } from "../../host/load-compare.ts";
+import type { RunSpec } from "../../worker/compare-protocol.ts";
+import { loadCompare } from "../../worker/load-compare.ts";
 import type { Item } from "../saved/items.ts";
 import { followChosen, identifyRun } from "../saved/measurements.ts";
 import { deleteWork, findItemsUnder, listWork, loadSavedFile, saveItem } from "../saved/saved-work.ts";

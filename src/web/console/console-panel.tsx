@@ -1,8 +1,8 @@
 /** The Elixir console beside the dashboard. While lines from a link, journal or plan wait for approval, it shows those instead. */
 
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
-import type { ConsoleAssigns } from "../../host/assigns/console.ts";
-import { keepParts } from "../../host/keep-offline.ts";
+import type { ConsoleAssigns } from "../../worker/assigns/console.ts";
+import { keepParts } from "../../worker/keep-offline.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { toggleConsole } from "../state/ui-store.ts";

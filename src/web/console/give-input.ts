@@ -1,13 +1,13 @@
 /** Gives a console its input. A paused run moves on until the answer is there, and is then paused again. */
 
-import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
+import { entriesOfPaste } from "../../elixir/console/pasted-transcript.ts";
 import {
   bindNames,
   callsPlatform,
   listFreeNames,
   removeFences,
-} from "../../analysis/console/platform-code.ts";
-import type { Action, Transport } from "../../host/protocol.ts";
+} from "../../elixir/console/platform-code.ts";
+import type { Action, Transport } from "../../worker/protocol.ts";
 import { approveLines } from "../state/approved-lines.ts";
 import { arriveAt } from "../state/arrival.ts";
 import { runStore } from "../state/hooks.ts";

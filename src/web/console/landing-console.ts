@@ -5,7 +5,7 @@ import {
   listFreeNames,
   PLATFORM_CODE_AT_US,
   removeFences,
-} from "../../analysis/console/platform-code.ts";
+} from "../../elixir/console/platform-code.ts";
 import { firstPageOf } from "../navigation/index.ts";
 import { approveLines } from "../state/approved-lines.ts";
 import { uiStore } from "../state/hooks.ts";

@@ -15,8 +15,8 @@ import {
 } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
-import { isIncomplete } from "../../analysis/console/incomplete.ts";
-import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
+import { isIncomplete } from "../../elixir/console/incomplete.ts";
+import { entriesOfPaste } from "../../elixir/console/pasted-transcript.ts";
 import type { Completions } from "../../beam/world/console.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { Button, IconButton } from "../widgets/button.tsx";

@@ -1,10 +1,10 @@
 /** Says why no answer has come yet, and reads an answer aloud. */
 
 import { type ReactNode, type RefObject, useEffect, useMemo, useState } from "react";
-import type { ConsoleAssigns } from "../../host/assigns/console.ts";
-import { keepParts } from "../../host/keep-offline.ts";
-import { isLoadFailure, NOT_LOADED } from "../../host/load-code.ts";
-import type { Reply } from "../../host/protocol.ts";
+import type { ConsoleAssigns } from "../../worker/assigns/console.ts";
+import { keepParts } from "../../worker/keep-offline.ts";
+import { isLoadFailure, NOT_LOADED } from "../../worker/load-code.ts";
+import type { Reply } from "../../worker/protocol.ts";
 import { LoadFailure } from "../loading/load-failure.tsx";
 import { awaitRetry } from "../loading/retry.ts";
 import { useSession } from "../shell/session-context.tsx";

@@ -1,8 +1,8 @@
 /** Downloads a draft. A project's git-ignored files are left out unless the user asks for them. */
 
 import { leaveOutIgnoredFiles } from "../../beam/world/private-files.ts";
-import { describeLeftOutFiles } from "../../host/attachments/left-out-files.ts";
-import type { UserCode } from "../../host/user-code.ts";
+import { describeLeftOutFiles } from "../../worker/attachments/left-out-files.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import { saveFile } from "../shell/save-file.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";

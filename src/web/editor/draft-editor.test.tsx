@@ -3,7 +3,7 @@
 import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
-import { attachmentOf } from "../../host/attachments/reference.ts";
+import { attachmentOf } from "../../worker/attachments/reference.ts";
 import { SessionProvider } from "../shell/session-context.tsx";
 import { Draft } from "./draft-editor.tsx";
 import { diagnoseDraft, runDraft } from "./run-draft.ts";

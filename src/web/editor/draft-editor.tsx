@@ -4,8 +4,8 @@ import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState }
 import { useStore } from "zustand";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { contentHashOf, fileNameOf } from "../../beam/world/attachments.ts";
-import { attachmentOf } from "../../host/attachments/reference.ts";
-import type { UserCode } from "../../host/user-code.ts";
+import { attachmentOf } from "../../worker/attachments/reference.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import { MenuButton } from "../aria/menu-button.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useRunState } from "../state/hooks.ts";

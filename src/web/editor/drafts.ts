@@ -6,8 +6,8 @@
 
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { exampleProject } from "../../host/diagnosis/examples.ts";
-import { EXAMPLE_PROJECTS } from "../../host/user-code.ts";
+import { exampleProject } from "../../worker/diagnosis/examples.ts";
+import { EXAMPLE_PROJECTS } from "../../worker/user-code.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
 import {

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo } from "react";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
-import type { UserCode } from "../../host/user-code.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import { CommandSelect } from "../parts/command-select.tsx";
 import { Button } from "../widgets/button.tsx";
 import { chooseFolder } from "./open-files.ts";

@@ -2,8 +2,8 @@
 
 import { filesOfBundle } from "../../elixir/project/bundle.ts";
 import { isTestFile } from "../../elixir/project/files.ts";
-import { withTests } from "../../host/diagnosis/projects.ts";
-import type { UserCode } from "../../host/user-code.ts";
+import { withTests } from "../../worker/diagnosis/projects.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import type { MenuEntry } from "../aria/menu.tsx";
 import { uiStore } from "../state/hooks.ts";
 import { itemOfEntry } from "../state/project-files.ts";

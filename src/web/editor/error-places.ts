@@ -2,7 +2,7 @@
 
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { isElixirFile } from "../../elixir/project/files.ts";
-import type { UserCode } from "../../host/user-code.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 
 export interface Mark {
   /** In the draft, from 1. */

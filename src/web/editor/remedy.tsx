@@ -1,7 +1,7 @@
 /** Offers the tree import for an Elixir draft that lacks some of its code. */
 
 import type { ReactNode } from "react";
-import type { UserCode } from "../../host/user-code.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { useRun } from "../state/hooks.ts";
 import { Button } from "../widgets/button.tsx";

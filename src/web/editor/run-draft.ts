@@ -7,16 +7,16 @@ import { definesAgents, isElixirFile, runsOnPlatform } from "../../elixir/projec
 import { ok, type Result } from "../../beam/base/index.ts";
 import { fileNameOf } from "../../beam/world/attachments.ts";
 import { belongsToFile, type Parameters } from "../../beam/world/scenario.ts";
-import { attach } from "../../host/attachments/attach.ts";
+import { attach } from "../../worker/attachments/attach.ts";
 import {
   APPLICATION_PARAMETERS,
   DIAGNOSIS_SEED,
   isMixProject,
   liveCodeOf,
-} from "../../host/diagnosis/projects.ts";
-import { tryLoadCode } from "../../host/load-code.ts";
-import { approveCode } from "../../host/sandbox/approval.ts";
-import { prepareSandbox } from "../../host/sandbox/prepare.ts";
+} from "../../worker/diagnosis/projects.ts";
+import { tryLoadCode } from "../../worker/load-code.ts";
+import { approveCode } from "../../worker/sandbox/approval.ts";
+import { prepareSandbox } from "../../worker/sandbox/prepare.ts";
 import {
   CODE_PARAMETER,
   codeIn,
@@ -24,9 +24,9 @@ import {
   isProjectScenario,
   TESTS_SCENARIO,
   type UserCode,
-} from "../../host/user-code.ts";
-import { approvedParameters } from "../../teaching/labs/host/lab-client.ts";
-import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../../teaching/labs/host/lab-files.ts";
+} from "../../worker/user-code.ts";
+import { approvedParameters } from "../../worker/labs/lab-client.ts";
+import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../../worker/labs/lab-files.ts";
 import { firstPageOf, type PageId, pagesOf } from "../navigation/index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../state/lab-file.ts";

@@ -1,14 +1,14 @@
 /** Runs an Elixir draft as `iex -S mix` would. The shell shows such a run in the Playground. */
 
-import { entriesOfPaste, readPastedTranscript } from "../../analysis/console/pasted-transcript.ts";
-import { callsPlatform } from "../../analysis/console/platform-code.ts";
+import { entriesOfPaste, readPastedTranscript } from "../../elixir/console/pasted-transcript.ts";
+import { callsPlatform } from "../../elixir/console/platform-code.ts";
 import { definesAgents } from "../../elixir/project/files.ts";
-import { attach } from "../../host/attachments/attach.ts";
-import { approveCode } from "../../host/sandbox/approval.ts";
-import { prepareSandbox } from "../../host/sandbox/prepare.ts";
-import { isSessionRun } from "../../host/session-file.ts";
-import { CODE_PARAMETER, ELIXIR_APPLICATION, type UserCode } from "../../host/user-code.ts";
-import { labIdIn } from "../../teaching/labs/host/lab-files.ts";
+import { attach } from "../../worker/attachments/attach.ts";
+import { approveCode } from "../../worker/sandbox/approval.ts";
+import { prepareSandbox } from "../../worker/sandbox/prepare.ts";
+import { isSessionRun } from "../../worker/session-file.ts";
+import { CODE_PARAMETER, ELIXIR_APPLICATION, type UserCode } from "../../worker/user-code.ts";
+import { labIdIn } from "../../worker/labs/lab-files.ts";
 import { runOnLandingRun } from "../console/landing-console.ts";
 import { entriesOfNotebook } from "../notebook/cell-entries.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";

@@ -10,7 +10,7 @@ import { hoverTooltip } from "@codemirror/view";
 import type { Remote } from "comlink";
 import { useMemo, useState } from "react";
 import { pluralize } from "../../beam/base/index.ts";
-import { connect, type RemoteWorker, threadOf } from "../../host/remote-worker.ts";
+import { connect, type RemoteWorker, threadOf } from "../../worker/remote-worker.ts";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
 import { FILE_LINE_NUMBERS } from "./file-line-numbers.ts";
 import { languageOf } from "./languages.ts";

@@ -6,8 +6,8 @@
  */
 
 import { useEffect, useId, useMemo, useState } from "react";
-import type { FaultFacade } from "../../host/fault-facade.ts";
-import { loadFaults } from "../../host/load-faults.ts";
+import type { FaultFacade } from "../../worker/fault-facade.ts";
+import { loadFaults } from "../../worker/load-faults.ts";
 import { TabList, TabPanel, Tabs } from "../aria/tabs.tsx";
 import { LoadFailure } from "../loading/load-failure.tsx";
 import { type Code, useCode } from "../loading/use-code.ts";

@@ -4,7 +4,7 @@ import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/re
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { assignsFixture } from "../../dev/testkit/assigns/all.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
-import { faultFacade } from "../../host/fault-facade.ts";
+import { faultFacade } from "../../worker/fault-facade.ts";
 import { SessionProvider } from "../shell/session-context.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";

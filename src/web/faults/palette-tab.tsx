@@ -5,7 +5,7 @@
 
 import { useEffect, useRef, useState } from "react";
 import { listCures } from "../../analysis/faults/fault.ts";
-import type { FaultFacade, FaultFacts } from "../../host/fault-facade.ts";
+import type { FaultFacade, FaultFacts } from "../../worker/fault-facade.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, uiStore, useAssigns, useRun, useUi } from "../state/hooks.ts";
 import { exactNowUs } from "../state/scrubbing.ts";

@@ -1,8 +1,8 @@
 /** The dashboard's open run in the terms of a figure. */
 
 import { overridesIn } from "../../beam/world/parameter-defaults.ts";
-import type { RunAssigns } from "../../host/assigns/views.ts";
-import type { InputRecord } from "../../host/protocol.ts";
+import type { RunAssigns } from "../../worker/assigns/views.ts";
+import type { InputRecord } from "../../worker/protocol.ts";
 import type { TopicCommands, TopicParts } from "../picture/contract.ts";
 import { arriveAt, untilState } from "../state/arrival.ts";
 import { runStore, uiStore } from "../state/hooks.ts";

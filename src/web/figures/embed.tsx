@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import type { RunAssigns } from "../../host/assigns/views.ts";
+import type { RunAssigns } from "../../worker/assigns/views.ts";
 import type { TopicParts } from "../picture/contract.ts";
 import { Pace, paceOf } from "../picture/pace.ts";
 import { OnMissingHeight } from "../picture/picture.tsx";

@@ -5,8 +5,8 @@ import { expose } from "comlink";
 import { createRef, type ReactNode } from "react";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { openFigure } from "../../dev/testkit/figure-run.ts";
-import { readResource } from "../../host/node/resources.ts";
-import { RunHost } from "../../host/run-host.ts";
+import { readResource } from "../../worker/node/resources.ts";
+import { RunHost } from "../../worker/run-host.ts";
 import type { TopicInput, TopicParts } from "../picture/contract.ts";
 import { Picture } from "../picture/picture.tsx";
 import { CATALOG_IDS, resolveLink } from "../state/session-address.ts";
@@ -44,7 +44,7 @@ class Channel {
   }
 }
 
-vi.mock("../../host/start-figure-worker.ts", () => ({
+vi.mock("../../worker/start-figure-worker.ts", () => ({
   startFigureWorker() {
     const { port1, port2 } = new Channel();
     let isAlive = true;

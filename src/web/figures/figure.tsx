@@ -14,9 +14,9 @@ import {
 } from "react";
 import { useStore } from "zustand";
 import { fileNameOf } from "../../beam/world/attachments.ts";
-import { isLoadFailure, naming } from "../../host/load-code.ts";
-import { startFigureWorker } from "../../host/start-figure-worker.ts";
-import { codeIn } from "../../host/user-code.ts";
+import { isLoadFailure, naming } from "../../worker/load-code.ts";
+import { startFigureWorker } from "../../worker/start-figure-worker.ts";
+import { codeIn } from "../../worker/user-code.ts";
 import { afterPaint } from "../app/after-paint.ts";
 import { prefetchPage } from "../navigation/use-page.tsx";
 import { Pace, paceOf } from "../picture/pace.ts";

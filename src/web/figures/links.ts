@@ -1,6 +1,6 @@
 /** Links to what a figure shows. */
 
-import type { Parameters } from "../../host/protocol.ts";
+import type { Parameters } from "../../worker/protocol.ts";
 import { type Display, WHOLE_PAGE } from "../state/display.ts";
 import { uiStore } from "../state/hooks.ts";
 import { withEndCheck } from "../state/link-fields.ts";

@@ -9,8 +9,8 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { AssignsByView, RunAssigns } from "../../host/assigns/views.ts";
-import { loadCode } from "../../host/load-code.ts";
+import type { AssignsByView, RunAssigns } from "../../worker/assigns/views.ts";
+import { loadCode } from "../../worker/load-code.ts";
 import type { PageId } from "../navigation/index.ts";
 import { loadTopic } from "../navigation/use-page.tsx";
 import type { StoryStep, TopicInput, TopicOf, TopicParts } from "../picture/contract.ts";

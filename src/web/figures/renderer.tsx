@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { ensure } from "../../beam/base/index.ts";
-import { startFigureWorker } from "../../host/start-figure-worker.ts";
+import { startFigureWorker } from "../../worker/start-figure-worker.ts";
 import { IsOffScreen } from "../picture/motion.ts";
 import { PictureWidth } from "../picture/picture.tsx";
 import { untilState } from "../state/arrival.ts";

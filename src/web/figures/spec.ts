@@ -1,7 +1,7 @@
 /** What a figure shows, as plain data. */
 
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
-import type { InputRecord, Parameters } from "../../host/protocol.ts";
+import type { InputRecord, Parameters } from "../../worker/protocol.ts";
 import { firstPageOf, type PageId } from "../navigation/index.ts";
 import { DEFAULT_SEED } from "../state/session-address.ts";
 

@@ -2,7 +2,7 @@
 
 import { type FormEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { pluralize } from "../../beam/base/index.ts";
-import type { BranchAssigns, RecordingFacts, TimelineAssigns } from "../../host/assigns/views.ts";
+import type { BranchAssigns, RecordingFacts, TimelineAssigns } from "../../worker/assigns/views.ts";
 import { SavedNote } from "../saved/saved-note.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { branchWords } from "../shell/strip-messages.ts";

@@ -1,9 +1,9 @@
 /** Copies a link to the current moment of the run. */
 import { loadChapterLink } from "../../catalog/course/tools.ts";
 import { givenNameOf } from "../../beam/world/attachments.ts";
-import { tryLoadCode } from "../../host/load-code.ts";
-import { isSessionRun } from "../../host/session-file.ts";
-import { codeIn } from "../../host/user-code.ts";
+import { tryLoadCode } from "../../worker/load-code.ts";
+import { isSessionRun } from "../../worker/session-file.ts";
+import { codeIn } from "../../worker/user-code.ts";
 import type { CoursePlace } from "../state/course-place.ts";
 import { runStore } from "../state/hooks.ts";
 import { filesNotInLink } from "../state/link-files.ts";

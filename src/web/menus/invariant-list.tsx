@@ -1,6 +1,6 @@
 /** Every invariant of the run: how often it was checked, or when and how it was violated. */
 import { Fragment, type ReactNode } from "react";
-import type { InvariantLight } from "../../host/assigns/views.ts";
+import type { InvariantLight } from "../../worker/assigns/views.ts";
 import { EventLink } from "../shell/event-link.tsx";
 import { LIGHT_ICONS, type Light, lightOf, summaryOf } from "../shell/invariant-state.ts";
 import { useRun } from "../state/hooks.ts";

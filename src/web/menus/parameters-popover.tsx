@@ -10,8 +10,8 @@ import {
   type ParameterValue,
   problemWith,
 } from "../../beam/world/scenario.ts";
-import type { ActiveFeature } from "../../host/assigns/views.ts";
-import { codeIn } from "../../host/user-code.ts";
+import type { ActiveFeature } from "../../worker/assigns/views.ts";
+import { codeIn } from "../../worker/user-code.ts";
 import { featureIdsIn, WITH_PARAMETER } from "../../mabeam/platform/index.ts";
 import { type OverlayProps, Popover } from "../aria/popover.tsx";
 import { Form } from "../parts/form.tsx";

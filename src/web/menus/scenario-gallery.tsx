@@ -4,7 +4,7 @@ import type { ScenarioEntry } from "../../analysis/catalog.ts";
 import { matching } from "../../analysis/search/match.ts";
 import { findScenarios, GALLERY, type GallerySection, LISTED, placeOf } from "../../catalog/gallery.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { CLUSTER_EXAMPLE, EXAMPLE_PROJECTS } from "../../host/user-code.ts";
+import { CLUSTER_EXAMPLE, EXAMPLE_PROJECTS } from "../../worker/user-code.ts";
 import { MenuButton } from "../aria/menu-button.tsx";
 import { openPalette } from "../palette/open-palette.ts";
 import { openPlayground } from "../shell/open-playground.ts";

@@ -4,7 +4,7 @@ import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../analysis/
 import { loadAddToChapter } from "../../catalog/course/add-to-chapter.ts";
 import { OF_FEATURES } from "../../catalog/export-formats.ts";
 import { hasOwnTeam } from "../../catalog/folders.ts";
-import { loadCode } from "../../host/load-code.ts";
+import { loadCode } from "../../worker/load-code.ts";
 import { afterPaint } from "../app/after-paint.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { EMBED_ENTRY, FIGURE_FILES, type FigureFileKind } from "../figure-export/entries.ts";

@@ -3,8 +3,8 @@
 import type { PageEntry } from "../../analysis/catalog.ts";
 import type { RunOutline } from "../../catalog/folders.ts";
 import { STANDARD_PAGES } from "../../catalog/sidebar.ts";
-import { isSessionRun } from "../../host/session-file.ts";
-import { CODE_PARAMETER } from "../../host/user-code.ts";
+import { isSessionRun } from "../../worker/session-file.ts";
+import { CODE_PARAMETER } from "../../worker/user-code.ts";
 import { firstPageOfRun, PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf } from "./index.ts";
 
 export interface NavigationPage {

@@ -4,8 +4,8 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import type { AssignsByView } from "../../host/assigns/views.ts";
-import { createView, loadView, loadViewExtensions } from "../../host/views/index.ts";
+import type { AssignsByView } from "../../worker/assigns/views.ts";
+import { createView, loadView, loadViewExtensions } from "../../worker/views/index.ts";
 import { firstPageOf, PAGE_IDS, type PageId, pagesOf } from "./index.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import type { ConsoleFigure, FigureProcess } from "../../beam/world/console.ts";
-import type { SupervisionAssigns, SupervisionRow } from "../../host/assigns/supervision.ts";
+import type { SupervisionAssigns, SupervisionRow } from "../../worker/assigns/supervision.ts";
 import { CodeView } from "../editor/code-view.tsx";
 import { ELIXIR_LANGUAGE } from "../editor/elixir-language.ts";
 import { EntryDiagram } from "../messages/entry-diagram.tsx";

@@ -4,8 +4,8 @@
  */
 
 import { contentHashOf } from "../../beam/world/attachments.ts";
-import { attach } from "../../host/attachments/attach.ts";
-import { CODE_PARAMETER } from "../../host/user-code.ts";
+import { attach } from "../../worker/attachments/attach.ts";
+import { CODE_PARAMETER } from "../../worker/user-code.ts";
 import { draftOfSession, editedNotebookCode } from "../editor/session-code.ts";
 import { draftOfRun, openDraftOf, playgroundStore } from "../playground/playground-store.ts";
 import { writeLinkFiles } from "../state/link-files.ts";

@@ -9,7 +9,7 @@ import type { GlossaryTerm } from "../../analysis/glossary/term.ts";
 import type { Searchable } from "../../analysis/search/match.ts";
 import { searchableScenario } from "../../catalog/gallery.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
-import type { Level } from "../../host/assigns/views.ts";
+import type { Level } from "../../worker/assigns/views.ts";
 import { SEARCHABLE_EXAMPLES } from "../menus/example-projects.ts";
 import { shareGroups } from "../menus/share-entries.ts";
 import { openTemplate, TEMPLATES } from "../menus/templates.ts";

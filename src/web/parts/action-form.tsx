@@ -1,8 +1,8 @@
 /** The form of one action, made from the fields that the action declares. */
 
 import { type ReactNode, use, useState } from "react";
-import type { FaultFacade, FaultFacts, FaultParameter } from "../../host/fault-facade.ts";
-import { loadFaults } from "../../host/load-faults.ts";
+import type { FaultFacade, FaultFacts, FaultParameter } from "../../worker/fault-facade.ts";
+import { loadFaults } from "../../worker/load-faults.ts";
 import { draftOf, meaningOf } from "../faults/draft.ts";
 import { LoadFailure } from "../loading/load-failure.tsx";
 import { useCode } from "../loading/use-code.ts";

@@ -1,7 +1,7 @@
 /** The two lists of the Events page that every run has: its key events, and its narration. */
 import { memo, type ReactNode, useEffect, useRef, useState } from "react";
 import { formatSeconds } from "../../analysis/figures/numbers.ts";
-import type { MarkKind, NarrationLine, TimelineMark } from "../../host/assigns/views.ts";
+import type { MarkKind, NarrationLine, TimelineMark } from "../../worker/assigns/views.ts";
 import { Terms } from "../glossary/terms.tsx";
 import { EventLink, NO_EVENTS } from "../shell/event-link.tsx";
 import { MarkGlyph } from "../shell/mark-key.tsx";

@@ -4,7 +4,7 @@
  */
 import { Fragment, type KeyboardEvent, type ReactNode, useMemo, useState } from "react";
 import { formatDuration } from "../../analysis/figures/numbers.ts";
-import type { Sequence, SequenceArrow } from "../../host/assigns/sequence.ts";
+import type { Sequence, SequenceArrow } from "../../worker/assigns/sequence.ts";
 import { useWidth } from "../charts/use-width.ts";
 import { useMedia } from "../widgets/use-media.ts";
 import { MessageArrow } from "./sequence-arrow.tsx";

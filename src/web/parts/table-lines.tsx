@@ -1,7 +1,7 @@
 /** How to read a table's file: the lines that hold its names and its first row, and its encoding. The browser validates the two numbers. */
 
 import { type ReactNode, type SyntheticEvent, useEffect, useState } from "react";
-import { CHOSEN_LINE_MAX, type ReadingChoice } from "../../host/attachments/table-name.ts";
+import { CHOSEN_LINE_MAX, type ReadingChoice } from "../../worker/attachments/table-name.ts";
 import { Button } from "../widgets/button.tsx";
 import { Choice } from "./choice.tsx";
 import "./choice.css";

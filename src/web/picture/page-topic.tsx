@@ -1,8 +1,8 @@
 /** A page's topic on the dashboard's run. */
 import { createContext, type MouseEvent, type ReactNode, use, useRef } from "react";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
-import type { RunAssigns, ViewName } from "../../host/assigns/views.ts";
-import type { Parameters } from "../../host/protocol.ts";
+import type { RunAssigns, ViewName } from "../../worker/assigns/views.ts";
+import type { Parameters } from "../../worker/protocol.ts";
 import { commandsOnDashboard, momentOfDashboard } from "../figures/dashboard-run.ts";
 import type { FigureSource } from "../figures/handle.ts";
 import { UseFigureButton } from "../figures/use-figure-button.tsx";

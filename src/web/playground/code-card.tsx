@@ -6,7 +6,7 @@ import { loadNotebook } from "../../catalog/course/notebook.ts";
 import { fileOffsetsOf } from "../../elixir/project/bundle.ts";
 import { pluralize } from "../../beam/base/index.ts";
 import type { SourceWarning } from "../../beam/world/console.ts";
-import type { UserCode } from "../../host/user-code.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import { CodeView, type Place } from "../editor/code-view.tsx";
 import { draftStore, saveDraft, UNSAVED, useIsUnsaved } from "../editor/drafts.ts";
 import { FileChoice } from "../editor/elixir-bar.tsx";

@@ -2,8 +2,8 @@
 
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef } from "react";
 import { useStore } from "zustand";
-import { entriesOfPaste } from "../../analysis/console/pasted-transcript.ts";
-import type { ConsoleAssigns } from "../../host/assigns/console.ts";
+import { entriesOfPaste } from "../../elixir/console/pasted-transcript.ts";
+import type { ConsoleAssigns } from "../../worker/assigns/console.ts";
 import { handleConsoleKey } from "../console/console-keys.ts";
 import { consoleStore } from "../console/console-store.ts";
 import { evaluateAtEnd, returnToEnd } from "../console/give-input.ts";

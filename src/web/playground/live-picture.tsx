@@ -9,7 +9,7 @@ import {
 import { formatRoundedDuration } from "../../analysis/figures/numbers.ts";
 import { pluralize } from "../../beam/base/index.ts";
 import { EVALUATOR_LABEL } from "../../beam/world/console.ts";
-import type { CrashStory, SupervisionAssigns, SupervisionRow } from "../../host/assigns/supervision.ts";
+import type { CrashStory, SupervisionAssigns, SupervisionRow } from "../../worker/assigns/supervision.ts";
 import type { PageProps } from "../page.ts";
 import { ProcessTree } from "../picture/supervision/process-tree.tsx";
 import { KillButton, NodeChoice, nodeLabel, treeKeys } from "../picture/supervision/subject-controls.tsx";

@@ -7,9 +7,9 @@
  */
 
 import { createStore } from "zustand/vanilla";
-import { attachmentOf } from "../../host/attachments/reference.ts";
-import type { InputRecord } from "../../host/protocol.ts";
-import type { UserCode } from "../../host/user-code.ts";
+import { attachmentOf } from "../../worker/attachments/reference.ts";
+import type { InputRecord } from "../../worker/protocol.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import { deleteDraft, draftStore, keepDraft } from "../editor/drafts.ts";
 import { queuedAtStart } from "../editor/run-elixir.ts";
 import { countOlderInputs, draftOfSession } from "../editor/session-code.ts";

@@ -3,9 +3,9 @@
 import { type ComponentType, createContext, type ReactNode, use, useEffect, useMemo, useState } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
-import type { ConsoleAssigns } from "../../host/assigns/console.ts";
-import { keepParts } from "../../host/keep-offline.ts";
-import { isSessionRun } from "../../host/session-file.ts";
+import type { ConsoleAssigns } from "../../worker/assigns/console.ts";
+import { keepParts } from "../../worker/keep-offline.ts";
+import { isSessionRun } from "../../worker/session-file.ts";
 import { useConsoleView } from "../console/use-console-view.ts";
 import { CodeView } from "../editor/code-view.tsx";
 import { ELIXIR_LANGUAGE } from "../editor/elixir-language.ts";

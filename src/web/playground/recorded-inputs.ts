@@ -1,7 +1,7 @@
 /** Stores and describes the inputs of a Playground file's last run: console entries (typed expressions), kills and other actions. */
 
 import type { InputInContext } from "../../analysis/console/input-context.ts";
-import type { Action, InputRecord } from "../../host/protocol.ts";
+import type { Action, InputRecord } from "../../worker/protocol.ts";
 import { FIRST_NODE, queuedAtStart } from "../editor/run-elixir.ts";
 import { fieldsOf, isText, validItems } from "../storage/stored-record.ts";
 

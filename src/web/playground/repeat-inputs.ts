@@ -1,7 +1,7 @@
-/** Keeps the open run's inputs with its file, and has a new run repeat those of an earlier one (host/console/repeat.ts). */
+/** Keeps the open run's inputs with its file, and has a new run repeat those of an earlier one (worker/console/repeat.ts). */
 
 import { createStore } from "zustand/vanilla";
-import type { InputRecord } from "../../host/protocol.ts";
+import type { InputRecord } from "../../worker/protocol.ts";
 import { consoleStore } from "../console/console-store.ts";
 import { FIRST_NODE } from "../editor/run-elixir.ts";
 import { approveLines } from "../state/approved-lines.ts";

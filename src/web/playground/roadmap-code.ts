@@ -8,11 +8,11 @@
  */
 
 import { ensure } from "../../beam/base/index.ts";
-import { loadCode } from "../../host/load-code.ts";
-import type { UserCode } from "../../host/user-code.ts";
+import { loadCode } from "../../worker/load-code.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import type { Session } from "../state/session.ts";
 
-export { ROADMAP_SNIPPETS } from "../../host/console/roadmap-snippets.ts";
+export { ROADMAP_SNIPPETS } from "../../worker/console/roadmap-snippets.ts";
 
 const SOURCES = import.meta.glob<string>("../../../examples/roadmap/*.exs", {
   query: "?raw",

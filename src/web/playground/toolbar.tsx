@@ -1,7 +1,7 @@
 /** Above the Playground's code: the examples, the user's files, the steps after Run, and Run. */
 
 import type { ReactNode } from "react";
-import type { UserCode } from "../../host/user-code.ts";
+import type { UserCode } from "../../worker/user-code.ts";
 import type { MenuEntry, MenuGroup } from "../aria/menu.tsx";
 import { MenuButton } from "../aria/menu-button.tsx";
 import { downloadCode } from "../editor/download-code.ts";

@@ -3,11 +3,11 @@
 import { useEffect, useEffectEvent } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { callsPlatform } from "../../analysis/console/platform-code.ts";
+import { callsPlatform } from "../../elixir/console/platform-code.ts";
 import { succeededEntries } from "../../analysis/console/succeeded-entries.ts";
-import { withEntries } from "../../host/diagnosis/entries.ts";
-import { isSessionRun } from "../../host/session-file.ts";
-import { codeIn, type UserCode } from "../../host/user-code.ts";
+import { withEntries } from "../../worker/diagnosis/entries.ts";
+import { isSessionRun } from "../../worker/session-file.ts";
+import { codeIn, type UserCode } from "../../worker/user-code.ts";
 import { consoleStore } from "../console/console-store.ts";
 import { readEarlierEntries } from "../console/give-input.ts";
 import { templateOf } from "../editor/drafts.ts";

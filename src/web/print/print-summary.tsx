@@ -8,7 +8,7 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { formatSeconds } from "../../analysis/figures/numbers.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
-import type { RunAssigns } from "../../host/assigns/views.ts";
+import type { RunAssigns } from "../../worker/assigns/views.ts";
 import { QrCode } from "../../teaching/class/ui/teach/qr-code.tsx";
 import { countOf } from "../shell/invariant-state.ts";
 import { runStore, uiStore } from "../state/hooks.ts";

@@ -10,7 +10,7 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import { err, ok, type Result } from "../../beam/base/index.ts";
 import { isReference } from "../../beam/world/attachments.ts";
-import type { BranchesRequest } from "../../host/protocol.ts";
+import type { BranchesRequest } from "../../worker/protocol.ts";
 
 const VERSION = 1;
 /** As in a file's reference. */

@@ -9,10 +9,10 @@
 
 import { ENGINE_VERSION } from "../../beam/world/engine.ts";
 import { migrateInputs } from "../../beam/world/migration.ts";
-import type { RunAssigns, TimelineAssigns } from "../../host/assigns/views.ts";
-import { removeFilesOnLeaving } from "../../host/checkpoint-cache/slots.ts";
-import { branchesOf } from "../../host/known-branches.ts";
-import type { BranchesRequest, BranchPlan, InputRecord } from "../../host/protocol.ts";
+import type { RunAssigns, TimelineAssigns } from "../../worker/assigns/views.ts";
+import { removeFilesOnLeaving } from "../../worker/checkpoint-cache/slots.ts";
+import { branchesOf } from "../../worker/known-branches.ts";
+import type { BranchesRequest, BranchPlan, InputRecord } from "../../worker/protocol.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { filesNotInLink } from "../state/link-files.ts";
 import type { RunState } from "../state/run-store.ts";

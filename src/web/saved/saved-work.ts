@@ -7,9 +7,9 @@
  */
 
 import { err, ok, type Result } from "../../beam/base/index.ts";
-import type { Attachment } from "../../host/attachments/reference.ts";
-import { storeAttachment, storedBytes } from "../../host/attachments/store.ts";
-import { freeCheckpointFiles } from "../../host/checkpoint-cache/slots.ts";
+import type { Attachment } from "../../worker/attachments/reference.ts";
+import { storeAttachment, storedBytes } from "../../worker/attachments/store.ts";
+import { freeCheckpointFiles } from "../../worker/checkpoint-cache/slots.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { retryUnsaved } from "../storage/stored-text.ts";

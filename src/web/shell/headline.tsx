@@ -5,7 +5,7 @@
  */
 
 import { type RefObject, useLayoutEffect, useRef, useState } from "react";
-import type { Outcome } from "../../host/assigns/views.ts";
+import type { Outcome } from "../../worker/assigns/views.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { useCompare } from "../state/compare-store.ts";
 import { useAssigns, useRun, useUi } from "../state/hooks.ts";

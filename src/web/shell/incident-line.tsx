@@ -4,7 +4,7 @@ import { createContext, type ReactNode, use } from "react";
 import { joinFaults, listMarked } from "../../analysis/faults/fault.ts";
 import { absenceClauses, HARM_SENTENCES } from "../../analysis/incident/words.ts";
 import { listedUpTo } from "../../beam/base/index.ts";
-import type { RunAssigns } from "../../host/assigns/views.ts";
+import type { RunAssigns } from "../../worker/assigns/views.ts";
 import { useRun, useUi } from "../state/hooks.ts";
 import { unbroken } from "../widgets/format.ts";
 import "./incident-line.css";

@@ -4,7 +4,7 @@ import { expect, test, vi } from "vitest";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingClient, recordingSession } from "../../dev/testkit/session-fixture.ts";
-import { NOT_LOADED } from "../../host/load-code.ts";
+import { NOT_LOADED } from "../../worker/load-code.ts";
 import { countOpenRequest, createRunStore } from "../state/run-store.ts";
 import { createSession } from "../state/session.ts";
 import { createUiStore, select } from "../state/ui-store.ts";

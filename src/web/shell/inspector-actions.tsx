@@ -1,6 +1,6 @@
 /** What can be done to the selection. A process shows Kill and what would resume it, and has its other actions in a menu. */
 import { type ReactNode, useRef, useState } from "react";
-import type { InspectorAction, InspectorAssigns } from "../../host/assigns/views.ts";
+import type { InspectorAction, InspectorAssigns } from "../../worker/assigns/views.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { Button } from "../widgets/button.tsx";
 import { Icon } from "../widgets/icon.tsx";

@@ -1,6 +1,6 @@
 /** The inspector's content for the selection: facts, actions and causes. */
 import { type ReactNode, useEffect, useState } from "react";
-import type { InspectorAssigns, InspectorSection } from "../../host/assigns/views.ts";
+import type { InspectorAssigns, InspectorSection } from "../../worker/assigns/views.ts";
 import { SequenceDiagram } from "../parts/sequence-diagram.tsx";
 import { uiStore, useAssigns, useUi } from "../state/hooks.ts";
 import { select, setParams } from "../state/ui-store.ts";

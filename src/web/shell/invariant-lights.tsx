@@ -1,5 +1,5 @@
 /** The button that opens the list of invariants. It is only an icon until one of them fails. */
-import type { InvariantLight } from "../../host/assigns/views.ts";
+import type { InvariantLight } from "../../worker/assigns/views.ts";
 import { useRun } from "../state/hooks.ts";
 import { Icon } from "../widgets/icon.tsx";
 import { figureOf, LIGHT_ICONS, type Light, lightOf, summaryOf } from "./invariant-state.ts";

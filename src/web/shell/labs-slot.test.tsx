@@ -3,7 +3,7 @@ import { act, render, screen } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
-import { isLabRun } from "../../host/user-code.ts";
+import { isLabRun } from "../../worker/user-code.ts";
 import { closeLabs } from "../../teaching/labs/ui/close-labs.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { openLabs } from "../state/open-labs.ts";

@@ -5,7 +5,7 @@
  * not tell the story. Otherwise it is not announced, and the history can still be read.
  */
 
-import type { NarrationLine as Line } from "../../host/assigns/views.ts";
+import type { NarrationLine as Line } from "../../worker/assigns/views.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { useRun } from "../state/hooks.ts";
 import { formatTime, unbroken } from "../widgets/format.ts";

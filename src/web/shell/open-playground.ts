@@ -1,6 +1,6 @@
 /** Opens the Playground, whose code is fetched on first use, and tells whether it is shown. */
 
-import { isSessionRun } from "../../host/session-file.ts";
+import { isSessionRun } from "../../worker/session-file.ts";
 import { withCode } from "../loading/retry.ts";
 import type { PlaygroundCode } from "../playground/playground-store.ts";
 import { runStore, uiStore, useRunState, useUi } from "../state/hooks.ts";

@@ -7,7 +7,7 @@ import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
-import type { TimelineAssigns } from "../../host/assigns/views.ts";
+import type { TimelineAssigns } from "../../worker/assigns/views.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";

@@ -6,7 +6,7 @@
  */
 
 import { type ReactNode, startTransition, useCallback, useLayoutEffect, useState } from "react";
-import type { AssignsByView } from "../../host/assigns/views.ts";
+import type { AssignsByView } from "../../worker/assigns/views.ts";
 import { lazyComponent } from "../loading/lazy-component.tsx";
 import { LoadFailure } from "../loading/load-failure.tsx";
 import { PAGE_ENTRIES, type PageId } from "../navigation/index.ts";

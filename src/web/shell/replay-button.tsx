@@ -1,6 +1,6 @@
 /** The headline's button, which plays the last intervention again slowly. */
 
-import type { Outcome } from "../../host/assigns/views.ts";
+import type { Outcome } from "../../worker/assigns/views.ts";
 import type { Session } from "../state/session.ts";
 import { Button } from "../widgets/button.tsx";
 import { useSession } from "./session-context.tsx";

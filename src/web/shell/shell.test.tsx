@@ -7,7 +7,7 @@ import { FIXTURE_SCENARIOS } from "../../dev/testkit/assigns/facts.ts";
 import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
-import type { RunAssigns } from "../../host/assigns/views.ts";
+import type { RunAssigns } from "../../worker/assigns/views.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";
 import { INITIAL_UI, select } from "../state/ui-store.ts";

@@ -11,7 +11,7 @@ import {
 } from "../../catalog/course/screens.ts";
 import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
 import { isEventId } from "../../beam/base/index.ts";
-import { isLabRun } from "../../host/user-code.ts";
+import { isLabRun } from "../../worker/user-code.ts";
 import { CompareSlot } from "../compare/compare-slot.tsx";
 import { BreakSlot } from "../faults/break-slot.tsx";
 import { GlossarySheet } from "../glossary/glossary-sheet.tsx";

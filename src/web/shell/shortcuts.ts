@@ -8,7 +8,7 @@
  */
 
 import { isEventId } from "../../beam/base/index.ts";
-import type { Transport } from "../../host/protocol.ts";
+import type { Transport } from "../../worker/protocol.ts";
 import { toggleMeasure } from "../measure/measure-slot.tsx";
 import { PAGE_ENTRIES, PAGE_IDS, type PageId, pathOf } from "../navigation/index.ts";
 import { ABOUT_THIS_RUN, openPalette } from "../palette/open-palette.ts";

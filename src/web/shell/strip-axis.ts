@@ -9,7 +9,7 @@
  */
 
 import { SECOND_US } from "../../beam/base/index.ts";
-import type { EventDensity } from "../../host/assigns/views.ts";
+import type { EventDensity } from "../../worker/assigns/views.ts";
 import { listMultiples, roundAbove } from "../charts/ticks.ts";
 
 export interface Axis {

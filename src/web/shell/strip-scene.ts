@@ -10,8 +10,8 @@
  */
 
 import { SECOND_US } from "../../beam/base/index.ts";
-import type { TimelineAssigns } from "../../host/assigns/views.ts";
-import { prefetchCode } from "../../host/load-code.ts";
+import type { TimelineAssigns } from "../../worker/assigns/views.ts";
+import { prefetchCode } from "../../worker/load-code.ts";
 import type { RunStore } from "../state/run-store.ts";
 import { formatTime } from "../widgets/format.ts";
 import { type Axis, axisEndUs, timeAt, xOf } from "./strip-axis.ts";

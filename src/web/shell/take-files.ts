@@ -2,7 +2,7 @@
 
 import { loadChapterFiles, loadLabFiles, loadProgressFiles } from "../../catalog/course/files.ts";
 import { decodeFile, INPUT_LIMITS, type Result } from "../../beam/base/index.ts";
-import { tryLoadCode } from "../../host/load-code.ts";
+import { tryLoadCode } from "../../worker/load-code.ts";
 import { CHAPTER_ENDING, LIST_FILE } from "../../teaching/course/model/chapter-file.ts";
 import { withCode } from "../loading/retry.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";

@@ -4,7 +4,7 @@ import { act, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test } from "vitest";
 import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
-import type { TimelineAssigns } from "../../host/assigns/views.ts";
+import type { TimelineAssigns } from "../../worker/assigns/views.ts";
 import { recordingWords } from "../menus/branch-panel.tsx";
 import { runStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";

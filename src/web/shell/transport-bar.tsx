@@ -1,6 +1,6 @@
 /** The bottom bar: play, step, speed, the timeline, undo and invariants. */
 import { type ReactNode, useState } from "react";
-import type { Transport } from "../../host/protocol.ts";
+import type { Transport } from "../../worker/protocol.ts";
 import { partsOff } from "../state/display.ts";
 import { runStore, useAssigns, useRun, useRunState, useUi } from "../state/hooks.ts";
 import { SPEEDS } from "../state/url-state.ts";

@@ -2,7 +2,7 @@
 // A covering screen pauses the run behind it, but not one that it has started itself.
 import { act, cleanup, renderHook } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import type { RunAssigns } from "../../host/assigns/views.ts";
+import type { RunAssigns } from "../../worker/assigns/views.ts";
 import { runStore } from "../state/hooks.ts";
 import { countOpenRequest } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";

@@ -1,7 +1,7 @@
 /** The inspector's causal chain: the causes of the selection's last event, back to the root cause. */
 
 import type { ReactNode } from "react";
-import type { WhyAssigns } from "../../host/assigns/views.ts";
+import type { WhyAssigns } from "../../worker/assigns/views.ts";
 import { uiStore, useUi } from "../state/hooks.ts";
 import { select, setPage, setParams } from "../state/ui-store.ts";
 import { Button } from "../widgets/button.tsx";

@@ -2,7 +2,7 @@
 
 import { INPUT_LIMITS } from "../../beam/base/index.ts";
 import { contentHashOf } from "../../beam/world/attachments.ts";
-import { attachmentOf } from "../../host/attachments/reference.ts";
+import { attachmentOf } from "../../worker/attachments/reference.ts";
 
 const KEY = "mabeam.console.approved";
 const approved = new Set<string>(readStored());

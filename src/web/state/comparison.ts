@@ -9,10 +9,10 @@
  */
 
 import { type Variation, varyRun } from "../../analysis/variants/variation.ts";
-import type { CompareClient } from "../../host/compare-client.ts";
-import type { Look, LookRequest, RunSpec } from "../../host/compare-protocol.ts";
-import { explained, LoadError, naming } from "../../host/load-code.ts";
-import type { Reply } from "../../host/protocol.ts";
+import type { CompareClient } from "../../worker/compare-client.ts";
+import type { Look, LookRequest, RunSpec } from "../../worker/compare-protocol.ts";
+import { explained, LoadError, naming } from "../../worker/load-code.ts";
+import type { Reply } from "../../worker/protocol.ts";
 import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { inputTitle } from "./compare-messages.ts";
 import { type CompareStore, NO_COMPARISON } from "./compare-store.ts";

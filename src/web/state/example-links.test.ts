@@ -1,11 +1,11 @@
 // A link to an unchanged example names it, and the build has every text that such a link has ever named.
 import { existsSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { attach } from "../../host/attachments/attach.ts";
-import { attachmentOf } from "../../host/attachments/reference.ts";
-import { EXAMPLE_REFERENCES } from "../../host/examples/references.ts";
-import { attachExample } from "../../host/examples/texts.ts";
-import { isApproved } from "../../host/sandbox/approval.ts";
+import { attach } from "../../worker/attachments/attach.ts";
+import { attachmentOf } from "../../worker/attachments/reference.ts";
+import { EXAMPLE_REFERENCES } from "../../worker/examples/references.ts";
+import { attachExample } from "../../worker/examples/texts.ts";
+import { isApproved } from "../../worker/sandbox/approval.ts";
 import { TEMPLATES } from "../menus/templates.ts";
 import { filesNotInLink, writeLinkFiles } from "./link-files.ts";
 
@@ -17,12 +17,12 @@ const LINKED = readFileSync("fixtures/example-references.txt", "utf8").trim().sp
 
 test.each(TEMPLATES)("today's text of $id has a reference", ({ id }) => {
   const { reference } = attachmentOf(id, textOf(id));
-  expect(EXAMPLE_REFERENCES, "add it to src/host/examples/references.ts").toContain(reference);
+  expect(EXAMPLE_REFERENCES, "add it to src/worker/examples/references.ts").toContain(reference);
   expect(LINKED, "add it to fixtures/example-references.txt").toContain(reference);
 });
 
 test.each(LINKED)("the build has the text of %s", (reference) => {
-  const advice = `keep the former text as src/host/examples/former/${reference}.txt`;
+  const advice = `keep the former text as src/worker/examples/former/${reference}.txt`;
   expect(attachExample(reference), advice).toBe(true);
 });
 

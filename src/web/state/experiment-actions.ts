@@ -8,11 +8,11 @@
 
 import type { SeedResult } from "../../analysis/experiments/order.ts";
 import { planSeeds } from "../../analysis/experiments/sweep.ts";
-import type { Client } from "../../host/client.ts";
-import type { SeedSearchProgress } from "../../host/experiments.ts";
-import { naming } from "../../host/load-code.ts";
-import type { Experiments } from "../../host/open-experiments.ts";
-import type { Reply } from "../../host/protocol.ts";
+import type { Client } from "../../worker/client.ts";
+import type { SeedSearchProgress } from "../../worker/experiments.ts";
+import { naming } from "../../worker/load-code.ts";
+import type { Experiments } from "../../worker/open-experiments.ts";
+import type { Reply } from "../../worker/protocol.ts";
 import type {
   ExperimentActions,
   ExperimentState,

@@ -2,7 +2,7 @@
 
 import { hasOwnTeam } from "../../catalog/folders.ts";
 import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
-import type { ActiveFeature, RunAssigns } from "../../host/assigns/views.ts";
+import type { ActiveFeature, RunAssigns } from "../../worker/assigns/views.ts";
 import { type FeatureSummary, whyInConflict } from "../../mabeam/platform/index.ts";
 
 export interface FeatureChoice extends ActiveFeature {

@@ -27,7 +27,7 @@
  */
 
 import { INPUT_LIMITS } from "../../beam/base/index.ts";
-import type { Action } from "../../host/protocol.ts";
+import type { Action } from "../../worker/protocol.ts";
 import { fromBase64Url, toBase64Url } from "./base64url.ts";
 import {
   isPid,

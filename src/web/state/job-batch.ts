@@ -2,8 +2,8 @@
 
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { JobOrder, JobOutcome } from "../../analysis/experiments/order.ts";
-import { createExperimentPool, type ExperimentPool, poolSizeFor } from "../../host/experiment-pool.ts";
-import { startExperimentWorker } from "../../host/start-experiment-worker.ts";
+import { createExperimentPool, type ExperimentPool, poolSizeFor } from "../../worker/experiment-pool.ts";
+import { startExperimentWorker } from "../../worker/start-experiment-worker.ts";
 import { askBeforeLeaving } from "../saved/tab.ts";
 
 interface BatchState<R> {

@@ -2,11 +2,11 @@
 
 import { ATTACHMENT_BYTES_MAX } from "../../beam/base/index.ts";
 import { givenNameOf, referencesIn } from "../../beam/world/attachments.ts";
-import { attach } from "../../host/attachments/attach.ts";
-import { storedBytes } from "../../host/attachments/store.ts";
-import { attachExample } from "../../host/examples/texts.ts";
-import { tryLoadCode } from "../../host/load-code.ts";
-import { codeIn } from "../../host/user-code.ts";
+import { attach } from "../../worker/attachments/attach.ts";
+import { storedBytes } from "../../worker/attachments/store.ts";
+import { attachExample } from "../../worker/examples/texts.ts";
+import { tryLoadCode } from "../../worker/load-code.ts";
+import { codeIn } from "../../worker/user-code.ts";
 import { readLinkFile } from "./link-files.ts";
 import {
   completeFromFolder,
@@ -131,7 +131,7 @@ export function obtainFiles(
 async function storeIfSame(file: File, reference: string, { parameters = {} }: Address): Promise<boolean> {
   if (file.size > ATTACHMENT_BYTES_MAX) return false;
   const bytes = await file.arrayBuffer().catch(() => new ArrayBuffer(0));
-  const reader = await tryLoadCode(() => import("../../host/attachments/recorded-text.ts"));
+  const reader = await tryLoadCode(() => import("../../worker/attachments/recorded-text.ts"));
   const text = reader.ok
     ? await reader.value.recordedTextOf(new Uint8Array(bytes), reference, parameters)
     : undefined;

@@ -3,13 +3,13 @@
 import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
 import { decodeBytes } from "../../beam/base/index.ts";
 import { fileNameOf } from "../../beam/world/attachments.ts";
-import { attach } from "../../host/attachments/attach.ts";
+import { attach } from "../../worker/attachments/attach.ts";
 import {
   completeProject,
   describeLeftOutFiles,
   matchesReference,
-} from "../../host/attachments/left-out-files.ts";
-import { loadCode } from "../../host/load-code.ts";
+} from "../../worker/attachments/left-out-files.ts";
+import { loadCode } from "../../worker/load-code.ts";
 import { type Item, readProject } from "./project-files.ts";
 
 /** By the reference of the complete project. */

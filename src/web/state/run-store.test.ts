@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { stageFixture } from "../../dev/testkit/assigns/stage.ts";
-import type { Patch } from "../../host/diff.ts";
-import type { FrameMessage } from "../../host/protocol.ts";
+import type { Patch } from "../../worker/diff.ts";
+import type { FrameMessage } from "../../worker/protocol.ts";
 import { applyFrame, createRunStore, dropAllViews, dropView } from "./run-store.ts";
 
 function frame(...patches: FrameMessage["patches"]): FrameMessage {

@@ -11,12 +11,12 @@
  */
 
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
-import type { InspectorAction } from "../../host/assigns/views.ts";
-import type { Client } from "../../host/client.ts";
-import { loadCode } from "../../host/load-code.ts";
-import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../host/protocol.ts";
-import { isSessionRun } from "../../host/session-file.ts";
-import { codeIn, isLabRun } from "../../host/user-code.ts";
+import type { InspectorAction } from "../../worker/assigns/views.ts";
+import type { Client } from "../../worker/client.ts";
+import { loadCode } from "../../worker/load-code.ts";
+import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../worker/protocol.ts";
+import { isSessionRun } from "../../worker/session-file.ts";
+import { codeIn, isLabRun } from "../../worker/user-code.ts";
 import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 import { firstPageOf, type PageId, pagesOf } from "../navigation/index.ts";
 import { isRunSaved } from "../saved/tab.ts";

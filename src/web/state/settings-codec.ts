@@ -1,7 +1,7 @@
 /** A run's parameters as the `set` field of a link. */
 
 import { PLATFORM_FEATURE_FOLDERS } from "../../catalog/generated/folders.ts";
-import type { Parameters } from "../../host/protocol.ts";
+import type { Parameters } from "../../worker/protocol.ts";
 import type { PlatformParameters } from "../../mabeam/platform/index.ts";
 
 export function writeSetting([name, value]: readonly [string, number | string | boolean]): string {

@@ -19,9 +19,9 @@ import {
 import { planBand } from "../../analysis/variants/band-search.ts";
 import type { BandSubject } from "../../analysis/variants/band-subject.ts";
 import { type RunSpec, varyRun } from "../../analysis/variants/variation.ts";
-import type { CompareClient } from "../../host/compare-client.ts";
-import { reasonOf } from "../../host/load-code.ts";
-import type { Reply } from "../../host/protocol.ts";
+import type { CompareClient } from "../../worker/compare-client.ts";
+import { reasonOf } from "../../worker/load-code.ts";
+import type { Reply } from "../../worker/protocol.ts";
 
 export interface BandRecording {
   readonly run: RunSpec;

@@ -5,7 +5,7 @@ import type { BandSubject } from "../../analysis/variants/band-subject.ts";
 import { DAY } from "../../analysis/variants/day.ts";
 import type { VariantSecond } from "../../analysis/variants/recorder.ts";
 import type { RunSpec } from "../../analysis/variants/variation.ts";
-import { loadCode } from "../../host/load-code.ts";
+import { loadCode } from "../../worker/load-code.ts";
 import type { BandRecording } from "./band-store.ts";
 
 export interface RecordedDay {

@@ -6,7 +6,7 @@ import { type Band, readBand } from "../../analysis/variants/band.ts";
 import type { RunSpec } from "../../analysis/variants/variation.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import type { ParameterValue } from "../../beam/world/scenario.ts";
-import { loadCompare } from "../../host/load-compare.ts";
+import { loadCompare } from "../../worker/load-compare.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore } from "../state/hooks.ts";
 import { specOfHash } from "../state/run-spec.ts";

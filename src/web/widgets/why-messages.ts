@@ -4,7 +4,7 @@
  */
 
 import { isEventId } from "../../beam/base/index.ts";
-import type { EventRow, WhyAssigns, WhyFold, WhyStep } from "../../host/assigns/views.ts";
+import type { EventRow, WhyAssigns, WhyFold, WhyStep } from "../../worker/assigns/views.ts";
 import { formatCount, formatDuration, formatTime } from "./format.ts";
 
 /** The text around the steps. `{…}` is a placeholder for a number or a sentence from the run. */

@@ -5,7 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { openScenario, settingsOf } from "../../../api/options.ts";
 import { SUMMARIES } from "../../../catalog/summaries.ts";
 import { printTable } from "../../commands/measuring/table.ts";
-import { loadSimd } from "../../../host/load-simd.ts";
+import { loadSimd } from "../../../worker/load-simd.ts";
 import { scenarioOfElixir } from "../../../user-code/elixir/load-elixir.ts";
 import { loadCode } from "../../../user-code/load.ts";
 

@@ -5,8 +5,8 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { openPlan, planOf } from "../../../cli/run-plan.ts";
 import { readTask } from "../../../features/boosting/model/task.ts";
 import { readBoosting, readPhase } from "../../../features/boosting/readings.ts";
-import { loadSimd } from "../../../host/load-simd.ts";
-import { readResources } from "../../../host/node/resources.ts";
+import { loadSimd } from "../../../worker/load-simd.ts";
+import { readResources } from "../../../worker/node/resources.ts";
 import {
   DEFAULT_HYPERPARAMETERS,
   fitBoosting,

@@ -2,7 +2,7 @@
 import { Run } from "../../../analysis/run/run.ts";
 import { openScenario, settingsOf } from "../../../api/options.ts";
 import { definePlatform } from "../../../api/platform.ts";
-import { loadSimd } from "../../../host/load-simd.ts";
+import { loadSimd } from "../../../worker/load-simd.ts";
 import { defineFeature } from "../../../index.ts";
 import { readVariableValues } from "../../../mabeam/platform/index.ts";
 

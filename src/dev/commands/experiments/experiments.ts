@@ -10,7 +10,7 @@ import { startExperimentThread } from "../../../cli/experiments/threads.ts";
 import { configure, impliedScenario } from "../../../cli/settings.ts";
 import { err, ok, type Result } from "../../../beam/base/index.ts";
 import { overridesIn } from "../../../beam/world/parameter-defaults.ts";
-import { withElapsedTime } from "../../../host/node/progress.ts";
+import { withElapsedTime } from "../../../worker/node/progress.ts";
 import {
   type CommandBody,
   durationOption,
@@ -19,7 +19,7 @@ import {
   type ParsedOptions,
   parseOptions,
   wholeNumbers,
-} from "../../../host/node/subcommand.ts";
+} from "../../../worker/node/subcommand.ts";
 import { isCalm, watchNeighbours } from "../bench/neighbours.ts";
 import type { PoolAnswer, PoolOrder } from "./pool.worker.ts";
 import { measurePool, type PoolPlan, type PoolRound, type PoolSpeed, type Taken } from "./pool-speed.ts";

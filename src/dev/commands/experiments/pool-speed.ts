@@ -9,8 +9,8 @@ import {
   createExperimentPool,
   type ExperimentPool,
   type StartExperimentWorker,
-} from "../../../host/experiment-pool.ts";
-import { runSweep, searchSeeds } from "../../../host/experiments.ts";
+} from "../../../worker/experiment-pool.ts";
+import { runSweep, searchSeeds } from "../../../worker/experiments.ts";
 import { measurePairs, undisturbed } from "../measuring/pairs.ts";
 import { quartilesOf } from "../measuring/statistics.ts";
 

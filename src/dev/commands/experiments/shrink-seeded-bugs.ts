@@ -8,8 +8,8 @@ import {
   createExperimentPool,
   type ExperimentPool,
   type StartExperimentWorker,
-} from "../../../host/experiment-pool.ts";
-import { searchSeeds, shrinkFound } from "../../../host/experiments.ts";
+} from "../../../worker/experiment-pool.ts";
+import { searchSeeds, shrinkFound } from "../../../worker/experiments.ts";
 
 export interface ShrunkBug {
   readonly id: string;

@@ -7,8 +7,8 @@ import { sum } from "../../../beam/numeric/index.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import type { Action } from "../../../beam/world/input.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
-import type { AssignsByView } from "../../../host/assigns/views.ts";
-import { createView, loadView } from "../../../host/views/index.ts";
+import type { AssignsByView } from "../../../worker/assigns/views.ts";
+import { createView, loadView } from "../../../worker/views/index.ts";
 import { type AgentReading, type ProposalReading, readProposals } from "../../../mabeam/platform/index.ts";
 import { optionsFor } from "./open-run.ts";
 

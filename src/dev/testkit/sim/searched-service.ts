@@ -8,7 +8,7 @@ import type { SearchAnswer } from "../../../analysis/experiments/search-types.ts
 import { openTrial } from "../../../analysis/experiments/trial.ts";
 import { orThrow, settingsOf } from "../../../api/options.ts";
 import { ok, SECOND_US } from "../../../beam/base/index.ts";
-import { runSearch } from "../../../host/run-search.ts";
+import { runSearch } from "../../../worker/run-search.ts";
 import { LITTLE_TRAINING, openService } from "./tuned-service.ts";
 
 interface SearchOptions {

@@ -2,8 +2,8 @@
 
 import { useState } from "react";
 import { decodeBytes } from "../../../beam/base/index.ts";
-import { attach } from "../../../host/attachments/attach.ts";
-import type { Parameters } from "../../../host/protocol.ts";
+import { attach } from "../../../worker/attachments/attach.ts";
+import type { Parameters } from "../../../worker/protocol.ts";
 import { type CardPanel, defineTable, formatCell, type Sections } from "../../../web/parts/panel-types.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { reopenWith } from "../../../web/state/reopen-with.ts";

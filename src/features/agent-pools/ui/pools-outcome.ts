@@ -1,7 +1,7 @@
 /** What the Pools page says about the load, and which step it offers next. */
 
 import { pluralize } from "../../../beam/base/index.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import { AGENT_TYPES, type AgentType } from "../model/agent-types.ts";

@@ -1,7 +1,7 @@
 /** The Pipelines page: the family tree of the search, what each round proposed, and the test score. */
 
 import type { ReactNode } from "react";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import { PanelSections } from "../../../web/parts/panels.tsx";

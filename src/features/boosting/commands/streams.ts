@@ -19,12 +19,12 @@ import {
   isWorkbook,
   type SheetRequest,
   SIGNATURE_BYTES,
-} from "../../../host/attachments/table-file.ts";
-import { claimInput } from "../../../host/node/file-claims.ts";
-import { userPath } from "../../../host/node/files.ts";
-import { hasResource, readResource } from "../../../host/node/resources.ts";
-import { messageOf } from "../../../host/node/subcommand.ts";
-import { reportNotes } from "../../../host/node/table-text.ts";
+} from "../../../worker/attachments/table-file.ts";
+import { claimInput } from "../../../worker/node/file-claims.ts";
+import { userPath } from "../../../worker/node/files.ts";
+import { hasResource, readResource } from "../../../worker/node/resources.ts";
+import { messageOf } from "../../../worker/node/subcommand.ts";
+import { reportNotes } from "../../../worker/node/table-text.ts";
 
 const STANDARD_INPUT = "-";
 const STOP_SIGNALS = ["SIGINT", "SIGTERM"] as const;

@@ -12,19 +12,19 @@ import {
   type Result,
   SECOND_US,
 } from "../../../beam/base/index.ts";
-import { tableTextOf } from "../../../host/attachments/table-file.ts";
-import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
-import { outputPath } from "../../../host/node/files.ts";
-import { startLine } from "../../../host/node/progress.ts";
-import { parseSettings, type RunPlan } from "../../../host/node/run-options.ts";
-import { fail, note, type ParsedOptions, parseOptions } from "../../../host/node/subcommand.ts";
+import { tableTextOf } from "../../../worker/attachments/table-file.ts";
+import type { CommandContext, FeatureCommandBody } from "../../../worker/node/feature-command.ts";
+import { outputPath } from "../../../worker/node/files.ts";
+import { startLine } from "../../../worker/node/progress.ts";
+import { parseSettings, type RunPlan } from "../../../worker/node/run-options.ts";
+import { fail, note, type ParsedOptions, parseOptions } from "../../../worker/node/subcommand.ts";
 import {
   attachTableText,
   LINE_OPTIONS,
   parseReadingChoice,
   tableNotesOf,
-} from "../../../host/node/table-text.ts";
-import { exportOf } from "../../../host/run-export.ts";
+} from "../../../worker/node/table-text.ts";
+import { exportOf } from "../../../worker/run-export.ts";
 import {
   METRIC_TITLES,
   metricText,

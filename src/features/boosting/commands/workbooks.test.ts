@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { runCommand } from "../../../dev/testkit/released.ts";
-import { tableTextOf } from "../../../host/attachments/table-file.ts";
+import { tableTextOf } from "../../../worker/attachments/table-file.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-workbooks-"));
 cpSync(new URL("recorded/workbooks", import.meta.url), folder, { recursive: true });

@@ -1,8 +1,8 @@
 /** What the training has come to, in one sentence, and what to try next. */
 
 import { listed } from "../../../beam/base/index.ts";
-import type { InvariantLight } from "../../../host/assigns/views.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { InvariantLight } from "../../../worker/assigns/views.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import { metricText } from "../../../ml/scoring/index.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { counted } from "../../../web/widgets/words.ts";

@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
-import { type LiveView, numberParam } from "../../../host/live-view.ts";
+import { type LiveView, numberParam } from "../../../worker/live-view.ts";
 import { memberNodes } from "../../../mabeam/platform/index.ts";
 import type { ModelReport } from "../../../ml/scoring/index.ts";
 import { fingerprintOf } from "../model/events.ts";
@@ -52,7 +52,7 @@ export interface BoostingData extends Pick<BoostingReading, Passed> {
   readonly report: ModelReport | null;
 }
 
-declare module "../../../host/assigns/views.ts" {
+declare module "../../../worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios, and while no Raft server is running. */
     readonly boosting: { readonly data: BoostingData | null };

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { Driver } from "../../../host/driver.ts";
+import { Driver } from "../../../worker/driver.ts";
 import { createClassroomView } from "./classroom-view.ts";
 
 const PROPOSAL = "at 1.5 s: propose learning_rate = 0.05";

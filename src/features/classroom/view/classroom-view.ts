@@ -8,8 +8,8 @@ import type {
   ClassroomAssigns,
   DrawingResult,
   SeatAssigns,
-} from "../../../host/assigns/classroom.ts";
-import { type Driving, type LiveView, numberParam } from "../../../host/live-view.ts";
+} from "../../../worker/assigns/classroom.ts";
+import { type Driving, type LiveView, numberParam } from "../../../worker/live-view.ts";
 import {
   CAST_VOTES,
   type CastVote,

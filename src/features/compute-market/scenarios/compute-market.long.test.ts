@@ -6,7 +6,7 @@ import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { installTableReader } from "../../../host/table-reader.ts";
+import { installTableReader } from "../../../worker/table-reader.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";
 

@@ -1,8 +1,8 @@
 /** Reads the economy into the data of its three pages. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import type { LiveView } from "../../../host/live-view.ts";
-import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
+import type { LiveView } from "../../../worker/live-view.ts";
+import { shownSamples, timeOf } from "../../../worker/views/scenario-series.ts";
 import { featureSample, readMetric } from "../../../mabeam/platform/index.ts";
 import { manifest } from "../manifest.ts";
 import { STALLED_ROUNDS } from "../model/market-data.ts";

@@ -10,17 +10,17 @@ import { type Variation, varyRun } from "../../../analysis/variants/variation.ts
 import { assert, pluralize } from "../../../beam/base/index.ts";
 import { SEED_MAX } from "../../../beam/world/journal.ts";
 import { resolveParameters } from "../../../beam/world/scenario.ts";
-import type { FeatureCommandBody } from "../../../host/node/feature-command.ts";
-import { startProgress } from "../../../host/node/progress.ts";
-import { readResources } from "../../../host/node/resources.ts";
-import type { Configured } from "../../../host/node/run-options.ts";
+import type { FeatureCommandBody } from "../../../worker/node/feature-command.ts";
+import { startProgress } from "../../../worker/node/progress.ts";
+import { readResources } from "../../../worker/node/resources.ts";
+import type { Configured } from "../../../worker/node/run-options.ts";
 import {
   durationOption,
   fail,
   parseNumber,
   parseOptions,
   wholeNumbers,
-} from "../../../host/node/subcommand.ts";
+} from "../../../worker/node/subcommand.ts";
 import { readVariables, variableOf } from "../../../mabeam/variables/index.ts";
 
 const USAGE = `usage: mabeam study [options]

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { percentText } from "../../../beam/base/index.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { translate } from "../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";

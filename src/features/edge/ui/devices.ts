@@ -1,7 +1,7 @@
 /** Sums up the agents of each device, and says what its link and its budgets have done to it. */
 
 import { nodeName } from "../../../beam/base/index.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import { counted } from "../../../web/widgets/words.ts";

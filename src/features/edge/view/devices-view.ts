@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import type { LiveView } from "../../../host/live-view.ts";
+import type { LiveView } from "../../../worker/live-view.ts";
 import { memberNodes, readTeam } from "../../../mabeam/platform/index.ts";
 import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
 import { variableOf, variablesOf } from "../../../mabeam/variables/index.ts";
@@ -51,7 +51,7 @@ export interface DevicesData {
   readonly devices: readonly DeviceRow[];
 }
 
-declare module "../../../host/assigns/views.ts" {
+declare module "../../../worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios. */
     readonly devices: { readonly data: DevicesData | null };

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { percentText } from "../../../beam/base/index.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Page } from "../../../web/parts/page.tsx";
 import {

@@ -3,8 +3,8 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { percentText } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
-import type { LiveView } from "../../../host/live-view.ts";
-import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
+import type { LiveView } from "../../../worker/live-view.ts";
+import { shownSamples, timeOf } from "../../../worker/views/scenario-series.ts";
 import {
   type AgentState,
   featureSample,
@@ -50,7 +50,7 @@ export interface FederatedData {
   readonly markers: readonly { readonly atS: number; readonly label: string }[];
 }
 
-declare module "../../../host/assigns/views.ts" {
+declare module "../../../worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios, and while no Raft server is running. */
     readonly federated: { readonly data: FederatedData | null };

@@ -1,7 +1,7 @@
 /** Reads the control plane into what the Pods page shows. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import type { LiveView } from "../../../host/live-view.ts";
+import type { LiveView } from "../../../worker/live-view.ts";
 import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
 import type { Cluster } from "../model/cluster.ts";
 import { quorumTimeIn, readVoters, timelinesIn } from "../quorum.ts";
@@ -39,7 +39,7 @@ export interface PodsData
   readonly taskEveryMs: number;
 }
 
-declare module "../../../host/assigns/views.ts" {
+declare module "../../../worker/assigns/views.ts" {
   interface AssignsByView {
     readonly pods: { readonly data: PodsData | null };
   }

@@ -2,7 +2,7 @@
 
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { pluralize } from "../../../beam/base/index.ts";
-import type { TeamData } from "../../../host/assigns/agents.ts";
+import type { TeamData } from "../../../worker/assigns/agents.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
 import type { AgentsSlots } from "../../../web/slots/agents-slots.ts";
 import type { TogetherData } from "../view/agents-extension.ts";

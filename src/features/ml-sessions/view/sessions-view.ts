@@ -1,7 +1,7 @@
 /** Reads the sessions into what the page shows. */
 
 import type { World } from "../../../beam/world/world.ts";
-import type { LiveView } from "../../../host/live-view.ts";
+import type { LiveView } from "../../../worker/live-view.ts";
 import { readTeam } from "../../../mabeam/platform/index.ts";
 import type { MlSessionsParameters } from "../feature.ts";
 import { isRegression } from "../kinds/data.ts";
@@ -21,7 +21,7 @@ export interface ContestData extends Contest {
   readonly waitsUntilUs: number | null;
 }
 
-declare module "../../../host/assigns/views.ts" {
+declare module "../../../worker/assigns/views.ts" {
   interface AssignsByView {
     readonly "ml-sessions": {
       /** Newest first. */

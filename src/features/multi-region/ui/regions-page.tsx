@@ -4,7 +4,7 @@ import { type ReactNode, useState } from "react";
 import { useStore } from "zustand";
 import { pluralize } from "../../../beam/base/index.ts";
 import type { InputRecord } from "../../../beam/world/input.ts";
-import type { Parameters } from "../../../host/protocol.ts";
+import type { Parameters } from "../../../worker/protocol.ts";
 import type { PageProps } from "../../../web/page.ts";
 import type { Field } from "../../../web/parts/form-fields.ts";
 import { Page } from "../../../web/parts/page.tsx";

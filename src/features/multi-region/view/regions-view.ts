@@ -3,7 +3,7 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import type { InputRecord } from "../../../beam/world/input.ts";
-import type { LiveView } from "../../../host/live-view.ts";
+import type { LiveView } from "../../../worker/live-view.ts";
 import { type QuorumStatus, readQuorumStatus } from "../../../foundation/consensus/index.ts";
 import {
   candidatePlacements,
@@ -50,7 +50,7 @@ export interface RegionsData extends Figures, WriteHistory {
   readonly inputs: readonly InputRecord[];
 }
 
-declare module "../../../host/assigns/views.ts" {
+declare module "../../../worker/assigns/views.ts" {
   interface AssignsByView {
     readonly regions: { readonly data: RegionsData | null };
   }

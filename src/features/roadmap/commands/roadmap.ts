@@ -3,10 +3,10 @@
 import { availableParallelism } from "node:os";
 import type { JobOutcome } from "../../../analysis/experiments/order.ts";
 import { ensure } from "../../../beam/base/index.ts";
-import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
-import { NATS_OPTIONS, type NatsServer, natsServerOf, natsUsage } from "../../../host/node/nats-options.ts";
-import { startProgress } from "../../../host/node/progress.ts";
-import { fail, note, noteUnused, parseOptions, wholeNumbers } from "../../../host/node/subcommand.ts";
+import type { CommandContext, FeatureCommandBody } from "../../../worker/node/feature-command.ts";
+import { NATS_OPTIONS, type NatsServer, natsServerOf, natsUsage } from "../../../worker/node/nats-options.ts";
+import { startProgress } from "../../../worker/node/progress.ts";
+import { fail, note, noteUnused, parseOptions, wholeNumbers } from "../../../worker/node/subcommand.ts";
 import { LAST_STAGE } from "../../../mabeam/platform/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import { CRITERION_BUGS } from "../criteria/bugs.ts";

@@ -4,11 +4,11 @@ import { writeFileSync } from "node:fs";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { err, ok, type Result, SECOND_US } from "../../../beam/base/index.ts";
-import type { CommandContext, FeatureCommandBody } from "../../../host/node/feature-command.ts";
-import { outputPath, readText } from "../../../host/node/files.ts";
-import { startProgress } from "../../../host/node/progress.ts";
-import { PLAN_USAGE, type RunPlan } from "../../../host/node/run-options.ts";
-import { fail, note, parseOptions } from "../../../host/node/subcommand.ts";
+import type { CommandContext, FeatureCommandBody } from "../../../worker/node/feature-command.ts";
+import { outputPath, readText } from "../../../worker/node/files.ts";
+import { startProgress } from "../../../worker/node/progress.ts";
+import { PLAN_USAGE, type RunPlan } from "../../../worker/node/run-options.ts";
+import { fail, note, parseOptions } from "../../../worker/node/subcommand.ts";
 import {
   AUDIT_FILE_BYTES_MAX,
   type AuditEntry,

@@ -1,7 +1,7 @@
 /** The forger's attack, the page's sentence about it, and the next thing to try. */
 
 import { percentText, pluralize } from "../../../beam/base/index.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import type { TopicOutcome } from "../../../web/picture/topic.tsx";
 import { FORGER } from "../model/names.ts";
 import type { ForgeryReading } from "../readings.ts";

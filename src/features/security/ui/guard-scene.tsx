@@ -1,7 +1,7 @@
 /** Signed and forged ballots at the guard, and what was counted. It shows the latest attack on the guard as it is now. */
 
 import type { ReactNode } from "react";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import { Control } from "../../../web/picture/control.tsx";
 import { type Point, translate } from "../../../web/picture/geometry.ts";
 import { Flow, Link } from "../../../web/picture/links.tsx";

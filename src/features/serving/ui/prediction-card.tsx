@@ -6,7 +6,7 @@
 import { type CSSProperties, memo, type ReactNode, useCallback, useState } from "react";
 import { create } from "zustand";
 import { percentText } from "../../../beam/base/index.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import { pixelsOf, SIDE, type Stroke } from "../../../ml/drawing.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";

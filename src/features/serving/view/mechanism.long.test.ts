@@ -5,8 +5,8 @@ import { Run } from "../../../analysis/run/run.ts";
 import { SUMMARIES } from "../../../catalog/summaries.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
-import { domainRow } from "../../../host/views/domain-rows.ts";
-import { createView, loadView, loadViewExtensions } from "../../../host/views/index.ts";
+import { domainRow } from "../../../worker/views/domain-rows.ts";
+import { createView, loadView, loadViewExtensions } from "../../../worker/views/index.ts";
 import { featureSample, readAgents, readClientFigures } from "../../../mabeam/platform/index.ts";
 import { declareTelemetry, explainServing } from "./telemetry.ts";
 

@@ -3,8 +3,8 @@
 import type { Run } from "../../../analysis/run/run.ts";
 import { nodeName } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
-import type { LiveView } from "../../../host/live-view.ts";
-import { shownSamples, timeOf } from "../../../host/views/scenario-series.ts";
+import type { LiveView } from "../../../worker/live-view.ts";
+import { shownSamples, timeOf } from "../../../worker/views/scenario-series.ts";
 import {
   featureSample,
   memberNodes,
@@ -92,7 +92,7 @@ export interface ServingAssigns {
   };
 }
 
-declare module "../../../host/assigns/views.ts" {
+declare module "../../../worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios. */
     readonly serving: { readonly data: ServingAssigns | null };

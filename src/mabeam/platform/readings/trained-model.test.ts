@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { columnFeeds, expectClose, pixelFeeds, runOnnx } from "../../../dev/testkit/onnx-oracle.ts";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
-import { exportOf } from "../../../host/run-export.ts";
+import { exportOf } from "../../../worker/run-export.ts";
 import { applyLayers, emptyPredictions, evaluate, softmax } from "../../../ml/learning/index.ts";
 import { learningTaskOf } from "../setup/task.ts";
 import { readAgentStates } from "./team.ts";

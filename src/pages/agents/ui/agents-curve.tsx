@@ -1,7 +1,7 @@
 /** The team's learning curve: the mean validation score, the range from the worst agent to the best, and what changed when. */
 
 import { memo, type ReactNode } from "react";
-import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
+import type { AgentsAdditions } from "../../../worker/assigns/agents.ts";
 import type { Metric } from "../../../ml/learning/index.ts";
 import { pathOf, type Scales } from "../../../web/charts/light-plot.tsx";
 import { CHAR_WIDTH_PX } from "../../../web/charts/ticks.ts";

@@ -2,7 +2,7 @@
 
 import { type ReactNode, use, useCallback, useState } from "react";
 import { percentText, SECOND_US } from "../../../beam/base/index.ts";
-import type { AgentsAdditions } from "../../../host/assigns/agents.ts";
+import type { AgentsAdditions } from "../../../worker/assigns/agents.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { PageIntro, type StoryCard, StoryCards } from "../../../web/parts/story-cards.tsx";

@@ -7,11 +7,11 @@
 import { create } from "zustand";
 import type { Result } from "../../../beam/base/index.ts";
 import { givenNameOf } from "../../../beam/world/attachments.ts";
-import { type OpenTable, openTable } from "../../../host/attachments/open-table.ts";
-import { storeAttachment } from "../../../host/attachments/store.ts";
-import type { WorkbookFacts } from "../../../host/attachments/table-file.ts";
-import type { ReadingChoice } from "../../../host/attachments/table-name.ts";
-import { loadResource } from "../../../host/resources.ts";
+import { type OpenTable, openTable } from "../../../worker/attachments/open-table.ts";
+import { storeAttachment } from "../../../worker/attachments/store.ts";
+import type { WorkbookFacts } from "../../../worker/attachments/table-file.ts";
+import type { ReadingChoice } from "../../../worker/attachments/table-name.ts";
+import { loadResource } from "../../../worker/resources.ts";
 import {
   READER_VERSION,
   type TableSettings,

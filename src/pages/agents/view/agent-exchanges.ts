@@ -5,7 +5,7 @@
  */
 
 import { SECOND_US } from "../../../beam/base/index.ts";
-import type { TeamArrow } from "../../../host/assigns/agents.ts";
+import type { TeamArrow } from "../../../worker/assigns/agents.ts";
 import type { TimedStep } from "../../../mabeam/platform/index.ts";
 
 export type StepsByAgent = ReadonlyMap<string, readonly TimedStep[]>;

@@ -5,7 +5,7 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { isBackground, isTrainingBesideService } from "../../../analysis/trials/in-play.ts";
 import { variableNames } from "../../../analysis/narration/variable-wording.ts";
 import { listed, nodeName, pluralize } from "../../../beam/base/index.ts";
-import type { RowNote } from "../../../host/assigns/agents.ts";
+import type { RowNote } from "../../../worker/assigns/agents.ts";
 import {
   type AgentReading,
   type ProposalReading,

@@ -5,8 +5,8 @@ import { isBackground } from "../../../analysis/trials/in-play.ts";
 import { labelVariable, variableWords, withTitles } from "../../../analysis/narration/variable-wording.ts";
 import { labelAgent, nodeName, SECOND_US } from "../../../beam/base/index.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
-import type { TeamData } from "../../../host/assigns/agents.ts";
-import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
+import type { TeamData } from "../../../worker/assigns/agents.ts";
+import { type LiveView, textParam, type ViewParams } from "../../../worker/live-view.ts";
 import {
   type AgentReading,
   isAboutOwnSystem,

@@ -18,11 +18,11 @@ import {
 } from "../../../beam/kernel/index.ts";
 import type { ActionSet } from "../../../beam/world/faults/action-set.ts";
 import { valueText } from "../../../beam/world/messages.ts";
-import type { Sequence, SequenceArrow } from "../../../host/assigns/sequence.ts";
-import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../host/assigns/views.ts";
-import { textParam, type ViewExtension } from "../../../host/live-view.ts";
-import { inspectProcess } from "../../../host/views/inspect-process.ts";
-import { endsOf, processNames, tracedMessages } from "../../../host/views/process-messages.ts";
+import type { Sequence, SequenceArrow } from "../../../worker/assigns/sequence.ts";
+import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../worker/assigns/views.ts";
+import { textParam, type ViewExtension } from "../../../worker/live-view.ts";
+import { inspectProcess } from "../../../worker/views/inspect-process.ts";
+import { endsOf, processNames, tracedMessages } from "../../../worker/views/process-messages.ts";
 import {
   type AgentReading,
   isAboutOwnSystem,

@@ -12,9 +12,9 @@ import {
   type StageLink,
   type StageNode,
   type StageProcess,
-} from "../../../host/assigns/views.ts";
-import type { LiveView } from "../../../host/live-view.ts";
-import { mailboxTotalOf, processFacts, statusOf } from "../../../host/views/process-facts.ts";
+} from "../../../worker/assigns/views.ts";
+import type { LiveView } from "../../../worker/live-view.ts";
+import { mailboxTotalOf, processFacts, statusOf } from "../../../worker/views/process-facts.ts";
 import { readServer, type ServerReading } from "../../../foundation/consensus/index.ts";
 import type { ElectionView } from "../../../foundation/election/index.ts";
 

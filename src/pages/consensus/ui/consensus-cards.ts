@@ -2,7 +2,7 @@
 
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import { listed, listedUpTo, SECOND_US } from "../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../host/assigns/views.ts";
+import type { RunAssigns } from "../../../worker/assigns/views.ts";
 import type { StoryCard } from "../../../web/parts/story-cards.tsx";
 import { formatDuration } from "../../../web/widgets/format.ts";
 import { counted } from "../../../web/widgets/words.ts";

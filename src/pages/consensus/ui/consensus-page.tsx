@@ -1,8 +1,8 @@
 /** The Consensus page: the decisions in the Raft log, which server has them, and what a failed leader does to them. */
 
 import { type CSSProperties, type ReactNode, use } from "react";
-import type { ConsensusBallot, ConsensusElection, ConsensusTerm } from "../../../host/assigns/raft-log.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { ConsensusBallot, ConsensusElection, ConsensusTerm } from "../../../worker/assigns/raft-log.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import { useWidth } from "../../../web/charts/use-width.ts";
 import { pagesOf } from "../../../web/navigation/index.ts";
 import type { PageProps } from "../../../web/page.ts";

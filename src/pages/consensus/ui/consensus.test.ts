@@ -4,7 +4,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { readLane } from "../../../host/raft-log/reading.ts";
+import { readLane } from "../../../worker/raft-log/reading.ts";
 import { readProposals } from "../../../mabeam/platform/index.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { createConsensusView } from "../view/consensus-view.ts";

@@ -7,8 +7,8 @@ import type {
   ConsensusMembership,
   ConsensusServerRole,
   ConsensusTerm,
-} from "../../../host/assigns/raft-log.ts";
-import type { Action } from "../../../host/protocol.ts";
+} from "../../../worker/assigns/raft-log.ts";
+import type { Action } from "../../../worker/protocol.ts";
 
 /** Consecutive entries of the leader's log. They are all committed, or none is. */
 export interface LogColumn {
@@ -174,7 +174,7 @@ export interface LogLists {
   readonly configuration: string;
 }
 
-declare module "../../../host/assigns/views.ts" {
+declare module "../../../worker/assigns/views.ts" {
   interface AssignsByView {
     /**
      * Parameters: `proposal` (the id or number of the one to follow), `list` ("all" for the lists), `to` (the highest index

@@ -8,8 +8,8 @@ import type { Election } from "../../../analysis/run/elections.ts";
 import { nodeName } from "../../../beam/base/index.ts";
 import { formatTerm, type Term } from "../../../beam/kernel/index.ts";
 import type { Scenario } from "../../../beam/world/scenario.ts";
-import type { Context } from "../../../host/raft-log/context.ts";
-import type { EntryReading } from "../../../host/raft-log/reading.ts";
+import type { Context } from "../../../worker/raft-log/context.ts";
+import type { EntryReading } from "../../../worker/raft-log/reading.ts";
 import type { Proposal } from "../../../mabeam/variables/index.ts";
 import type { LogColumn } from "./consensus-assigns.ts";
 

@@ -4,8 +4,8 @@ import { type Fault, joinFaults, nameNodes } from "../../../analysis/faults/faul
 import { ELECTION_US, findElection, type LeaderFault } from "../../../analysis/faults/repairs.ts";
 import { eventIdText } from "../../../analysis/narration/why.ts";
 import { nodeName } from "../../../beam/base/index.ts";
-import type { Context } from "../../../host/raft-log/context.ts";
-import type { Lane } from "../../../host/raft-log/reading.ts";
+import type { Context } from "../../../worker/raft-log/context.ts";
+import type { Lane } from "../../../worker/raft-log/reading.ts";
 import { OPEN_MAX } from "../../../foundation/consensus/index.ts";
 import type { Proposal } from "../../../mabeam/variables/index.ts";
 import type { InterruptedVote, LogServer, LogStory } from "./consensus-assigns.ts";

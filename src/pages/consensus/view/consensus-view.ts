@@ -7,10 +7,10 @@ import { listed, listedUpTo, nodeName } from "../../../beam/base/index.ts";
 import { formatTerm, type Term } from "../../../beam/kernel/index.ts";
 import { clusterNodes } from "../../../beam/world/scenario.ts";
 import type { World } from "../../../beam/world/world.ts";
-import { type LiveView, numberParam, type ViewParams } from "../../../host/live-view.ts";
-import { type Context, contextOf } from "../../../host/raft-log/context.ts";
-import { committedUsOf, historyOf } from "../../../host/raft-log/history.ts";
-import { configurationText, votersOf } from "../../../host/raft-log/messages.ts";
+import { type LiveView, numberParam, type ViewParams } from "../../../worker/live-view.ts";
+import { type Context, contextOf } from "../../../worker/raft-log/context.ts";
+import { committedUsOf, historyOf } from "../../../worker/raft-log/history.ts";
+import { configurationText, votersOf } from "../../../worker/raft-log/messages.ts";
 import {
   type ConfigurationReading,
   type DiskMemory,
@@ -18,8 +18,8 @@ import {
   type Lane,
   membershipOf,
   readLane,
-} from "../../../host/raft-log/reading.ts";
-import { readElection, type SettledElection, termsOf } from "../../../host/raft-log/story.ts";
+} from "../../../worker/raft-log/reading.ts";
+import { readElection, type SettledElection, termsOf } from "../../../worker/raft-log/story.ts";
 import { proposerName, readProposals } from "../../../mabeam/platform/index.ts";
 import { isServerHung } from "../../../foundation/consensus/index.ts";
 import {

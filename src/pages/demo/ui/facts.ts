@@ -3,8 +3,8 @@
 import type { PictureClients } from "../../../analysis/cluster/picture-data.ts";
 import type { TrafficSecond } from "../../../analysis/cluster/traffic.ts";
 import { findResponse, type Incident, type ResponseOf } from "../../../analysis/incident/incident.ts";
-import type { AssignsByView } from "../../../host/assigns/views.ts";
-import type { InputRecord } from "../../../host/protocol.ts";
+import type { AssignsByView } from "../../../worker/assigns/views.ts";
+import type { InputRecord } from "../../../worker/protocol.ts";
 import type { RunState } from "../../../web/state/run-store.ts";
 
 type OverviewData = NonNullable<AssignsByView["overview"]["data"]>;

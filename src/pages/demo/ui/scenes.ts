@@ -3,7 +3,7 @@
 import { findResponse } from "../../../analysis/incident/incident.ts";
 import { DAY } from "../../../analysis/variants/day.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import type { PageId } from "../../../web/navigation/index.ts";
 import type { Params } from "../../../web/state/ui-store.ts";
 import type { CAPTIONS } from "./captions.ts";

@@ -11,12 +11,12 @@ import type {
   Progress,
 } from "../../../elixir/diagnosis/report.ts";
 import { groupBy, percentText } from "../../../beam/base/index.ts";
-import { attach } from "../../../host/attachments/attach.ts";
-import { type DiagnosisJob, diagnosisOf } from "../../../host/diagnosis/client.ts";
-import { projectIn, withTests } from "../../../host/diagnosis/projects.ts";
-import type { InputRecord } from "../../../host/protocol.ts";
-import { approveCode } from "../../../host/sandbox/approval.ts";
-import { CODE_PARAMETER, codeIn, EXAMPLE_PROJECTS, isProjectScenario } from "../../../host/user-code.ts";
+import { attach } from "../../../worker/attachments/attach.ts";
+import { type DiagnosisJob, diagnosisOf } from "../../../worker/diagnosis/client.ts";
+import { projectIn, withTests } from "../../../worker/diagnosis/projects.ts";
+import type { InputRecord } from "../../../worker/protocol.ts";
+import { approveCode } from "../../../worker/sandbox/approval.ts";
+import { CODE_PARAMETER, codeIn, EXAMPLE_PROJECTS, isProjectScenario } from "../../../worker/user-code.ts";
 import type { PageProps, TopicRun } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";

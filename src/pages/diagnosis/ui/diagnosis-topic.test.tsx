@@ -8,7 +8,7 @@ import type {
   TreeProcess,
   UnsupervisedProcess,
 } from "../../../elixir/diagnosis/report.ts";
-import { exampleRun } from "../../../host/diagnosis/examples.ts";
+import { exampleRun } from "../../../worker/diagnosis/examples.ts";
 import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { topicOfDiagnosis } from "./diagnosis-topic.tsx";

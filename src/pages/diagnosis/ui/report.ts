@@ -7,7 +7,7 @@ import type {
   TreeProcess,
   UnsupervisedProcess,
 } from "../../../elixir/diagnosis/report.ts";
-import type { KilledProcess } from "../../../host/assigns/diagnosis.ts";
+import type { KilledProcess } from "../../../worker/assigns/diagnosis.ts";
 
 export interface TreeEntry {
   readonly pid: string;

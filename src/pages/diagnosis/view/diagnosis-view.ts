@@ -5,9 +5,9 @@ import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
 import { findProcess } from "../../../beam/world/find-process.ts";
 import { readTree } from "../../../beam/world/read-tree.ts";
-import type { KilledProcess } from "../../../host/assigns/diagnosis.ts";
-import type { LiveView } from "../../../host/live-view.ts";
-import { factsInTree } from "../../../host/views/process-facts.ts";
+import type { KilledProcess } from "../../../worker/assigns/diagnosis.ts";
+import type { LiveView } from "../../../worker/live-view.ts";
+import { factsInTree } from "../../../worker/views/process-facts.ts";
 
 const KILLED_MAX = 20;
 const OUTSIDE_MAX = 1_000;

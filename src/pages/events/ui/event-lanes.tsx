@@ -4,7 +4,7 @@
  */
 import { type CSSProperties, memo, type ReactNode } from "react";
 import { SECOND_US } from "../../../beam/base/index.ts";
-import type { MarkKind, TimelineMark } from "../../../host/assigns/views.ts";
+import type { MarkKind, TimelineMark } from "../../../worker/assigns/views.ts";
 import { useTextScale, useWidth } from "../../../web/charts/use-width.ts";
 import { useMarks } from "../../../web/parts/event-lists.tsx";
 import { MarkGlyph } from "../../../web/shell/mark-key.tsx";

@@ -1,6 +1,6 @@
 /** The list of events itself, with the line below that says whether it follows the run or is held. */
 
-import type { EventRow } from "../../../host/assigns/views.ts";
+import type { EventRow } from "../../../worker/assigns/views.ts";
 import { useTextScale, useWidth } from "../../../web/charts/use-width.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { DataGrid, type GridColumn } from "../../../web/widgets/data-grid.tsx";

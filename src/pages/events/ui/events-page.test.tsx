@@ -3,7 +3,7 @@ import { act, cleanup, fireEvent, render, screen, within } from "@testing-librar
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { eventsFixture } from "../../../dev/testkit/assigns/events.ts";
 import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
-import type { EventRow, EventsAssigns } from "../../../host/assigns/views.ts";
+import type { EventRow, EventsAssigns } from "../../../worker/assigns/views.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { SessionProvider } from "../../../web/shell/session-context.tsx";
 import { uiStore } from "../../../web/state/hooks.ts";

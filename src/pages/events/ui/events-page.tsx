@@ -5,7 +5,7 @@
 
 import { type ReactNode, useCallback, useEffect, useId } from "react";
 import { isEventId } from "../../../beam/base/index.ts";
-import type { EventsAssigns, MarkKind, WhyAssigns } from "../../../host/assigns/views.ts";
+import type { EventsAssigns, MarkKind, WhyAssigns } from "../../../worker/assigns/views.ts";
 import { useWidth } from "../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { KeyEventList, NarrationList } from "../../../web/parts/event-lists.tsx";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { eventsFixture } from "../../../dev/testkit/assigns/events.ts";
-import type { EventRow, EventsAssigns } from "../../../host/assigns/views.ts";
+import type { EventRow, EventsAssigns } from "../../../worker/assigns/views.ts";
 import {
   chainSpanUs,
   endSentence,

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect } from "react";
 import { isEventId } from "../../../beam/base/index.ts";
-import type { SelectedEvent, SequenceAssigns } from "../../../host/assigns/sequence.ts";
+import type { SelectedEvent, SequenceAssigns } from "../../../worker/assigns/sequence.ts";
 import { useThrottled } from "../../../web/charts/use-throttled.ts";
 import { useWidth } from "../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../web/page.ts";

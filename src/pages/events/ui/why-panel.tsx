@@ -2,7 +2,7 @@
  * Why the selected event happened. Each step links to its time without closing the panel.
  */
 import { useEffect, useState } from "react";
-import type { WhyAssigns } from "../../../host/assigns/views.ts";
+import type { WhyAssigns } from "../../../worker/assigns/views.ts";
 import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { EmptyState } from "../../../web/widgets/empty-state.tsx";
 import type { WhyListProps } from "../../../web/widgets/why-list.tsx";

@@ -23,7 +23,7 @@ export interface StoreData {
   readonly rows: readonly StoredEventRow[];
 }
 
-declare module "../../../host/assigns/events.ts" {
+declare module "../../../worker/assigns/events.ts" {
   interface EventsAssigns {
     readonly store?: StoreData | null;
     readonly errors?: readonly ErrorRow[] | null;

@@ -15,12 +15,12 @@ import { eventIdText } from "../../../analysis/narration/why.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { nameVariablesInFull } from "../../../analysis/narration/variable-wording.ts";
 import type { AnyEvent, DomainEvent } from "../../../beam/world/domain-log.ts";
-import type { EventRow, Level } from "../../../host/assigns/events.ts";
-import { numberParam, textParam, type ViewParams } from "../../../host/live-view.ts";
-import { createAlertFilter } from "../../../host/views/domain-log-rows.ts";
-import { domainRow, inputRow, topicOf } from "../../../host/views/domain-rows.ts";
-import { levelOf } from "../../../host/views/names.ts";
-import { notableEvents } from "../../../host/views/why-subject.ts";
+import type { EventRow, Level } from "../../../worker/assigns/events.ts";
+import { numberParam, textParam, type ViewParams } from "../../../worker/live-view.ts";
+import { createAlertFilter } from "../../../worker/views/domain-log-rows.ts";
+import { domainRow, inputRow, topicOf } from "../../../worker/views/domain-rows.ts";
+import { levelOf } from "../../../worker/views/names.ts";
+import { notableEvents } from "../../../worker/views/why-subject.ts";
 import { readTeam, readTuning } from "../../../mabeam/platform/index.ts";
 
 export interface DigestRow {
@@ -54,7 +54,7 @@ export interface IncidentSpan {
   readonly isGood: boolean;
 }
 
-declare module "../../../host/assigns/events.ts" {
+declare module "../../../worker/assigns/events.ts" {
   interface EventsAssigns {
     readonly digest?: Digest | null;
     readonly incidents?: readonly IncidentSpan[];

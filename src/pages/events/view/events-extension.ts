@@ -13,7 +13,7 @@ import { decidingRule } from "../../../analysis/narration/vote-wording.ts";
 import { formatTerm, type Term } from "../../../beam/kernel/index.ts";
 import type { AnyEvent, DomainEvent } from "../../../beam/world/domain-log.ts";
 import type { World } from "../../../beam/world/world.ts";
-import { textParam, type ViewExtension, type ViewParams } from "../../../host/live-view.ts";
+import { textParam, type ViewExtension, type ViewParams } from "../../../worker/live-view.ts";
 import {
   describeAgentEvent,
   isReturn,
@@ -37,7 +37,7 @@ const EVENTS_SHOWN = 200;
 /** A vote of the largest team leaves two events for each agent. */
 const CORRELATED_EVENTS_SHOWN = 600;
 
-declare module "../../../host/assigns/events.ts" {
+declare module "../../../worker/assigns/events.ts" {
   interface EventsAssigns {
     readonly offers?: Offers;
   }

@@ -1,7 +1,7 @@
 /** The data of the Events page's Replay tab. Parameter `replayUntil`: the second at which the replay stops. */
 
 import type { Run } from "../../../analysis/run/run.ts";
-import { textParam, type ViewParams } from "../../../host/live-view.ts";
+import { textParam, type ViewParams } from "../../../worker/live-view.ts";
 import { readStoredHistory, type StoredHistory } from "../../../mabeam/platform/index.ts";
 
 export interface ReplayData {
@@ -11,7 +11,7 @@ export interface ReplayData {
   readonly untilS: number | null;
 }
 
-declare module "../../../host/assigns/events.ts" {
+declare module "../../../worker/assigns/events.ts" {
   interface EventsAssigns {
     readonly replay?: ReplayData | null;
   }

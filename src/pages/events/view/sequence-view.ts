@@ -21,11 +21,11 @@ import type {
   SelectedEvent,
   SequenceArrow,
   SequenceAssigns,
-} from "../../../host/assigns/sequence.ts";
-import { type LiveView, numberParam, textParam, type ViewParams } from "../../../host/live-view.ts";
-import { findBySerial } from "../../../host/views/find-by-serial.ts";
-import { namesOf } from "../../../host/views/names.ts";
-import { factsOf } from "../../../host/views/process-facts.ts";
+} from "../../../worker/assigns/sequence.ts";
+import { type LiveView, numberParam, textParam, type ViewParams } from "../../../worker/live-view.ts";
+import { findBySerial } from "../../../worker/views/find-by-serial.ts";
+import { namesOf } from "../../../worker/views/names.ts";
+import { factsOf } from "../../../worker/views/process-facts.ts";
 
 const EVENTS_MAX = 10_000;
 const PAGE_ROWS = 100;

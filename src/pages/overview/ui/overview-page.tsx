@@ -1,8 +1,8 @@
 /** The Overview: what this is, what happened, the cluster, and what its clients get. */
 
 import { type ReactNode, use, useCallback } from "react";
-import { loadCode } from "../../../host/load-code.ts";
-import type { Action } from "../../../host/protocol.ts";
+import { loadCode } from "../../../worker/load-code.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { IncidentCards } from "../../../web/parts/incident-cards.tsx";
 import { Page } from "../../../web/parts/page.tsx";

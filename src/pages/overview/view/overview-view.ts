@@ -4,7 +4,7 @@ import type { PictureRequests } from "../../../analysis/cluster/picture-data.ts"
 import { readClusterPicture } from "../../../analysis/cluster/read-picture.ts";
 import { readHarmfulTrial } from "../../../analysis/incident/read-incident.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
+import { type LiveView, textParam, type ViewParams } from "../../../worker/live-view.ts";
 import {
   type AgentReading,
   type ClusterStatus,

@@ -3,9 +3,9 @@
 import { expect, test } from "vitest";
 import type { Run } from "../../../analysis/run/run.ts";
 import { openFigure } from "../../../dev/testkit/figure-run.ts";
-import { attach } from "../../../host/attachments/attach.ts";
-import type { Action } from "../../../host/protocol.ts";
-import { ELIXIR_APPLICATION } from "../../../host/user-code.ts";
+import { attach } from "../../../worker/attachments/attach.ts";
+import type { Action } from "../../../worker/protocol.ts";
+import { ELIXIR_APPLICATION } from "../../../worker/user-code.ts";
 import { createRegistryView } from "../view/registry-view.ts";
 import { cardsOf } from "./name-cards.ts";
 

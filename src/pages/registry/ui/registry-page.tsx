@@ -2,8 +2,8 @@
 
 import type { ReactNode } from "react";
 import { labelAgent } from "../../../beam/base/index.ts";
-import type { ChosenName, NameLane, OwnershipAssigns } from "../../../host/assigns/registry.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { ChosenName, NameLane, OwnershipAssigns } from "../../../worker/assigns/registry.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Choice } from "../../../web/parts/choice.tsx";
 import { Page } from "../../../web/parts/page.tsx";

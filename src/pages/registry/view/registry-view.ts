@@ -19,9 +19,9 @@ import type {
   NameStory,
   NodeNames,
   OwnershipAssigns,
-} from "../../../host/assigns/registry.ts";
-import { type LiveView, numberParam, textParam } from "../../../host/live-view.ts";
-import { createNodeReading } from "../../../host/views/moment.ts";
+} from "../../../worker/assigns/registry.ts";
+import { type LiveView, numberParam, textParam } from "../../../worker/live-view.ts";
+import { createNodeReading } from "../../../worker/views/moment.ts";
 import {
   findFailedRestarts,
   holdersOf,
@@ -29,9 +29,9 @@ import {
   periodsOf,
   type RecordedName,
   recordedNames,
-} from "../../../host/views/name-lanes.ts";
-import { purposeOf } from "../../../host/views/process-purpose.ts";
-import { withSessionPids } from "../../../host/views/session-pids.ts";
+} from "../../../worker/views/name-lanes.ts";
+import { purposeOf } from "../../../worker/views/process-purpose.ts";
+import { withSessionPids } from "../../../worker/views/session-pids.ts";
 import { readClusterNames, readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
 import {
   backendsIn,

@@ -2,7 +2,7 @@
 
 import { expect, test, vi } from "vitest";
 import { fakeWorker } from "../../../dev/testkit/fake-worker.ts";
-import type { ExperimentWorker } from "../../../host/experiment-pool.ts";
+import type { ExperimentWorker } from "../../../worker/experiment-pool.ts";
 import { createJobQueue, type WantedJob } from "./job-queue.ts";
 
 /** The jobs that workers are computing, each with the function that answers it. */

@@ -10,7 +10,7 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { JobOrder, JobOutcome } from "../../../analysis/experiments/order.ts";
 import type { Readings } from "../../../features/roadmap/index.ts";
-import { createExperimentPool, type StartExperimentWorker } from "../../../host/experiment-pool.ts";
+import { createExperimentPool, type StartExperimentWorker } from "../../../worker/experiment-pool.ts";
 
 /** All by job key. */
 interface Results {

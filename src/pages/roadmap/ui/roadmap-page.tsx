@@ -9,7 +9,7 @@ import {
   type Story,
   type StoryJob,
 } from "../../../features/roadmap/index.ts";
-import { EXAMPLE_PROJECTS } from "../../../host/user-code.ts";
+import { EXAMPLE_PROJECTS } from "../../../worker/user-code.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Page } from "../../../web/parts/page.tsx";
 import { PageIntro } from "../../../web/parts/story-cards.tsx";

@@ -79,7 +79,7 @@ export interface TestsData {
   readonly results: readonly (TestResult & { readonly node: string })[];
 }
 
-declare module "../../../host/assigns/views.ts" {
+declare module "../../../worker/assigns/views.ts" {
   interface AssignsByView {
     readonly roadmap: RoadmapAssigns;
     readonly registry: RoadmapAssigns;

@@ -14,7 +14,7 @@ import {
   planJobs,
   type Results,
 } from "../../../features/roadmap/index.ts";
-import { type LiveView, numberParam, type ViewParams } from "../../../host/live-view.ts";
+import { type LiveView, numberParam, type ViewParams } from "../../../worker/live-view.ts";
 import {
   type BenchState,
   DRILL_RESULTS,

@@ -1,7 +1,7 @@
 /** The button that leads from an example project to its repaired twin, and back. Other runs have none. */
 
 import type { ReactNode } from "react";
-import { codeIn, EXAMPLE_PROJECTS } from "../../../host/user-code.ts";
+import { codeIn, EXAMPLE_PROJECTS } from "../../../worker/user-code.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRun } from "../../../web/state/hooks.ts";
 import { Button } from "../../../web/widgets/button.tsx";

@@ -1,7 +1,7 @@
 /** The buttons that give the cluster a problem, and those that take it away again. */
 
 import { memo, type ReactNode, useRef, useState } from "react";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import { useEarlyPress } from "../../../web/picture/use-early-press.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";

@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import { labelAgent, listedUpTo, SECOND_US } from "../../../beam/base/index.ts";
-import type { LookupLane, NameLane, NamePeriod } from "../../../host/assigns/registry.ts";
+import type { LookupLane, NameLane, NamePeriod } from "../../../worker/assigns/registry.ts";
 import { formatCount, formatDuration, unbroken } from "../../../web/widgets/format.ts";
 import "./name-lanes.css";
 

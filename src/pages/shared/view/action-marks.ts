@@ -6,8 +6,8 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { variableNames } from "../../../analysis/narration/variable-wording.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { fieldOf } from "../../../beam/world/faults/action.ts";
-import type { Happening } from "../../../host/assigns/board.ts";
-import type { TelemetryDeclaration } from "../../../host/telemetry-rows.ts";
+import type { Happening } from "../../../worker/assigns/board.ts";
+import type { TelemetryDeclaration } from "../../../worker/telemetry-rows.ts";
 
 const ACTIONS_MAX = 100;
 const VERBS: Readonly<Record<string, string>> = { propose: "proposed", force: "forced" };

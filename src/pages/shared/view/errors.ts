@@ -3,7 +3,7 @@
 import { formatTime } from "../../../analysis/figures/numbers.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { formatTerm } from "../../../beam/kernel/index.ts";
-import type { InspectorAssigns } from "../../../host/assigns/views.ts";
+import type { InspectorAssigns } from "../../../worker/assigns/views.ts";
 import { type ErrorReading, readErrors } from "../../../foundation/errors/index.ts";
 import type { ErrorRow } from "./assigns.ts";
 

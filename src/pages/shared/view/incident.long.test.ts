@@ -14,7 +14,7 @@ import { incidentLines } from "../../../cli/summary-brief.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
-import { loadConsole } from "../../../host/load-console.ts";
+import { loadConsole } from "../../../worker/load-console.ts";
 
 /** Each node gets as many requests as on the landing page. */
 const SMALL = { nodes: 3, agentsPerNode: 2, requestsPerSecond: 60 };

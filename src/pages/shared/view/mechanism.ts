@@ -30,10 +30,10 @@ import type { Run } from "../../../analysis/run/run.ts";
 import { variableTitle, variableWords } from "../../../analysis/narration/variable-wording.ts";
 import { listedUpTo, nodeName, SECOND_US } from "../../../beam/base/index.ts";
 import { eventsNamed } from "../../../beam/world/domain-log.ts";
-import type { InspectorAssigns } from "../../../host/assigns/views.ts";
-import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../host/telemetry-rows.ts";
-import { inputRow } from "../../../host/views/domain-rows.ts";
-import { evidenceOf, proposalDecidedBy, proposalOpenedBy, voteSteps } from "../../../host/views/why-vote.ts";
+import type { InspectorAssigns } from "../../../worker/assigns/views.ts";
+import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../worker/telemetry-rows.ts";
+import { inputRow } from "../../../worker/views/domain-rows.ts";
+import { evidenceOf, proposalDecidedBy, proposalOpenedBy, voteSteps } from "../../../worker/views/why-vote.ts";
 import { readClientFigures, type TelemetrySample } from "../../../mabeam/platform/index.ts";
 import { explainRequests } from "./service-telemetry.ts";
 

@@ -11,7 +11,7 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import type { ActionSpec } from "../../../beam/world/faults/action-spec.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import type { Action } from "../../../beam/world/input.ts";
-import { faultsNow } from "../../../host/views/instant.ts";
+import { faultsNow } from "../../../worker/views/instant.ts";
 import { notesOn } from "../../../web/picture/cluster/wording.ts";
 import { readActionMarks } from "./action-marks.ts";
 import { readOffers } from "./offers.ts";

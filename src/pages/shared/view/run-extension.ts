@@ -5,9 +5,9 @@ import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { describeRequest } from "../../../analysis/incident/request-outcome.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { tryReading } from "../../../beam/world/console-errors.ts";
-import type { ClusterFacts, RequestFacts } from "../../../host/assigns/incident.ts";
-import type { ViewExtension } from "../../../host/live-view.ts";
-import { toOutcome } from "../../../host/views/run-view.ts";
+import type { ClusterFacts, RequestFacts } from "../../../worker/assigns/incident.ts";
+import type { ViewExtension } from "../../../worker/live-view.ts";
+import { toOutcome } from "../../../worker/views/run-view.ts";
 import {
   breachText,
   listPartlyCutOff,

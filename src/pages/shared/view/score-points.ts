@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
-import { shownSamples } from "../../../host/views/scenario-series.ts";
+import { shownSamples } from "../../../worker/views/scenario-series.ts";
 import { type PlatformSample, readAccuracy, readAgentStates } from "../../../mabeam/platform/index.ts";
 
 function platformOf({ custom }: Sample): PlatformSample {

@@ -5,15 +5,15 @@ import { trafficFactorOf } from "../../../analysis/run/action-role.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import { nodeName, SECOND_US } from "../../../beam/base/index.ts";
 import { sum } from "../../../beam/numeric/index.ts";
-import { flowText, outcomeText, worstFirst } from "../../../host/board/request-mechanism.ts";
+import { flowText, outcomeText, worstFirst } from "../../../worker/board/request-mechanism.ts";
 import {
   byNode,
   failureColumn,
   queueColumn,
   queueRow,
   requestRows,
-} from "../../../host/board/request-rows.ts";
-import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../host/telemetry-rows.ts";
+} from "../../../worker/board/request-rows.ts";
+import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../worker/telemetry-rows.ts";
 import {
   type ClientFigures,
   type RequestFigures,

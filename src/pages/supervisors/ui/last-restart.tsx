@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { formatExactSeconds } from "../../../analysis/figures/numbers.ts";
 import { groupBy, listed } from "../../../beam/base/index.ts";
-import type { Failover, Restart } from "../../../host/assigns/supervision.ts";
-import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
+import type { Failover, Restart } from "../../../worker/assigns/supervision.ts";
+import type { SupervisionAssigns } from "../../../worker/assigns/views.ts";
 import { useWidth } from "../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { PictureWidth } from "../../../web/picture/picture.tsx";

@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { supervisionFixture } from "../../../dev/testkit/assigns/supervision.ts";
-import type { ExitPreview, SupervisionAssigns, SupervisionFocus } from "../../../host/assigns/views.ts";
+import type { ExitPreview, SupervisionAssigns, SupervisionFocus } from "../../../worker/assigns/views.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { PageComponent } from "./supervision-page.tsx";
 

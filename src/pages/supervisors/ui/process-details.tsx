@@ -7,7 +7,7 @@ import type {
   StoryStep,
   SupervisionFocus,
   SupervisionRow,
-} from "../../../host/assigns/views.ts";
+} from "../../../worker/assigns/views.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card, Grid } from "../../../web/parts/page.tsx";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";

@@ -1,7 +1,7 @@
 /** The cards below the picture: the subject's name in the registry, and what it does and what its crash would do. */
 import type { ReactNode } from "react";
 import { groupBy, listedUpTo } from "../../../beam/base/index.ts";
-import type { NameLane } from "../../../host/assigns/registry.ts";
+import type { NameLane } from "../../../worker/assigns/registry.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Card } from "../../../web/parts/page.tsx";
 import { RELATION_WORDS } from "../../../web/picture/supervision/row-messages.ts";

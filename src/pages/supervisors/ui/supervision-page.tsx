@@ -2,7 +2,7 @@
 import { type ReactNode, use, useState } from "react";
 import { findNewestUs, type Incident } from "../../../analysis/incident/incident.ts";
 import { listedUpTo } from "../../../beam/base/index.ts";
-import type { CrashStory } from "../../../host/assigns/supervision.ts";
+import type { CrashStory } from "../../../worker/assigns/supervision.ts";
 import type { PageProps } from "../../../web/page.ts";
 import { Choice } from "../../../web/parts/choice.tsx";
 import { IncidentCards } from "../../../web/parts/incident-cards.tsx";

@@ -4,7 +4,7 @@ import { formatNumber } from "../../../analysis/figures/numbers.ts";
 import { readIncident } from "../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { laneOf, recordedNames } from "../../../host/views/name-lanes.ts";
+import { laneOf, recordedNames } from "../../../worker/views/name-lanes.ts";
 import { createSupervisionView } from "./supervision-view.ts";
 
 const run = new Run({ ...optionsFor("platform", 42), checks: false });

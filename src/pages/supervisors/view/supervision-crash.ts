@@ -27,11 +27,11 @@ import type {
   Restart,
   StoryStep,
   SupervisionAssigns,
-} from "../../../host/assigns/supervision.ts";
-import { periodsOf, recordedNames } from "../../../host/views/name-lanes.ts";
-import { namesOf } from "../../../host/views/names.ts";
-import { type FactsInTree, factsInTree } from "../../../host/views/process-facts.ts";
-import { type DrawnExit, restartOf } from "../../../host/views/restart-steps.ts";
+} from "../../../worker/assigns/supervision.ts";
+import { periodsOf, recordedNames } from "../../../worker/views/name-lanes.ts";
+import { namesOf } from "../../../worker/views/names.ts";
+import { type FactsInTree, factsInTree } from "../../../worker/views/process-facts.ts";
+import { type DrawnExit, restartOf } from "../../../worker/views/restart-steps.ts";
 import { formatChildId } from "./supervision-lives.ts";
 
 type Rows = SupervisionAssigns["rows"];

@@ -10,7 +10,7 @@ import type {
   Incarnation,
   SupervisionFocus,
   SupervisionRow,
-} from "../../../host/assigns/supervision.ts";
+} from "../../../worker/assigns/supervision.ts";
 import { explainReason } from "./exit-reasons.ts";
 import { lastCrashOf } from "./supervision-crash.ts";
 import type { Life, Lives, RowLives } from "./supervision-lives.ts";

@@ -11,8 +11,8 @@ import type {
   Relation,
   SupervisionAssigns,
   SupervisionRow,
-} from "../../../host/assigns/supervision.ts";
-import { kindOf } from "../../../host/views/process-facts.ts";
+} from "../../../worker/assigns/supervision.ts";
+import { kindOf } from "../../../worker/views/process-facts.ts";
 import { rowsByPid } from "./supervision-crash.ts";
 
 /** Dynamic children of one supervisor, or unsupervised processes of one node, that are listed. The rest are counted. */

@@ -19,10 +19,10 @@ import type {
   PreviewMark,
   SupervisionAssigns,
   SupervisionRow,
-} from "../../../host/assigns/supervision.ts";
-import type { Background } from "../../../host/background.ts";
-import type { Driving } from "../../../host/live-view.ts";
-import { momentOf } from "../../../host/views/moment.ts";
+} from "../../../worker/assigns/supervision.ts";
+import type { Background } from "../../../worker/background.ts";
+import type { Driving } from "../../../worker/live-view.ts";
+import { momentOf } from "../../../worker/views/moment.ts";
 import { explainReason } from "./exit-reasons.ts";
 import { rowsByPid, tellingOf } from "./supervision-crash.ts";
 

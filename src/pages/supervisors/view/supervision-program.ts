@@ -15,7 +15,7 @@ import {
   type Term,
 } from "../../../beam/kernel/index.ts";
 import { isSupervisor } from "../../../beam/otp/index.ts";
-import type { ProgramFacts } from "../../../host/assigns/supervision.ts";
+import type { ProgramFacts } from "../../../worker/assigns/supervision.ts";
 
 const STATE_LENGTH_MAX = 48;
 const LINKS_MAX = 40;

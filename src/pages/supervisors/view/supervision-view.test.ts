@@ -6,8 +6,8 @@ import { Run } from "../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
-import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
-import { createView, loadView } from "../../../host/views/index.ts";
+import type { SupervisionAssigns } from "../../../worker/assigns/views.ts";
+import { createView, loadView } from "../../../worker/views/index.ts";
 import { readCrash } from "./supervision-crash.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

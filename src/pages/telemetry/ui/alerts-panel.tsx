@@ -4,8 +4,8 @@
  */
 
 import { type KeyboardEvent, useState } from "react";
-import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../../../host/assigns/alerts.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../../../worker/assigns/alerts.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatDuration, formatNumber, formatTime } from "../../../web/widgets/format.ts";

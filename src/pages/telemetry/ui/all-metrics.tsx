@@ -1,6 +1,6 @@
 /** The present value of every metric, by subsystem. */
 import type { ReactNode } from "react";
-import type { MetricCard, TelemetryAssigns } from "../../../host/assigns/views.ts";
+import type { MetricCard, TelemetryAssigns } from "../../../worker/assigns/views.ts";
 import { Section } from "../../../web/parts/page.tsx";
 import { type Stat, StatCards } from "../../../web/parts/stat-cards.tsx";
 import { Details } from "../../../web/picture/topic.tsx";

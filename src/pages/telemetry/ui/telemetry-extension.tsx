@@ -5,7 +5,7 @@
  */
 
 import { memo, type ReactNode } from "react";
-import type { Board } from "../../../host/assigns/board.ts";
+import type { Board } from "../../../worker/assigns/board.ts";
 import type { ExtensionProps, PageProps } from "../../../web/page.ts";
 import { IncidentCards } from "../../../web/parts/incident-cards.tsx";
 import { Page } from "../../../web/parts/page.tsx";

@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { telemetryFixture } from "../../../dev/testkit/assigns/telemetry.ts";
-import type { MetricCard, TelemetryAssigns } from "../../../host/assigns/views.ts";
+import type { MetricCard, TelemetryAssigns } from "../../../worker/assigns/views.ts";
 import { seriesData } from "../../../web/charts/series-chart.tsx";
 import { metricStat } from "./all-metrics.tsx";
 import { PageComponent } from "./telemetry-page.tsx";

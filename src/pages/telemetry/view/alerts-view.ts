@@ -11,8 +11,8 @@ import {
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Sample } from "../../../analysis/run/samples.ts";
 import { listedObjectives } from "../../../analysis/trials/in-play.ts";
-import type { AssignsByView } from "../../../host/assigns/views.ts";
-import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
+import type { AssignsByView } from "../../../worker/assigns/views.ts";
+import { type LiveView, textParam, type ViewParams } from "../../../worker/live-view.ts";
 import {
   alertRulesIn,
   memberNodes,

@@ -47,7 +47,7 @@ export interface AlertsData {
   readonly prometheus: PrometheusData | null;
 }
 
-declare module "../../../host/assigns/views.ts" {
+declare module "../../../worker/assigns/views.ts" {
   interface AssignsByView {
     readonly services: PageAssigns<ServicesData>;
     readonly alerts: PageAssigns<AlertsData>;

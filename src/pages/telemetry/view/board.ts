@@ -9,12 +9,12 @@ import { hasMajority } from "../../../analysis/incident/node-history.ts";
 import { eventsOfNames } from "../../../analysis/run/event-index.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { listedUpTo, nodeName, SECOND_US } from "../../../beam/base/index.ts";
-import type { AlertLane, Board, Happening, NodeLane, NodeRole, Span } from "../../../host/assigns/board.ts";
-import { idsIn, spanOf } from "../../../host/board/params.ts";
-import { linesOf, renderRow, sampledMoments } from "../../../host/board/read-rows.ts";
-import type { ViewExtension, ViewParams } from "../../../host/live-view.ts";
-import type { Moment, TelemetryDeclaration } from "../../../host/telemetry-rows.ts";
-import { domainRow } from "../../../host/views/domain-rows.ts";
+import type { AlertLane, Board, Happening, NodeLane, NodeRole, Span } from "../../../worker/assigns/board.ts";
+import { idsIn, spanOf } from "../../../worker/board/params.ts";
+import { linesOf, renderRow, sampledMoments } from "../../../worker/board/read-rows.ts";
+import type { ViewExtension, ViewParams } from "../../../worker/live-view.ts";
+import type { Moment, TelemetryDeclaration } from "../../../worker/telemetry-rows.ts";
+import { domainRow } from "../../../worker/views/domain-rows.ts";
 import {
   isAboutOwnSystem,
   ownTeamOf,
@@ -34,7 +34,7 @@ import { teamOffers } from "../../shared/view/team-offers.ts";
 import { metricRows, platformRows, RUNTIME_COLUMNS, teamRow } from "./metric-rows.ts";
 import { decisionsOf, renderVariable, variableRowId, variableRows } from "./variable-rows.ts";
 
-declare module "../../../host/assigns/platform.ts" {
+declare module "../../../worker/assigns/platform.ts" {
   interface TelemetryAssigns {
     readonly offers?: Offers;
   }

@@ -12,7 +12,7 @@ import {
   type Moment,
   type RowReading,
   type RowSpec,
-} from "../../../host/telemetry-rows.ts";
+} from "../../../worker/telemetry-rows.ts";
 import {
   featureSample,
   type MessageCounts,

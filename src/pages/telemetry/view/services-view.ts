@@ -2,7 +2,7 @@
 
 import type { Run } from "../../../analysis/run/run.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
-import type { LiveView } from "../../../host/live-view.ts";
+import type { LiveView } from "../../../worker/live-view.ts";
 import type { ManagerState } from "../../../mabeam/platform/index.ts";
 import {
   AGENT_MANAGER,

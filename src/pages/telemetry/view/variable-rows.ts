@@ -5,8 +5,8 @@ import { readTimedProposals } from "../../../analysis/incident/decisions.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { variableTitle, variableWords } from "../../../analysis/narration/variable-wording.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Happening, Row } from "../../../host/assigns/board.ts";
-import type { Moment, RowHeading } from "../../../host/telemetry-rows.ts";
+import type { Happening, Row } from "../../../worker/assigns/board.ts";
+import type { Moment, RowHeading } from "../../../worker/telemetry-rows.ts";
 import {
   isAboutOwnSystem,
   listTeamVariables,

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useRef, useState } from "react";
 import { UNTUNED } from "../../../analysis/variants/variation.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import type { VariableValue } from "../../../mabeam/variables/index.ts";
 import type { MenuEntry } from "../../../web/aria/menu.tsx";
 import { MenuButton } from "../../../web/aria/menu-button.tsx";

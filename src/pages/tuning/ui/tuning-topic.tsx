@@ -3,7 +3,7 @@
 import { readBand } from "../../../analysis/variants/band.ts";
 import { DAY } from "../../../analysis/variants/day.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../host/assigns/views.ts";
+import type { RunAssigns } from "../../../worker/assigns/views.ts";
 import type { TopicOf } from "../../../web/picture/contract.ts";
 import { DAY_RUN, loadRecording } from "../../../web/variants/recording.ts";
 import { TuningPicture } from "./plot/tuning-picture.tsx";

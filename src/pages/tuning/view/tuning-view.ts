@@ -10,7 +10,7 @@ import { isTrainingBesideService, readSearchedVariables } from "../../../analysi
 import { readSearch } from "../../../analysis/trials/read-search.ts";
 import { variableWords } from "../../../analysis/narration/variable-wording.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
-import { type LiveView, textParam, type ViewParams } from "../../../host/live-view.ts";
+import { type LiveView, textParam, type ViewParams } from "../../../worker/live-view.ts";
 import {
   listServiceObjectives,
   listTeamVariables,

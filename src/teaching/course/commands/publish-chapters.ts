@@ -12,8 +12,8 @@ import {
   pluralize,
   type Result,
 } from "../../../beam/base/index.ts";
-import { claimFilesIn, outputFolder, userPath } from "../../../host/node/files.ts";
-import { fail, messageOf, note, shellWord } from "../../../host/node/subcommand.ts";
+import { claimFilesIn, outputFolder, userPath } from "../../../worker/node/files.ts";
+import { fail, messageOf, note, shellWord } from "../../../worker/node/subcommand.ts";
 import { assembleSite } from "../host/assemble-site.ts";
 import { collectCourse } from "../host/collect-course.ts";
 import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";

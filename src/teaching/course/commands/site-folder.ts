@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, wr
 import { dirname, join } from "node:path";
 import * as v from "valibot";
 import { decodeText, err, ok, type Result } from "../../../beam/base/index.ts";
-import { hashBytes } from "../../../host/attachments/reference.ts";
+import { hashBytes } from "../../../worker/attachments/reference.ts";
 import type { Site } from "../host/assemble-site.ts";
 import { SITE_FORMAT, SITE_RECORD_FILE } from "../model/published-site.ts";
 

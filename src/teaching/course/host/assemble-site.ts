@@ -2,7 +2,7 @@
 
 import { escapeUTF8 } from "entities/escape";
 import { decodeBytes } from "../../../beam/base/index.ts";
-import { hashBytes, hashText } from "../../../host/attachments/reference.ts";
+import { hashBytes, hashText } from "../../../worker/attachments/reference.ts";
 import { figuresOf } from "../model/contents.ts";
 import { findLinkedCodeHash, joinFile } from "../model/figure-code.ts";
 import { addressOf } from "../model/hosted-files.ts";

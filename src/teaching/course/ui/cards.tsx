@@ -6,7 +6,7 @@ import { LABS } from "../../../catalog/labs.ts";
 import { pluralize } from "../../../beam/base/index.ts";
 import { writeLabPlace } from "../../../web/state/lab-place.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
-import type { StageResult } from "../../labs/model/results.ts";
+import type { StageResult } from "../../../worker/labs/model/results.ts";
 import { keptStore, progressOf, recordOf } from "../../labs/ui/storage.ts";
 import type { LabBlock, ReadingBlock } from "../model/chapter.ts";
 import { FULL_MARKS } from "./chapter-progress.ts";

@@ -11,9 +11,9 @@ import {
   useState,
 } from "react";
 import { useStore } from "zustand";
-import type { AssignsByView } from "../../../host/assigns/views.ts";
-import { approveCode, isApproved } from "../../../host/sandbox/approval.ts";
-import { codeIn } from "../../../host/user-code.ts";
+import type { AssignsByView } from "../../../worker/assigns/views.ts";
+import { approveCode, isApproved } from "../../../worker/sandbox/approval.ts";
+import { codeIn } from "../../../worker/user-code.ts";
 import { Presses, useCue } from "../../../web/figures/clicker.ts";
 import { Figure } from "../../../web/figures/figure.tsx";
 import { FigureOutcome, FigureTitle } from "../../../web/figures/figure-parts.tsx";

@@ -3,15 +3,15 @@
 import { type CSSProperties, type ReactNode, use, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { tryLoadCode } from "../../../host/load-code.ts";
-import { publishedVersion } from "../../../host/published.ts";
+import { tryLoadCode } from "../../../worker/load-code.ts";
+import { publishedVersion } from "../../../worker/published.ts";
 import { Presses, useCue } from "../../../web/figures/clicker.ts";
 import { lazyComponent } from "../../../web/loading/lazy-component.tsx";
 import { ErrorBoundary } from "../../../web/shell/error-boundary.tsx";
 import { openPlayground } from "../../../web/shell/open-playground.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import { runInWorker } from "../host/program-client.ts";
-import type { ProgramResult } from "../host/run-program.ts";
+import { runInWorker } from "../../../worker/program/program-client.ts";
+import type { ProgramResult } from "../../../worker/program/run-program.ts";
 import type { FigureBlock } from "../model/chapter.ts";
 import { hasAgents, joinFile } from "../model/figure-code.ts";
 import { useChapter } from "./chapter-context.ts";
@@ -87,7 +87,7 @@ export function useNeedsApproval(): boolean {
 }
 
 async function runOwnCode(code: string, signal: AbortSignal): Promise<ProgramResult> {
-  const sandbox = await tryLoadCode(() => import("../host/program-sandbox.ts"));
+  const sandbox = await tryLoadCode(() => import("../../../worker/program/program-sandbox.ts"));
   return sandbox.ok ? sandbox.value.runInSandbox(code, signal) : { output: sandbox.error, isOk: false };
 }
 

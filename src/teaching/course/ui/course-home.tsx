@@ -6,7 +6,7 @@ import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { GALLERY } from "../../../catalog/gallery.ts";
 import { LABS } from "../../../catalog/labs.ts";
-import { publishedVersion } from "../../../host/published.ts";
+import { publishedVersion } from "../../../worker/published.ts";
 import { PersistenceText } from "../../../web/saved/persistence-text.tsx";
 import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
 import { writeLabPlace } from "../../../web/state/lab-place.ts";

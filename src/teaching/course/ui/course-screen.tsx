@@ -13,7 +13,7 @@ import { LAB_LIST, writeLabPlace } from "../../../web/state/lab-place.ts";
 import { toggleTeach } from "../../../web/state/ui-store.ts";
 import { reportLinkRefusal, useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
-import { releaseWorker } from "../host/program-client.ts";
+import { releaseWorker } from "../../../worker/program/program-client.ts";
 import { readChapterView } from "../model/chapter-views.ts";
 import { findLesson } from "../model/migrate-lessons.ts";
 import { draftsStore } from "./chapter-drafts.ts";

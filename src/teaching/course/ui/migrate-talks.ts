@@ -9,8 +9,8 @@
 
 import { pluralize } from "../../../beam/base/index.ts";
 import { describeOtherVersion } from "../../../beam/world/engine.ts";
-import { hashText } from "../../../host/attachments/reference.ts";
-import { publishedVersion } from "../../../host/published.ts";
+import { hashText } from "../../../worker/attachments/reference.ts";
+import { publishedVersion } from "../../../worker/published.ts";
 import type { CoursePlace } from "../../../web/state/course-place.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { withoutLesson } from "../../../web/state/lesson-link.ts";

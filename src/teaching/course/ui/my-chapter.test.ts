@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
 import { migratePageId } from "../../../analysis/retired-pages.ts";
-import { codeIn } from "../../../host/user-code.ts";
+import { codeIn } from "../../../worker/user-code.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { CATALOG_IDS, resolveLink } from "../../../web/state/session-address.ts";
 import { writeAddress } from "../../../web/state/url-state.ts";

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { SequenceDiagram } from "../../../web/parts/sequence-diagram.tsx";
 import { ProcessTree } from "../../../web/picture/supervision/process-tree.tsx";
 import { Button } from "../../../web/widgets/button.tsx";
-import type { ProgramDrawing } from "../host/draw-program.ts";
+import type { ProgramDrawing } from "../../../worker/program/draw-program.ts";
 import "./program-picture.css";
 
 export function ProgramPicture({ drawing }: { readonly drawing: ProgramDrawing }): ReactNode {

@@ -6,10 +6,10 @@ import { openPlayground } from "../../../web/shell/open-playground.ts";
 import { ChapterContext } from "./chapter-context.ts";
 import { Exercise } from "./program.tsx";
 
-vi.mock("../host/program-client.ts", () => ({
+vi.mock("../../../worker/program/program-client.ts", () => ({
   runInWorker: async (code) => ({ output: `worker: ${code}` }),
 }));
-vi.mock("../host/program-sandbox.ts", () => ({
+vi.mock("../../../worker/program/program-sandbox.ts", () => ({
   runInSandbox: async (code) => ({ output: `sandbox: ${code}` }),
 }));
 vi.mock("../../../web/shell/open-playground.ts", () => ({ openPlayground: vi.fn() }));

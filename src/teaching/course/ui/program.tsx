@@ -4,7 +4,7 @@ import { type ComponentProps, type ReactNode, use, useMemo, useState } from "rea
 import { useStore } from "zustand";
 import { Presses } from "../../../web/figures/clicker.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
-import type { ProgramResult } from "../host/run-program.ts";
+import type { ProgramResult } from "../../../worker/program/run-program.ts";
 import type { ExerciseBlock, Program } from "../model/chapter.ts";
 import { figureOfAgents } from "../model/figure-code.ts";
 import { isSameOutput } from "../model/output.ts";

@@ -2,7 +2,7 @@
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
 import { type ReactNode, use, useState } from "react";
-import { publishedVersion } from "../../../host/published.ts";
+import { publishedVersion } from "../../../worker/published.ts";
 import { Presses } from "../../../web/figures/clicker.ts";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";
 import { writeCoursePlace } from "../../../web/state/course-place.ts";

@@ -1,7 +1,7 @@
 /** The button that publishes added chapters. It asks for the images and files that they name, which the browser does not have. */
 
 import { type ReactNode, useMemo, useRef, useState } from "react";
-import { publishedVersion } from "../../../host/published.ts";
+import { publishedVersion } from "../../../worker/published.ts";
 import { withCode } from "../../../web/loading/retry.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import type { ChapterFile } from "../model/chapter-file.ts";

@@ -2,7 +2,7 @@
 
 import { zipSync } from "fflate";
 import { ok, type Result } from "../../../beam/base/index.ts";
-import { loadBytes } from "../../../host/load-code.ts";
+import { loadBytes } from "../../../worker/load-code.ts";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { assembleSite } from "../host/assemble-site.ts";
 import { collectCourse } from "../host/collect-course.ts";

@@ -1,7 +1,7 @@
 /** What is different on a published site: where the author's files lie, which chapters are trusted, and how it updates. */
 
-import { hashText } from "../../../host/attachments/reference.ts";
-import { isPublishedHash, publishedVersion } from "../../../host/published.ts";
+import { hashText } from "../../../worker/attachments/reference.ts";
+import { isPublishedHash, publishedVersion } from "../../../worker/published.ts";
 import { updateOnce } from "../../../web/app/update.ts";
 import { fieldsOf, isText } from "../../../web/storage/stored-record.ts";
 import { addressOf } from "../model/hosted-files.ts";

@@ -1,7 +1,7 @@
 /** Fetches the site's `course.txt` and the chapters that it names, and keeps a copy for when the site cannot be reached. */
 
 import { decodeBytes, decodeText, ok } from "../../../beam/base/index.ts";
-import { publishedVersion } from "../../../host/published.ts";
+import { publishedVersion } from "../../../worker/published.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import { isText, storedRecord, validEntries } from "../../../web/storage/stored-record.ts";

@@ -1,7 +1,7 @@
 /** The course for the labs, Teach and the search, which take it as it was last read and ask the site for nothing. */
 
 import { useEffect } from "react";
-import { prefetchCode } from "../../../host/load-code.ts";
+import { prefetchCode } from "../../../worker/load-code.ts";
 import type { CoursePlace } from "../../../web/state/course-place.ts";
 import { readText } from "../../../web/storage/stored-text.ts";
 import { type CourseChapter, STORAGE_KEYS, useChapters } from "./course-chapters.ts";

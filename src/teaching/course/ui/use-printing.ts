@@ -2,7 +2,7 @@
 
 import { useCallback, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { publishedVersion } from "../../../host/published.ts";
+import { publishedVersion } from "../../../worker/published.ts";
 import { loadRenderer } from "../../../web/figure-export/renderer-loader.ts";
 import { figureSpec } from "../../../web/figures/spec.ts";
 import { useCode } from "../../../web/loading/use-code.ts";

@@ -3,10 +3,10 @@
 import { fileURLToPath } from "node:url";
 import type { Limits } from "../../../cli/confine/command.ts";
 import { type Ending, OUTPUT_MB_MAX, runConfined } from "../../../cli/confine/run-confined.ts";
-import { messageOf } from "../../../host/node/subcommand.ts";
-import type { UserCode } from "../../../host/user-code.ts";
-import { journalOfFailure } from "../host/lab-files.ts";
-import type { LabFailure } from "../model/results.ts";
+import { messageOf } from "../../../worker/node/subcommand.ts";
+import type { UserCode } from "../../../worker/user-code.ts";
+import { journalOfFailure } from "../../../worker/labs/lab-files.ts";
+import type { LabFailure } from "../../../worker/labs/model/results.ts";
 import type { OpenLab } from "./open-lab.ts";
 import { printable } from "./printable.ts";
 import { type CheckRequest, type ChildMessage, parseMessage, type Seeds } from "./protocol.ts";

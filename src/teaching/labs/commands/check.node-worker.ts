@@ -4,11 +4,11 @@ import { readFileSync, writeSync } from "node:fs";
 import process from "node:process";
 import { lockDown } from "../../../cli/confine/lock-down.ts";
 import { isElixirFile } from "../../../elixir/project/files.ts";
-import { loadSimd } from "../../../host/load-simd.ts";
+import { loadSimd } from "../../../worker/load-simd.ts";
 import { CodeError } from "../../../user-code/code-error.ts";
 import { loadLab, loadSolution } from "../loader/load-lab.ts";
-import { checkSteps } from "../model/check.ts";
-import type { LabSession } from "../model/lab.ts";
+import { checkSteps } from "../../../worker/labs/model/check.ts";
+import type { LabSession } from "../../../worker/labs/model/lab.ts";
 import type { CheckRequest, ChildMessage } from "./protocol.ts";
 
 const MESSAGE_LENGTH_MAX = 2_000;

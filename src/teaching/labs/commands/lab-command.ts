@@ -8,8 +8,8 @@ import { INCLUDE_PRIVATE } from "../../../cli/private-files.ts";
 import { isElixirFile } from "../../../elixir/project/files.ts";
 import { err, ok, pluralize, type Result } from "../../../beam/base/index.ts";
 import { SEED_MAX } from "../../../beam/world/journal.ts";
-import { isFolder, outputPath, userPath } from "../../../host/node/files.ts";
-import { startLine } from "../../../host/node/progress.ts";
+import { isFolder, outputPath, userPath } from "../../../worker/node/files.ts";
+import { startLine } from "../../../worker/node/progress.ts";
 import {
   type CommandBody,
   fail,
@@ -17,11 +17,11 @@ import {
   type ParsedOptions,
   parseOptions,
   wholeNumbers,
-} from "../../../host/node/subcommand.ts";
-import type { UserCode } from "../../../host/user-code.ts";
+} from "../../../worker/node/subcommand.ts";
+import type { UserCode } from "../../../worker/user-code.ts";
 import { importCandidates } from "../../../user-code/source-files.ts";
-import { PRINTS_MAX } from "../model/prints.ts";
-import type { LabInfo, LabLanguage, StageResult } from "../model/results.ts";
+import { PRINTS_MAX } from "../../../worker/labs/model/prints.ts";
+import type { LabInfo, LabLanguage, StageResult } from "../../../worker/labs/model/results.ts";
 import { type Checking, checkConfined, journalText } from "./check-confined.ts";
 import { entryAt } from "./entry.ts";
 import { grade } from "./grade.ts";

@@ -6,12 +6,12 @@ import type { LabEntry } from "../../../catalog/lab-entry.ts";
 import { LABS } from "../../../catalog/labs.ts";
 import { isCheckout } from "../../../cli/checkout.ts";
 import { err, nearestName, ok, type Result } from "../../../beam/base/index.ts";
-import { note } from "../../../host/node/subcommand.ts";
-import type { UserCode } from "../../../host/user-code.ts";
+import { note } from "../../../worker/node/subcommand.ts";
+import type { UserCode } from "../../../worker/user-code.ts";
 import { CodeError } from "../../../user-code/code-error.ts";
-import { labFileName } from "../host/lab-files.ts";
+import { labFileName } from "../../../worker/labs/lab-files.ts";
 import { loadLab } from "../loader/load-lab.ts";
-import type { LabInfo } from "../model/results.ts";
+import type { LabInfo } from "../../../worker/labs/model/results.ts";
 import { readSource } from "./source-file.ts";
 
 export interface OpenLab {

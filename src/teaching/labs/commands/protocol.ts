@@ -2,7 +2,7 @@
 
 import * as v from "valibot";
 import { parseJson } from "../../../beam/base/index.ts";
-import type { UserCode } from "../../../host/user-code.ts";
+import type { UserCode } from "../../../worker/user-code.ts";
 import { printable } from "./printable.ts";
 
 export interface Seeds {

@@ -2,7 +2,7 @@
 
 import { ENGINE_VERSION } from "../../../beam/world/engine.ts";
 import { JOURNAL_VERSION } from "../../../beam/world/journal.ts";
-import type { LabFailure, LabInfo, StageResult } from "../model/results.ts";
+import type { LabFailure, LabInfo, StageResult } from "../../../worker/labs/model/results.ts";
 import type { ReportedStage, Seeds } from "./protocol.ts";
 
 /** Why a hand-in has no results. The kinds are part of the JSON and CSV formats. */

@@ -24,9 +24,9 @@ import {
   isTestFile,
   withoutRequiredFiles,
 } from "../../../elixir/project/files.ts";
-import type { UserCode } from "../../../host/user-code.ts";
+import type { UserCode } from "../../../worker/user-code.ts";
 import { joinSourceFiles, resolveImport } from "../../../user-code/source-files.ts";
-import { labIdIn } from "../host/lab-files.ts";
+import { labIdIn } from "../../../worker/labs/lab-files.ts";
 import { solutionNameOf } from "./source-file.ts";
 
 export interface Joined<F> {

@@ -2,9 +2,9 @@
 
 import { normaliseText, ok, type Result } from "../../../beam/base/index.ts";
 import { fileNameOf } from "../../../beam/world/attachments.ts";
-import { attachmentOf } from "../../../host/attachments/reference.ts";
-import { readText } from "../../../host/node/files.ts";
-import type { UserCode } from "../../../host/user-code.ts";
+import { attachmentOf } from "../../../worker/attachments/reference.ts";
+import { readText } from "../../../worker/node/files.ts";
+import type { UserCode } from "../../../worker/user-code.ts";
 
 /**
  * Size of a solution, with all its files.

@@ -16,7 +16,7 @@ import { loadLab, loadSolution } from "../loader/load-lab.ts";
 import { replayOf } from "../loader/testkit/replay.ts";
 import { checkSolution, failedCheck } from "../loader/testkit/small-lab.ts";
 import { labFileOf, mistakesOf, TESTED_LABS } from "../loader/testkit/solutions.ts";
-import { RUNS } from "../model/lab.ts";
+import { RUNS } from "../../../worker/labs/model/lab.ts";
 import { journalText, reportOfMessage } from "./check-confined.ts";
 import { parseMessage } from "./protocol.ts";
 

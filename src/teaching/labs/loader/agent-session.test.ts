@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from "vitest";
 import { LABS } from "../../../catalog/labs.ts";
-import { runDrawn } from "../model/check.ts";
-import { drawEpisodes } from "../model/episodes.ts";
-import { stageOf } from "../model/lab.ts";
+import { runDrawn } from "../../../worker/labs/model/check.ts";
+import { drawEpisodes } from "../../../worker/labs/model/episodes.ts";
+import { stageOf } from "../../../worker/labs/model/lab.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { labFileOf } from "./testkit/solutions.ts";
 

@@ -16,9 +16,9 @@ import { type Context, isTagged, Ref, type Term } from "../../../beam/kernel/ind
 import type { Scenario } from "../../../beam/world/scenario.ts";
 import { AGENT_REPLICAS, adaptScenario, agentName, LAST_STAGE } from "../../../mabeam/platform/index.ts";
 import { AGENT_STATES } from "../../../mabeam/agents/core/index.ts";
-import { recordLabMessage } from "../model/agent-messages.ts";
-import { checkersOf } from "../model/checkers.ts";
-import { messagesOf, report } from "../model/events.ts";
+import { recordLabMessage } from "../../../worker/labs/model/agent-messages.ts";
+import { checkersOf } from "../../../worker/labs/model/checkers.ts";
+import { messagesOf, report } from "../../../worker/labs/model/events.ts";
 import {
   type Conversions,
   type Lab,
@@ -26,9 +26,9 @@ import {
   type LabSession,
   type Stage,
   stageOf,
-} from "../model/lab.ts";
-import { fromSolution, labProcessOf } from "../model/lab-process.ts";
-import { failOnError } from "../model/processes.ts";
+} from "../../../worker/labs/model/lab.ts";
+import { fromSolution, labProcessOf } from "../../../worker/labs/model/lab-process.ts";
+import { failOnError } from "../../../worker/labs/model/processes.ts";
 
 /** A solution that is one kind of agent. */
 export interface AgentSolver extends Conversions {

@@ -3,7 +3,7 @@
 import { type Blocking, type Context, isBlocking, type Module } from "../../../beam/kernel/index.ts";
 import type { Guard } from "../../../user-code/guard.ts";
 import { findNonPlain } from "../../../user-code/plain-data.ts";
-import { noteBadReturn } from "../model/bad-returns.ts";
+import { noteBadReturn } from "../../../worker/labs/model/bad-returns.ts";
 
 type Callback = (ctx: Context, ...args: unknown[]) => unknown;
 

@@ -3,8 +3,8 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { LABS } from "../../../catalog/labs.ts";
 import { ensure } from "../../../beam/base/index.ts";
-import { cite } from "../host/citations.ts";
-import { createLabView } from "../host/lab-view.ts";
+import { cite } from "../../../worker/labs/citations.ts";
+import { createLabView } from "../../../worker/labs/lab-view.ts";
 import { serviceTagsOf } from "../ui/history/entries.ts";
 import { isIn, labelsOf, rangeOf, scaleOf } from "../ui/history/layout.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";

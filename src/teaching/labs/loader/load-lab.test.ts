@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { scenarioOfElixir } from "../../../user-code/elixir/load-elixir.ts";
 import { loadCode } from "../../../user-code/load.ts";
-import { labIdIn } from "../host/lab-files.ts";
+import { labIdIn } from "../../../worker/labs/lab-files.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { echoLab, edited, elixirEcho, typescriptEcho, verdictOf } from "./testkit/small-lab.ts";
 

@@ -13,8 +13,8 @@ import {
 import { OTP_MODULES } from "../../../beam/otp/index.ts";
 import { CodeError } from "../../../user-code/code-error.ts";
 import { mapCallbacks } from "../../../user-code/modules.ts";
-import { type Conversions, RUNS, type Solver } from "../model/lab.ts";
-import { fail } from "../model/lab-process.ts";
+import { type Conversions, RUNS, type Solver } from "../../../worker/labs/model/lab.ts";
+import { fail } from "../../../worker/labs/model/lab-process.ts";
 
 /** The same limits as for Elixir's terms. */
 const DEPTH_MAX = 32;

@@ -6,7 +6,7 @@ vi.mock("../../../catalog/labs.ts", () => {
   const starters = { elixir: async () => "built in", typescript: async () => "built in" };
   return { LABS: ["raft-store", "later"].map((id) => ({ id, lab: async () => "built in", starters })) };
 });
-vi.mock("../host/lab-client.ts", () => ({
+vi.mock("../../../worker/labs/lab-client.ts", () => ({
   describeLab: async ({ text }) => ({
     ok: true,
     value: { id: text, title: "Mine", summary: "", starters: {} },

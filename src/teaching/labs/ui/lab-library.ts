@@ -4,12 +4,12 @@ import type { LabEntry } from "../../../catalog/lab-entry.ts";
 import { LABS } from "../../../catalog/labs.ts";
 import { RESERVED_LABS } from "../../../catalog/reserved-names.ts";
 import { err, ok, type Result } from "../../../beam/base/index.ts";
-import { tryLoadCode } from "../../../host/load-code.ts";
-import type { UserCode } from "../../../host/user-code.ts";
+import { tryLoadCode } from "../../../worker/load-code.ts";
+import type { UserCode } from "../../../worker/user-code.ts";
 import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
-import { describeLab } from "../host/lab-client.ts";
-import { labFileName } from "../host/lab-files.ts";
-import type { LabInfo, LabLanguage } from "../model/results.ts";
+import { describeLab } from "../../../worker/labs/lab-client.ts";
+import { labFileName } from "../../../worker/labs/lab-files.ts";
+import type { LabInfo, LabLanguage } from "../../../worker/labs/model/results.ts";
 import { type Kept, keep, keptStore, recordOf } from "./storage.ts";
 
 export interface OpenLab {

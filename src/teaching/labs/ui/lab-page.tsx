@@ -3,8 +3,8 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { pluralize, type Result } from "../../../beam/base/index.ts";
-import { isLoadFailure } from "../../../host/load-code.ts";
-import type { UserCode } from "../../../host/user-code.ts";
+import { isLoadFailure } from "../../../worker/load-code.ts";
+import type { UserCode } from "../../../worker/user-code.ts";
 import { LoadFailure } from "../../../web/loading/load-failure.tsx";
 import { saveFile } from "../../../web/shell/save-file.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
@@ -16,8 +16,8 @@ import { useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
 import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { useChapterOfLab } from "../../course/ui/stored-course.ts";
-import { approvedParameters, checkInSandbox, type LabFiles } from "../host/lab-client.ts";
-import { LAB_PARAMETER } from "../host/lab-files.ts";
+import { approvedParameters, checkInSandbox, type LabFiles } from "../../../worker/labs/lab-client.ts";
+import { LAB_PARAMETER } from "../../../worker/labs/lab-files.ts";
 import type {
   LabFailure,
   LabInfo,
@@ -26,7 +26,7 @@ import type {
   LabResult,
   StageInfo,
   StageResult,
-} from "../model/results.ts";
+} from "../../../worker/labs/model/results.ts";
 import { closeLabs } from "./close-labs.ts";
 import { mergeLinkFaults } from "./fault-lines.ts";
 import { hashOf, labIdOf } from "./known-labs.ts";

@@ -2,8 +2,8 @@
 
 import { type ReactNode, useMemo, useState } from "react";
 import { decodeBytes } from "../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../host/assigns/views.ts";
-import { storedBytes } from "../../../host/attachments/store.ts";
+import type { RunAssigns } from "../../../worker/assigns/views.ts";
+import { storedBytes } from "../../../worker/attachments/store.ts";
 import { useSession } from "../../../web/shell/session-context.tsx";
 import { useRunState } from "../../../web/state/hooks.ts";
 import { placeOfLabFile } from "../../../web/state/lab-file.ts";
@@ -11,7 +11,7 @@ import { openLabs } from "../../../web/state/open-labs.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { formatTime } from "../../../web/widgets/format.ts";
 import { Icon } from "../../../web/widgets/icon.tsx";
-import { LAB_PARAMETER } from "../host/lab-files.ts";
+import { LAB_PARAMETER } from "../../../worker/labs/lab-files.ts";
 import { mergeLinkFaults } from "./fault-lines.ts";
 import { labIdOf } from "./known-labs.ts";
 import { labFileOf } from "./lab-library.ts";

@@ -2,9 +2,9 @@
 
 import { type DragEvent, type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { attach } from "../../../host/attachments/attach.ts";
-import { keepParts } from "../../../host/keep-offline.ts";
-import { isApproved } from "../../../host/sandbox/approval.ts";
+import { attach } from "../../../worker/attachments/attach.ts";
+import { keepParts } from "../../../worker/keep-offline.ts";
+import { isApproved } from "../../../worker/sandbox/approval.ts";
 import { CodeView, type Place } from "../../../web/editor/code-view.tsx";
 import { errorLinesOf } from "../../../web/editor/error-places.ts";
 import { ErrorText } from "../../../web/editor/error-text.tsx";
@@ -30,7 +30,7 @@ import { Button, IconButton } from "../../../web/widgets/button.tsx";
 import { Icon } from "../../../web/widgets/icon.tsx";
 import { ProgressFileButtons } from "../../course/ui/progress-actions.tsx";
 import { useChapterOfLab } from "../../course/ui/stored-course.ts";
-import { labFileName } from "../host/lab-files.ts";
+import { labFileName } from "../../../worker/labs/lab-files.ts";
 import { closeLabs } from "./close-labs.ts";
 import { addLab, listBuiltInLabs } from "./lab-library.ts";
 import { LabPage } from "./lab-page.tsx";

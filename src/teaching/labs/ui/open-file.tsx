@@ -10,8 +10,8 @@ import { openLabs } from "../../../web/state/open-labs.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
 import { loadProgress } from "../../course/ui/progress-actions.tsx";
-import { labIdIn } from "../host/lab-files.ts";
-import type { LabInfo, LabLanguage } from "../model/results.ts";
+import { labIdIn } from "../../../worker/labs/lab-files.ts";
+import type { LabInfo, LabLanguage } from "../../../worker/labs/model/results.ts";
 import { LANGUAGES, openLab, solutionName } from "./lab-library.ts";
 import { keep, keepDraft, keptStore, recordOf } from "./storage.ts";
 

@@ -10,7 +10,7 @@ import { useLanguage } from "../../../web/editor/use-language.ts";
 import { uiStore } from "../../../web/state/hooks.ts";
 import { addNotice } from "../../../web/state/ui-store.ts";
 import { Button } from "../../../web/widgets/button.tsx";
-import type { LabInfo, LabLanguage } from "../model/results.ts";
+import type { LabInfo, LabLanguage } from "../../../worker/labs/model/results.ts";
 import { LANGUAGES, solutionName } from "./lab-library.ts";
 import { OpenFileButton, replaceDraft } from "./open-file.tsx";
 import { changeProgress, forget, keep, keepDraft, keptStore, namesOf, recordOf } from "./storage.ts";

@@ -7,8 +7,8 @@ import { createStore } from "zustand/vanilla";
 import { isElixirFile } from "../../../elixir/project/files.ts";
 import { decodeBytes, parseJson } from "../../../beam/base/index.ts";
 import { contentHashOf, fileNameOf } from "../../../beam/world/attachments.ts";
-import { attachmentOf } from "../../../host/attachments/reference.ts";
-import { storedBytes } from "../../../host/attachments/store.ts";
+import { attachmentOf } from "../../../worker/attachments/reference.ts";
+import { storedBytes } from "../../../worker/attachments/store.ts";
 import { isCopyKey, type StoredRecord, storedRecord } from "../../../web/storage/stored-record.ts";
 import {
   followOtherTabs,
@@ -18,9 +18,9 @@ import {
   readUnseenText,
   writeText,
 } from "../../../web/storage/stored-text.ts";
-import { labIdIn } from "../host/lab-files.ts";
-import { isLabResult } from "../host/lab-protocol.ts";
-import type { LabLanguage, LabResult } from "../model/results.ts";
+import { labIdIn } from "../../../worker/labs/lab-files.ts";
+import { isLabResult } from "../../../worker/labs/lab-protocol.ts";
+import type { LabLanguage, LabResult } from "../../../worker/labs/model/results.ts";
 
 const PREFIX = "mabeam.labs.";
 const VERSION = 1;

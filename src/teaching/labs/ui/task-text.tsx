@@ -4,7 +4,7 @@
 import { Lexer, Marked, type MarkedToken, type Token, type Tokenizer, type Tokens } from "marked";
 import { Fragment, type ReactNode } from "react";
 import { PlainTable } from "../../../web/parts/plain-table.tsx";
-import type { LabLanguage } from "../model/results.ts";
+import type { LabLanguage } from "../../../worker/labs/model/results.ts";
 
 function nodesOf(tokens: readonly Token[], language: LabLanguage): ReactNode {
   return tokens.map((token, index) => (

@@ -4,7 +4,7 @@ import { partitionOf } from "../../../analysis/cluster/partition.ts";
 import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
 import { nodeName } from "../../../beam/base/index.ts";
 import { sum } from "../../../beam/numeric/index.ts";
-import type { Action } from "../../../host/protocol.ts";
+import type { Action } from "../../../worker/protocol.ts";
 import type { Point } from "../geometry.ts";
 import { type Segment, segmentsCross, turn } from "../segments.ts";
 

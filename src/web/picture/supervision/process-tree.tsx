@@ -6,8 +6,8 @@
  */
 import { type KeyboardEvent, type ReactNode, useId, useMemo, useRef, useState } from "react";
 import { groupBy, listedUpTo } from "../../../beam/base/index.ts";
-import type { Relation } from "../../../host/assigns/supervision.ts";
-import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
+import type { Relation } from "../../../worker/assigns/supervision.ts";
+import type { SupervisionAssigns } from "../../../worker/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { useContainerSize } from "../../widgets/use-container-size.ts";
 import { ARROW_WORDS, type CrashArrow, CrashArrows, describeArrows, routeCrash } from "./crash-arrows.tsx";

@@ -2,7 +2,7 @@
 
 import { formatExactSeconds } from "../../../analysis/figures/numbers.ts";
 import { groupBy, listed, pluralize } from "../../../beam/base/index.ts";
-import type { Restart, RestartStep } from "../../../host/assigns/supervision.ts";
+import type { Restart, RestartStep } from "../../../worker/assigns/supervision.ts";
 import { formatDuration } from "../../widgets/format.ts";
 import type { TopicOutcome } from "../topic.tsx";
 

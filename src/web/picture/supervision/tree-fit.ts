@@ -4,7 +4,7 @@
  */
 
 import { sumBy } from "../../../beam/numeric/index.ts";
-import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
+import type { SupervisionAssigns } from "../../../worker/assigns/views.ts";
 import { chooseCrashRoute } from "./tree-entries.ts";
 import { type FoldOptions, foldTree, linesOf, type TreeItem } from "./tree-fold.ts";
 import { countText, layOutTree, type PlacedItem, type TreeLayout, textPx, topLinks } from "./tree-layout.ts";

@@ -2,7 +2,7 @@
 
 import { groupBy } from "../../../beam/base/index.ts";
 import { EVALUATOR_LABEL } from "../../../beam/world/console.ts";
-import type { SupervisionAssigns } from "../../../host/assigns/views.ts";
+import type { SupervisionAssigns } from "../../../worker/assigns/views.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { MARK_WORDS } from "./row-messages.ts";
 import {

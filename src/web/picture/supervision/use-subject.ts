@@ -2,7 +2,7 @@
 
 import { use, useEffect, useState } from "react";
 import { EVALUATOR_LABEL } from "../../../beam/world/console.ts";
-import type { SupervisionAssigns, SupervisionRow } from "../../../host/assigns/views.ts";
+import type { SupervisionAssigns, SupervisionRow } from "../../../worker/assigns/views.ts";
 import type { PageProps } from "../../page.ts";
 import { ShowsOpenRun } from "../../shell/incident-line.tsx";
 import { uiStore } from "../../state/hooks.ts";

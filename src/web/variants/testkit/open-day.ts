@@ -11,7 +11,7 @@ import { DAY } from "../../../analysis/variants/day.ts";
 import type { RunSource } from "../../../analysis/variants/open-variant.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { assert, ensure } from "../../../beam/base/index.ts";
-import { loadSimd } from "../../../host/load-simd.ts";
+import { loadSimd } from "../../../worker/load-simd.ts";
 import { DAY_RUN } from "../recording.ts";
 
 export async function openDay(): Promise<{

@@ -2,7 +2,7 @@
 
 import type { ComponentProps, ReactNode } from "react";
 import { referencesIn } from "../../../../beam/world/attachments.ts";
-import { storedBytes } from "../../../../host/attachments/store.ts";
+import { storedBytes } from "../../../../worker/attachments/store.ts";
 import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../ml/scoring/index.ts";
 import { ModelReportView } from "../../../../web/report/model-report.tsx";
 import { saveFile } from "../../../../web/shell/save-file.ts";

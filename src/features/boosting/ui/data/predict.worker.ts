@@ -7,8 +7,8 @@ import {
   isWorkbook,
   SIGNATURE_BYTES,
   skippedSheetNotes,
-} from "../../../../host/attachments/table-file.ts";
-import { progressReporter } from "../../../../host/remote-worker.ts";
+} from "../../../../worker/attachments/table-file.ts";
+import { progressReporter } from "../../../../worker/remote-worker.ts";
 import type { NewFileOptions, TableLines } from "../../../../ml/tables/index.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../../model-file/model-file.ts";
 import { forWorkbook, predictCsv, sheetRequestOf } from "../../model-file/predict-csv.ts";

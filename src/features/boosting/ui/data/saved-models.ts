@@ -7,8 +7,8 @@
 
 import { ATTACHMENT_BYTES_MAX } from "../../../../beam/base/index.ts";
 import { referencesIn } from "../../../../beam/world/attachments.ts";
-import type { ReadingChoice } from "../../../../host/attachments/table-name.ts";
-import { migrateModelBytes } from "../../../../host/attachments/unrecorded-encodings.ts";
+import type { ReadingChoice } from "../../../../worker/attachments/table-name.ts";
+import { migrateModelBytes } from "../../../../worker/attachments/unrecorded-encodings.ts";
 import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../ml/scoring/index.ts";
 import { type DataRequest, useDataRequest } from "../../../../web/saved/data-requests.ts";
 import { hashOfBytes, hashOfJson, type Item, type ItemContent } from "../../../../web/saved/items.ts";

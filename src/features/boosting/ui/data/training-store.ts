@@ -9,9 +9,9 @@ import type { JobOutcome, RunOrder } from "../../../../analysis/experiments/orde
 import type { Result } from "../../../../beam/base/index.ts";
 import { givenNameOf } from "../../../../beam/world/attachments.ts";
 import type { Parameters } from "../../../../beam/world/scenario.ts";
-import { createExperimentPool } from "../../../../host/experiment-pool.ts";
-import { startExperimentWorker } from "../../../../host/start-experiment-worker.ts";
-import { CANCELLED } from "../../../../host/worker-pool.ts";
+import { createExperimentPool } from "../../../../worker/experiment-pool.ts";
+import { startExperimentWorker } from "../../../../worker/start-experiment-worker.ts";
+import { CANCELLED } from "../../../../worker/worker-pool.ts";
 import type { PlatformParameters } from "../../../../mabeam/platform/index.ts";
 import { DEFAULT_SEED } from "../../../../web/state/session-address.ts";
 import type { Trained } from "../../jobs.ts";

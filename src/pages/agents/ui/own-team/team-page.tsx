@@ -2,7 +2,7 @@
 
 import { type CSSProperties, type KeyboardEvent, memo, type ReactNode, use } from "react";
 import { formatExactSeconds } from "../../../../analysis/figures/numbers.ts";
-import { isLabRun } from "../../../../host/user-code.ts";
+import { isLabRun } from "../../../../worker/user-code.ts";
 import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { NextMessageButton } from "../../../../web/figures/next-message-button.tsx";
 import { openTemplate } from "../../../../web/menus/templates.ts";

@@ -2,7 +2,7 @@
 
 import { formatCount } from "../../../../analysis/figures/numbers.ts";
 import { listed, pluralize } from "../../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../../host/assigns/views.ts";
+import type { RunAssigns } from "../../../../worker/assigns/views.ts";
 import type { Fields, MessageCounts, Mistake } from "../../../../mabeam/platform/index.ts";
 import { counted, secondsText } from "../../../../web/widgets/words.ts";
 import type { InvariantError, OwnRow, OwnTeamData } from "../../view/own-team/assigns.ts";

@@ -4,7 +4,7 @@ import type { Run } from "../../../../analysis/run/run.ts";
 import type { Sample } from "../../../../analysis/run/samples.ts";
 import { SECOND_US } from "../../../../beam/base/index.ts";
 import { sum } from "../../../../beam/numeric/index.ts";
-import { shownSamples } from "../../../../host/views/scenario-series.ts";
+import { shownSamples } from "../../../../worker/views/scenario-series.ts";
 import {
   CATEGORIES_MAX,
   CATEGORY_LENGTH_MAX,

@@ -4,7 +4,7 @@ import { listRecent } from "../../../../analysis/faults/fault.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { memoizeByObject, nodeName } from "../../../../beam/base/index.ts";
 import { World } from "../../../../beam/world/world.ts";
-import { faultsNow } from "../../../../host/views/instant.ts";
+import { faultsNow } from "../../../../worker/views/instant.ts";
 import {
   countMessageEvents,
   type Envelope,

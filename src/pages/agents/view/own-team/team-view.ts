@@ -8,9 +8,9 @@ import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts
 import { joinFaults, listRecent } from "../../../../analysis/faults/fault.ts";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { nodeName, SECOND_US } from "../../../../beam/base/index.ts";
-import type { RowNote } from "../../../../host/assigns/agents.ts";
-import { type Driving, type LiveView, textParam, type ViewParams } from "../../../../host/live-view.ts";
-import { shownSamples } from "../../../../host/views/scenario-series.ts";
+import type { RowNote } from "../../../../worker/assigns/agents.ts";
+import { type Driving, type LiveView, textParam, type ViewParams } from "../../../../worker/live-view.ts";
+import { shownSamples } from "../../../../worker/views/scenario-series.ts";
 import {
   type OwnAgentReading,
   ownTeamOf,

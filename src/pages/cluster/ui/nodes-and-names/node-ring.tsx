@@ -1,7 +1,7 @@
 /** The nodes of a cluster with their connections, and where each of them finds the chosen name. */
 
 import type { ReactNode } from "react";
-import type { NameLink, NameNode } from "../../../../host/assigns/distribution.ts";
+import type { NameLink, NameNode } from "../../../../worker/assigns/distribution.ts";
 import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { Control } from "../../../../web/picture/control.tsx";
 import { betweenRims, onEllipse, type Path, type Point, pathData } from "../../../../web/picture/geometry.ts";

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from "react";
 import { listedUpTo } from "../../../../beam/base/index.ts";
-import type { DistributionAssigns } from "../../../../host/assigns/distribution.ts";
-import { isProjectScenario, TESTS_SCENARIO } from "../../../../host/user-code.ts";
+import type { DistributionAssigns } from "../../../../worker/assigns/distribution.ts";
+import { isProjectScenario, TESTS_SCENARIO } from "../../../../worker/user-code.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";

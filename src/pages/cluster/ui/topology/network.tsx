@@ -6,7 +6,7 @@ import {
   type StageAssigns,
   type StageLink,
   type StageNode,
-} from "../../../../host/assigns/views.ts";
+} from "../../../../worker/assigns/views.ts";
 import { type Path, type Point, pathData, pointOn } from "../../../../web/picture/geometry.ts";
 import { Link } from "../../../../web/picture/links.tsx";
 import { useMotion } from "../../../../web/picture/motion.ts";

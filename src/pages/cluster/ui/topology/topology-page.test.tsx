@@ -10,7 +10,7 @@ import {
   type StageAssigns,
   type StageLink,
   type StageNode,
-} from "../../../../host/assigns/views.ts";
+} from "../../../../worker/assigns/views.ts";
 import "../../../../web/aria/context-menu.tsx";
 import type { TopicInput } from "../../../../web/picture/contract.ts";
 import { layoutNodes } from "./layout.ts";

@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import { listCures } from "../../../../analysis/faults/fault.ts";
 import { listed } from "../../../../beam/base/index.ts";
-import type { RunAssigns, StageAssigns, StageNode, StageProcess } from "../../../../host/assigns/views.ts";
-import type { Action } from "../../../../host/protocol.ts";
+import type { RunAssigns, StageAssigns, StageNode, StageProcess } from "../../../../worker/assigns/views.ts";
+import type { Action } from "../../../../worker/protocol.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";

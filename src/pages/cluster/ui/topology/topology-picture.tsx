@@ -1,8 +1,8 @@
 /** The picture that every run has: its nodes with their processes, the links, and the messages on them. */
 import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import type { StageAssigns, StageNode } from "../../../../host/assigns/views.ts";
-import type { Action } from "../../../../host/protocol.ts";
+import type { StageAssigns, StageNode } from "../../../../worker/assigns/views.ts";
+import type { Action } from "../../../../worker/protocol.ts";
 import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
 import type { PageProps } from "../../../../web/page.ts";
 import { actionOf, crossedBy } from "../../../../web/picture/cluster/cuts.ts";

@@ -1,6 +1,6 @@
 /** Pointer and keyboard input of the topology. The handlers sit on the whole picture, and find their entity by `data-entity`. */
 import { type DOMAttributes, type KeyboardEvent, type RefObject, useState } from "react";
-import type { StageAssigns } from "../../../../host/assigns/views.ts";
+import type { StageAssigns } from "../../../../worker/assigns/views.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import type { Point } from "../../../../web/picture/geometry.ts";
 import type { Segment } from "../../../../web/picture/segments.ts";

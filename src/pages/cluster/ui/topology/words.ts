@@ -6,8 +6,8 @@ import type {
   StageLink,
   StageNode,
   StageProcess,
-} from "../../../../host/assigns/views.ts";
-import type { Action } from "../../../../host/protocol.ts";
+} from "../../../../worker/assigns/views.ts";
+import type { Action } from "../../../../worker/protocol.ts";
 import type { Tone } from "../../../../web/picture/tone.ts";
 import { formatCount, formatNumber } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";

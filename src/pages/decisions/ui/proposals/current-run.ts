@@ -3,7 +3,7 @@
 import type { RunOrder } from "../../../../analysis/experiments/order.ts";
 import { overridesIn } from "../../../../beam/world/parameter-defaults.ts";
 import type { Parameters } from "../../../../beam/world/scenario.ts";
-import type { RunAssigns } from "../../../../host/assigns/views.ts";
+import type { RunAssigns } from "../../../../worker/assigns/views.ts";
 import { runStore } from "../../../../web/state/hooks.ts";
 import type { RunState } from "../../../../web/state/run-store.ts";
 import { exactNowUs } from "../../../../web/state/scrubbing.ts";

@@ -268,7 +268,7 @@ export interface CoordinationData {
   readonly inputs: readonly InputRecord[];
 }
 
-declare module "../../../../host/assigns/views.ts" {
+declare module "../../../../worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in a scenario that does not run the platform. */
     readonly coordination: { readonly data: CoordinationData | null };

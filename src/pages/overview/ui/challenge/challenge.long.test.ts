@@ -4,8 +4,8 @@
 import { expect, test } from "vitest";
 import { openLivePage } from "../../../../dev/testkit/live-page.tsx";
 import { readClients } from "../../../../features/serving/read-clients.ts";
-import { CompareHost } from "../../../../host/compare-host.ts";
-import { readResource } from "../../../../host/node/resources.ts";
+import { CompareHost } from "../../../../worker/compare-host.ts";
+import { readResource } from "../../../../worker/node/resources.ts";
 import { runStore } from "../../../../web/state/hooks.ts";
 import { specOfHash } from "../../../../web/state/run-spec.ts";
 import { moveTo, ROUND } from "../../view/challenge/rules.ts";

@@ -1,7 +1,7 @@
 /** What a player can do: enter a round, move the slider, play, start again, and leave. */
 
 import { SECOND_US } from "../../../../beam/base/index.ts";
-import type { RunSpec } from "../../../../host/compare-protocol.ts";
+import type { RunSpec } from "../../../../worker/compare-protocol.ts";
 import type { VariableValue } from "../../../../mabeam/variables/index.ts";
 import { markRunSaved, recall, remember } from "../../../../web/saved/tab.ts";
 import { untilState } from "../../../../web/state/arrival.ts";

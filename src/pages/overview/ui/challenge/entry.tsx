@@ -1,7 +1,7 @@
 /** The parts of "Tune it yourself" that the Overview holds. Everything else is fetched on first use. */
 
 import { type ReactNode, useEffect, useEffectEvent } from "react";
-import { tryLoadCode } from "../../../../host/load-code.ts";
+import { tryLoadCode } from "../../../../worker/load-code.ts";
 import { lazyComponent } from "../../../../web/loading/lazy-component.tsx";
 import { noticeLoadFailure } from "../../../../web/loading/retry.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";

@@ -4,9 +4,9 @@ import { type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } 
 import { formatCount, formatLatency } from "../../../../analysis/figures/numbers.ts";
 import { variableTitle } from "../../../../analysis/narration/variable-wording.ts";
 import type { VariantSecond } from "../../../../analysis/variants/recorder.ts";
-import type { RunSpec } from "../../../../host/compare-protocol.ts";
-import { reasonOf } from "../../../../host/load-code.ts";
-import { loadCompare } from "../../../../host/load-compare.ts";
+import type { RunSpec } from "../../../../worker/compare-protocol.ts";
+import { reasonOf } from "../../../../worker/load-code.ts";
+import { loadCompare } from "../../../../worker/load-compare.ts";
 import { breachText, goalLevelText, shownLevel } from "../../../../mabeam/platform/index.ts";
 import { startSweepOf } from "../../../../web/measure/open-sweep.ts";
 import { copyResultLink } from "../../../../web/menus/copy-link.ts";

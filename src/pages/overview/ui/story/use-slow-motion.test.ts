@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { runFixture } from "../../../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
-import type { RunAssigns, TimelineAssigns } from "../../../../host/assigns/views.ts";
-import type { Action, InputRecord } from "../../../../host/protocol.ts";
+import type { RunAssigns, TimelineAssigns } from "../../../../worker/assigns/views.ts";
+import type { Action, InputRecord } from "../../../../worker/protocol.ts";
 import { createRunStore } from "../../../../web/state/run-store.ts";
 import { createSlowMotion } from "./use-slow-motion.ts";
 

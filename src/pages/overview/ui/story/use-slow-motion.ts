@@ -8,7 +8,7 @@ import {
   type Phase,
 } from "../../../../analysis/incident/incident.ts";
 import type { EventPattern } from "../../../../beam/world/domain-log.ts";
-import type { InputRecord } from "../../../../host/protocol.ts";
+import type { InputRecord } from "../../../../worker/protocol.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, uiStore } from "../../../../web/state/hooks.ts";
 import type { RunState, RunStore } from "../../../../web/state/run-store.ts";

@@ -4,7 +4,7 @@ import { findMeanMs } from "../../../../analysis/cluster/mean-latency.ts";
 import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
 import { SECOND_US } from "../../../../beam/base/index.ts";
 import { sumBy } from "../../../../beam/numeric/index.ts";
-import type { RunSpec } from "../../../../host/compare-protocol.ts";
+import type { RunSpec } from "../../../../worker/compare-protocol.ts";
 import type { GoalLevel } from "../../../../mabeam/platform/index.ts";
 import { hasInput, movedValue, ROUND, type Rules } from "./rules.ts";
 

@@ -1,7 +1,7 @@
 /** The hot calls, the outside service that agents load their examples from, and the requests through Comms. */
 
 import type { ReactNode } from "react";
-import type { Action } from "../../../../host/protocol.ts";
+import type { Action } from "../../../../worker/protocol.ts";
 import type { CallsReading, HotCallReading } from "../../../../mabeam/platform/index.ts";
 import { Form } from "../../../../web/parts/form.tsx";
 import type { Field } from "../../../../web/parts/form-fields.ts";

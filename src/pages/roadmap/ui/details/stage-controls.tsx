@@ -1,7 +1,7 @@
 /** The controls of the running system: a stepper of stages, and a switch for each flag. */
 import type { ReactNode } from "react";
 import { STAGE_TITLES } from "../../../../features/roadmap/index.ts";
-import type { Action } from "../../../../host/protocol.ts";
+import type { Action } from "../../../../worker/protocol.ts";
 import type { Flag, StageReading } from "../../../../mabeam/platform/index.ts";
 
 interface ControlProps {

@@ -1,7 +1,7 @@
 /** Runs the platform's test suites on a node, and lists their results. */
 import { type ReactNode, useState } from "react";
 import { formatValue } from "../../../../features/roadmap/index.ts";
-import type { Action } from "../../../../host/protocol.ts";
+import type { Action } from "../../../../worker/protocol.ts";
 import type { Suite } from "../../../../mabeam/platform/index.ts";
 import { Card } from "../../../../web/parts/page.tsx";
 import { type Column, Table } from "../../../../web/parts/table.tsx";

@@ -2,8 +2,8 @@
 
 import { type CSSProperties, memo, type ReactNode, useCallback, useMemo, useRef } from "react";
 import { SECOND_US } from "../../../../beam/base/index.ts";
-import type { Board, Line, Row, Span } from "../../../../host/assigns/board.ts";
-import type { RunCurves } from "../../../../host/compare-protocol.ts";
+import type { Board, Line, Row, Span } from "../../../../worker/assigns/board.ts";
+import type { RunCurves } from "../../../../worker/compare-protocol.ts";
 import { useGhost } from "../../../../web/charts/ghost.ts";
 import { LazyPlot } from "../../../../web/charts/lazy-plot.tsx";
 import { fillTo, pathOf } from "../../../../web/charts/light-plot.tsx";

@@ -4,7 +4,7 @@ import { csvTable } from "../../../../analysis/exports/csv.ts";
 import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
 import { formatSeconds, formatVariableValue } from "../../../../analysis/figures/numbers.ts";
 import { listed, listedUpTo, percentText } from "../../../../beam/base/index.ts";
-import type { Board, NodeLane, NodeRole, Row, Span } from "../../../../host/assigns/board.ts";
+import type { Board, NodeLane, NodeRole, Row, Span } from "../../../../worker/assigns/board.ts";
 import { formatCount, formatNumber, unbroken } from "../../../../web/widgets/format.ts";
 import { counted } from "../../../../web/widgets/words.ts";
 

@@ -1,8 +1,8 @@
 /** What lies across all rows: the time axis, the marks and the cursor. It takes the pointer and the keys. */
 
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useState } from "react";
-import type { Board, Span } from "../../../../host/assigns/board.ts";
-import { rangeAround } from "../../../../host/board/params.ts";
+import type { Board, Span } from "../../../../worker/assigns/board.ts";
+import { rangeAround } from "../../../../worker/board/params.ts";
 import { timeTicks } from "../../../../web/charts/ticks.ts";
 import { useTextScale, useWidth } from "../../../../web/charts/use-width.ts";
 import { boxOf, cssPercent, placeLabels, shareOf } from "./geometry.ts";

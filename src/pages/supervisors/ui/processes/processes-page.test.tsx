@@ -3,7 +3,7 @@ import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-li
 import { useState } from "react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { processesFixture } from "../../../../dev/testkit/assigns/processes.ts";
-import type { ProcessesAssigns } from "../../../../host/assigns/views.ts";
+import type { ProcessesAssigns } from "../../../../worker/assigns/views.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { PageComponent } from "./processes-page.tsx";
 

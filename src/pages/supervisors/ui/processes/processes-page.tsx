@@ -6,7 +6,7 @@
  * process under the keyboard.
  */
 import { type KeyboardEvent, useCallback, useEffect, useId, useRef, useState } from "react";
-import type { ProcessesAssigns, ProcessRow } from "../../../../host/assigns/views.ts";
+import type { ProcessesAssigns, ProcessRow } from "../../../../worker/assigns/views.ts";
 import { useWidth } from "../../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Button } from "../../../../web/widgets/button.tsx";

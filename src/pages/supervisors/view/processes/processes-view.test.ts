@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import type { Run } from "../../../../analysis/run/run.ts";
 import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
-import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "../../../../host/assigns/views.ts";
+import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "../../../../worker/assigns/views.ts";
 import { createProcessesView } from "./processes-view.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

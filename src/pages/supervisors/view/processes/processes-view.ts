@@ -4,11 +4,11 @@ import type { Run } from "../../../../analysis/run/run.ts";
 import { labelNode } from "../../../../beam/base/index.ts";
 import type { Process } from "../../../../beam/kernel/index.ts";
 import { parsePid } from "../../../../beam/world/input.ts";
-import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "../../../../host/assigns/views.ts";
-import { type LiveView, numberParam, textParam, type ViewParams } from "../../../../host/live-view.ts";
-import { findBySerial } from "../../../../host/views/find-by-serial.ts";
-import { momentOf } from "../../../../host/views/moment.ts";
-import { factsOf, statusOf } from "../../../../host/views/process-facts.ts";
+import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "../../../../worker/assigns/views.ts";
+import { type LiveView, numberParam, textParam, type ViewParams } from "../../../../worker/live-view.ts";
+import { findBySerial } from "../../../../worker/views/find-by-serial.ts";
+import { momentOf } from "../../../../worker/views/moment.ts";
+import { factsOf, statusOf } from "../../../../worker/views/process-facts.ts";
 import { busyPercentOf, heldBy, oldestMailUs } from "./process-figures.ts";
 import { ProcessTable, registryKeys, type TableQuery } from "./process-table.ts";
 

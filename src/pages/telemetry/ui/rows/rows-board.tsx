@@ -2,8 +2,8 @@
 
 import { type ComponentType, memo, type ReactNode, useState } from "react";
 import { SECOND_US } from "../../../../beam/base/index.ts";
-import type { Board } from "../../../../host/assigns/board.ts";
-import { idsIn, RANGE_S } from "../../../../host/board/params.ts";
+import type { Board } from "../../../../worker/assigns/board.ts";
+import { idsIn, RANGE_S } from "../../../../worker/board/params.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { PageIntro } from "../../../../web/parts/story-cards.tsx";
 import { useSession } from "../../../../web/shell/session-context.tsx";

@@ -2,9 +2,9 @@
 
 import { useEffect, useMemo, useRef } from "react";
 import { SECOND_US } from "../../../../beam/base/index.ts";
-import type { Board } from "../../../../host/assigns/board.ts";
-import { spanOf } from "../../../../host/board/params.ts";
-import type { ViewParams } from "../../../../host/live-view.ts";
+import type { Board } from "../../../../worker/assigns/board.ts";
+import { spanOf } from "../../../../worker/board/params.ts";
+import type { ViewParams } from "../../../../worker/live-view.ts";
 import { useThrottled } from "../../../../web/charts/use-throttled.ts";
 import { useRun, useRunState } from "../../../../web/state/hooks.ts";
 

@@ -1,7 +1,7 @@
 /** A lane for each node: its heartbeats as one observer gets them or its leases, its time as leader, and its jobs. */
 
 import type { ReactNode } from "react";
-import type { Action } from "../../../../host/protocol.ts";
+import type { Action } from "../../../../worker/protocol.ts";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";
 import { Control } from "../../../../web/picture/control.tsx";
 import { type LegendEntry, Picture, type PictureProps } from "../../../../web/picture/picture.tsx";

@@ -1,7 +1,7 @@
 /** The Fencing page: each node's turns with the lock on a time axis, and below them the writes that reach the store. */
 
 import type { ReactNode } from "react";
-import type { InputRecord } from "../../../../host/protocol.ts";
+import type { InputRecord } from "../../../../worker/protocol.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";

@@ -4,7 +4,7 @@
 import { expect, test } from "vitest";
 import { openFigure } from "../../../../dev/testkit/figure-run.ts";
 import { textsOf } from "../../../../dev/testkit/picture-texts.tsx";
-import { loadFaults } from "../../../../host/load-faults.ts";
+import { loadFaults } from "../../../../worker/load-faults.ts";
 
 const startUs = 1_500_000;
 

@@ -4,7 +4,7 @@
  */
 
 import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
-import type { NodeStatus } from "../../../../host/assigns/views.ts";
+import type { NodeStatus } from "../../../../worker/assigns/views.ts";
 import type { ClusterStatus, Outage, readPlacement } from "../../../../mabeam/platform/index.ts";
 
 export interface PlatformCluster extends Pick<ClusterStatus, "word"> {
@@ -81,7 +81,7 @@ export interface ClusterShare {
   readonly isHere: boolean;
 }
 
-declare module "../../../../host/assigns/views.ts" {
+declare module "../../../../worker/assigns/views.ts" {
   interface AssignsByView {
     readonly cluster: ClusterAssigns;
   }

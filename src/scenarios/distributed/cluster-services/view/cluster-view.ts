@@ -4,7 +4,7 @@ import type { Run } from "../../../../analysis/run/run.ts";
 import { nodeName } from "../../../../beam/base/index.ts";
 import type { Node } from "../../../../beam/kernel/index.ts";
 import { clusterNodes } from "../../../../beam/world/scenario.ts";
-import type { LiveView } from "../../../../host/live-view.ts";
+import type { LiveView } from "../../../../worker/live-view.ts";
 import { readServices, type ServicesReading } from "../../../../foundation/checkers/index.ts";
 import type {
   ClusterAssigns,

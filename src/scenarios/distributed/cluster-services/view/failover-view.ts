@@ -7,7 +7,7 @@ import { nodeName } from "../../../../beam/base/index.ts";
 import type { Node } from "../../../../beam/kernel/index.ts";
 import type { DomainEvent } from "../../../../beam/world/domain-log.ts";
 import { clusterNodes } from "../../../../beam/world/scenario.ts";
-import type { LiveView } from "../../../../host/live-view.ts";
+import type { LiveView } from "../../../../worker/live-view.ts";
 import { readServices } from "../../../../foundation/checkers/index.ts";
 import type { ClusterServicesParameters } from "../scenarios/cluster-services.ts";
 import type { ClusterAssigns } from "./cluster-assigns.ts";
@@ -58,7 +58,7 @@ export interface FailoverAssigns {
   readonly history: FailoverHistory | null;
 }
 
-declare module "../../../../host/assigns/views.ts" {
+declare module "../../../../worker/assigns/views.ts" {
   interface AssignsByView {
     readonly failover: FailoverAssigns;
   }

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { nodeName } from "../../../../beam/base/index.ts";
-import type { InputRecord } from "../../../../host/protocol.ts";
+import type { InputRecord } from "../../../../worker/protocol.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { MessageArrow } from "../../../../web/parts/sequence-arrow.tsx";

@@ -1,8 +1,8 @@
 /** The page of the three protocols. At a step, its sentence says which messages arrive and leave at that instant. */
 
 import type { ReactNode } from "react";
-import { numberParam } from "../../../../host/live-view.ts";
-import type { InputRecord } from "../../../../host/protocol.ts";
+import { numberParam } from "../../../../worker/live-view.ts";
+import type { InputRecord } from "../../../../worker/protocol.ts";
 import { NextMessageButton } from "../../../../web/figures/next-message-button.tsx";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";

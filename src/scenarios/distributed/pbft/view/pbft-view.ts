@@ -1,7 +1,7 @@
 /** Reads the replicas and the trainer into what the PBFT page shows. */
 
 import type { Node } from "../../../../beam/kernel/index.ts";
-import { type LiveView, numberParam } from "../../../../host/live-view.ts";
+import { type LiveView, numberParam } from "../../../../worker/live-view.ts";
 import { type Group, lowWatermark, membersOf, primaryOf } from "../../../../mabeam/pbft/index.ts";
 import { type ReplicaBehaviour, replicaName } from "../model/names.ts";
 import { CLIENT_LANE, laneOf, OWN_LANES, type Receipt } from "../model/receipts.ts";
@@ -55,7 +55,7 @@ export interface PbftAssigns {
   readonly shown: (Sequence & { readonly version: number }) | null;
 }
 
-declare module "../../../../host/assigns/views.ts" {
+declare module "../../../../worker/assigns/views.ts" {
   interface AssignsByView {
     readonly pbft: PbftAssigns;
   }

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import { listed, nodeName } from "../../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../../host/assigns/views.ts";
+import type { RunAssigns } from "../../../../worker/assigns/views.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import { TimeAxis } from "../../../../web/picture/axes.tsx";

@@ -1,7 +1,7 @@
 /** The primary button of the Raft picture: the fault that the scenario is about, and then its repair. */
 
 import { listed } from "../../../../beam/base/index.ts";
-import type { Action } from "../../../../host/protocol.ts";
+import type { Action } from "../../../../worker/protocol.ts";
 import type { TopicAction, TopicInput } from "../../../../web/picture/contract.ts";
 import type { JointParameters } from "../scenarios/joint-consensus.ts";
 import type { RaftData, RaftServer } from "../view/raft-assigns.ts";

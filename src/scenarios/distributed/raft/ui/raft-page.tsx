@@ -1,7 +1,7 @@
 /** The first page of the Raft scenarios. The Consensus page has the entries, votes and terms in full. */
 
 import type { ReactNode } from "react";
-import type { RunAssigns } from "../../../../host/assigns/views.ts";
+import type { RunAssigns } from "../../../../worker/assigns/views.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../web/picture/contract.ts";

@@ -6,9 +6,9 @@ import { EVENT_KIND, isTagged, type Term } from "../../../../beam/kernel/index.t
 import { isNamed } from "../../../../beam/world/domain-log.ts";
 import type { Flight } from "../../../../beam/world/flights.ts";
 import { clusterNodes } from "../../../../beam/world/scenario.ts";
-import type { LiveView } from "../../../../host/live-view.ts";
-import { type DiskMemory, type Lane, raftMessageIn, readLane } from "../../../../host/raft-log/reading.ts";
-import { faultsNow, nextEventUs } from "../../../../host/views/instant.ts";
+import type { LiveView } from "../../../../worker/live-view.ts";
+import { type DiskMemory, type Lane, raftMessageIn, readLane } from "../../../../worker/raft-log/reading.ts";
+import { faultsNow, nextEventUs } from "../../../../worker/views/instant.ts";
 import type { RaftMessage } from "../../../../foundation/consensus/index.ts";
 import {
   type Content,

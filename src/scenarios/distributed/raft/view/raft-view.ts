@@ -9,17 +9,17 @@ import { isDamaged, isTagged, type Node, type Term } from "../../../../beam/kern
 import { serverStateOf } from "../../../../beam/otp/index.ts";
 import { fieldOf } from "../../../../beam/world/faults/action.ts";
 import { clusterNodes } from "../../../../beam/world/scenario.ts";
-import type { LiveView } from "../../../../host/live-view.ts";
-import { type Context, contextOf } from "../../../../host/raft-log/context.ts";
-import { historyOf } from "../../../../host/raft-log/history.ts";
+import type { LiveView } from "../../../../worker/live-view.ts";
+import { type Context, contextOf } from "../../../../worker/raft-log/context.ts";
+import { historyOf } from "../../../../worker/raft-log/history.ts";
 import {
   type DiskMemory,
   type Lane,
   membershipOf,
   readLane,
   timerOf,
-} from "../../../../host/raft-log/reading.ts";
-import { termsOf } from "../../../../host/raft-log/story.ts";
+} from "../../../../worker/raft-log/reading.ts";
+import { termsOf } from "../../../../worker/raft-log/story.ts";
 import { isServerHung } from "../../../../foundation/consensus/index.ts";
 import { readErrors } from "../../../../foundation/errors/index.ts";
 import type { Trainer } from "../scenarios/seven-trainers.ts";

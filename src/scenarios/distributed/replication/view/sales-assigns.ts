@@ -1,4 +1,4 @@
-/** Assigns of a run in which one stock is sold by several protocols at once. Conventions: host/assigns/views.ts. */
+/** Assigns of a run in which one stock is sold by several protocols at once. Conventions: worker/assigns/views.ts. */
 
 export interface SalesAssigns {
   /** The number of units for sale. */
@@ -24,7 +24,7 @@ export interface SaleRow {
   readonly known: readonly (number | null)[];
 }
 
-declare module "../../../../host/assigns/raft-log.ts" {
+declare module "../../../../worker/assigns/raft-log.ts" {
   interface ConsensusExtras {
     /** Null in a run without box offices. */
     readonly sales?: SalesAssigns | null;

@@ -1,7 +1,7 @@
 /** What the rounds since the last change, or the latest trades, came to, in one sentence, and what to try next. */
 
 import { percentText } from "../../../../beam/base/index.ts";
-import type { Action } from "../../../../host/protocol.ts";
+import type { Action } from "../../../../worker/protocol.ts";
 import type { TopicOutcome } from "../../../../web/picture/contract.ts";
 import { formatCount } from "../../../../web/widgets/format.ts";
 import { counted, secondsText } from "../../../../web/widgets/words.ts";

@@ -10,8 +10,8 @@ import type { Sample } from "../../../../analysis/run/samples.ts";
 import { nodeName } from "../../../../beam/base/index.ts";
 import { sum } from "../../../../beam/numeric/index.ts";
 import { eventsNamed } from "../../../../beam/world/domain-log.ts";
-import type { LiveView } from "../../../../host/live-view.ts";
-import { scenarioSeries, shownSamples, timeOf } from "../../../../host/views/scenario-series.ts";
+import type { LiveView } from "../../../../worker/live-view.ts";
+import { scenarioSeries, shownSamples, timeOf } from "../../../../worker/views/scenario-series.ts";
 import { hoursWanted, isPackageRule, isPackages, rulesLike, unitsWon } from "../auction/index.ts";
 import {
   MATCHING_ENGINE,

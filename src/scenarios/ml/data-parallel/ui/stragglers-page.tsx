@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
 import { percentText } from "../../../../beam/base/index.ts";
-import { numberParam } from "../../../../host/live-view.ts";
+import { numberParam } from "../../../../worker/live-view.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Page } from "../../../../web/parts/page.tsx";
 import type { TopicAction, TopicInput, TopicParts } from "../../../../web/picture/contract.ts";

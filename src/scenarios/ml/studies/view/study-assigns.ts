@@ -1,4 +1,4 @@
-/** Assigns of a study: every trial, and the importance of each parameter. Conventions: host/assigns/views.ts. */
+/** Assigns of a study: every trial, and the importance of each parameter. Conventions: worker/assigns/views.ts. */
 
 export interface StudyRow {
   /** The study server's pid. Null while it is down, in which case the other fields hold its last known state. */
@@ -39,7 +39,7 @@ export interface TrialRow {
   readonly retryOf: number | null;
 }
 
-declare module "../../../../host/assigns/tuning.ts" {
+declare module "../../../../worker/assigns/tuning.ts" {
   interface TuningAdditions {
     /** Null until the study has started. */
     readonly study?: StudyRow | null;

@@ -1,6 +1,6 @@
 /** Adds the study to the Tuning view. */
 
-import type { ViewExtension } from "../../../../host/live-view.ts";
+import type { ViewExtension } from "../../../../worker/live-view.ts";
 import { importancesOf, pointAt } from "../../../../ml/samplers/index.ts";
 import { type StudyTrial, spaceOf, TRIAL_REPORTS_MAX } from "../model/index.ts";
 import { readStudy, type StudyReading } from "../readings/study.ts";

@@ -7,7 +7,7 @@ import { quantileOfHistogram } from "../../../../beam/numeric/index.ts";
 import { serverStateOf } from "../../../../beam/otp/index.ts";
 import { islandsOf } from "../../../../beam/world/islands.ts";
 import { processAt } from "../../../../beam/world/process-at.ts";
-import type { LiveView } from "../../../../host/live-view.ts";
+import type { LiveView } from "../../../../worker/live-view.ts";
 import { PROCESS_REGISTRY } from "../../../../foundation/registry/index.ts";
 import { DESKS, type Desk } from "../model/desk.ts";
 import { BACKENDS, type LookupPlan } from "../model/name-lookups.ts";
@@ -44,7 +44,7 @@ export interface SharedNames {
   readonly names: readonly NameRow[];
 }
 
-declare module "../../../../host/assigns/views.ts" {
+declare module "../../../../worker/assigns/views.ts" {
   interface AssignsByView {
     /** At most one of them is set. */
     readonly names: { readonly lookups: readonly LookupNode[] | null; readonly shared: SharedNames | null };

@@ -3,7 +3,7 @@
 import { serverStateOf } from "../../../../beam/otp/index.ts";
 import { processAt } from "../../../../beam/world/process-at.ts";
 import type { World } from "../../../../beam/world/world.ts";
-import type { LiveView } from "../../../../host/live-view.ts";
+import type { LiveView } from "../../../../worker/live-view.ts";
 import { housesOf } from "../model/million-streets.ts";
 import { isSuccessor, type KeeperState, keeperName, planOf } from "../model/million-town.ts";
 
@@ -21,7 +21,7 @@ export interface Town {
   } | null;
 }
 
-declare module "../../../../host/assigns/views.ts" {
+declare module "../../../../worker/assigns/views.ts" {
   interface AssignsByView {
     readonly districts: { readonly town: Town | null };
   }

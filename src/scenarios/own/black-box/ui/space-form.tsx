@@ -4,7 +4,7 @@ import { type ReactNode, useState } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
 import { err, ok, type Result } from "../../../../beam/base/index.ts";
-import { loadCode, naming } from "../../../../host/load-code.ts";
+import { loadCode, naming } from "../../../../worker/load-code.ts";
 import { checkSpace, type Parameter, type Space } from "../../../../ml/samplers/index.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { Button } from "../../../../web/widgets/button.tsx";

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from "react";
 import type { Result } from "../../../../beam/base/index.ts";
-import type { Restart } from "../../../../host/assigns/supervision.ts";
-import type { AssignsByView } from "../../../../host/assigns/views.ts";
-import { attach } from "../../../../host/attachments/attach.ts";
-import type { Action } from "../../../../host/protocol.ts";
+import type { Restart } from "../../../../worker/assigns/supervision.ts";
+import type { AssignsByView } from "../../../../worker/assigns/views.ts";
+import { attach } from "../../../../worker/attachments/attach.ts";
+import type { Action } from "../../../../worker/protocol.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { Choice } from "../../../../web/parts/choice.tsx";
 import { Page } from "../../../../web/parts/page.tsx";

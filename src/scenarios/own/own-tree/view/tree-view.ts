@@ -6,9 +6,9 @@ import { enterRestart, readSupervisor } from "../../../../beam/otp/index.ts";
 import { valueText } from "../../../../beam/world/messages.ts";
 import { processAt } from "../../../../beam/world/process-at.ts";
 import type { World } from "../../../../beam/world/world.ts";
-import type { Restart } from "../../../../host/assigns/supervision.ts";
-import type { LiveView } from "../../../../host/live-view.ts";
-import { type DrawnExit, restartOf } from "../../../../host/views/restart-steps.ts";
+import type { Restart } from "../../../../worker/assigns/supervision.ts";
+import type { LiveView } from "../../../../worker/live-view.ts";
+import { type DrawnExit, restartOf } from "../../../../worker/views/restart-steps.ts";
 import { type CrashImpact, measureImpacts } from "../model/crash-impact.ts";
 import { processesOf, type Tree } from "../model/tree.ts";
 import { ownTree, treeOf } from "../scenarios/index.ts";
@@ -18,7 +18,7 @@ interface Measured {
   readonly impacts: readonly CrashImpact[];
 }
 
-declare module "../../../../host/assigns/views.ts" {
+declare module "../../../../worker/assigns/views.ts" {
   interface AssignsByView {
     readonly "tree-editor": Measured & {
       readonly running: readonly string[];

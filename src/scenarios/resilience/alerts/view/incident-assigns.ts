@@ -1,4 +1,4 @@
-/** Assigns of an incident on the telemetry page. Conventions: host/assigns/views.ts. */
+/** Assigns of an incident on the telemetry page. Conventions: worker/assigns/views.ts. */
 
 import type { Call as IncidentCall, Verdict as IncidentVerdict } from "../incidents/incident.ts";
 import type { Finding as IncidentFinding } from "../incidents/look.ts";
@@ -15,7 +15,7 @@ export interface IncidentAssigns {
   readonly verdict: IncidentVerdict | null;
 }
 
-declare module "../../../../host/assigns/platform.ts" {
+declare module "../../../../worker/assigns/platform.ts" {
   interface TelemetryAssigns {
     /** Null unless an incident is open. */
     readonly incident?: IncidentAssigns | null;

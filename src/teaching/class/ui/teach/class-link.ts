@@ -1,6 +1,6 @@
 /** The quiz link: the run that is open, up to the first question, with what is locked and hidden. */
 
-import type { InputRecord } from "../../../../host/protocol.ts";
+import type { InputRecord } from "../../../../worker/protocol.ts";
 import { WHOLE_PAGE } from "../../../../web/state/display.ts";
 import { withEndCheck } from "../../../../web/state/link-fields.ts";
 import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";

@@ -5,7 +5,7 @@ import { useStore } from "zustand";
 import { migrateParameters } from "../../../../beam/world/migration.ts";
 import { overridesIn } from "../../../../beam/world/parameter-defaults.ts";
 
-import type { InputRecord, RunSettings } from "../../../../host/protocol.ts";
+import type { InputRecord, RunSettings } from "../../../../worker/protocol.ts";
 import { useSession } from "../../../../web/shell/session-context.tsx";
 import { runStore, useAssigns, useRun } from "../../../../web/state/hooks.ts";
 import { writeInputs } from "../../../../web/state/input-codec.ts";

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { keepParts } from "../../../../host/keep-offline.ts";
+import { keepParts } from "../../../../worker/keep-offline.ts";
 import { NotesWindow, useNotesPlace } from "../../../../web/presenter/notes-window.tsx";
 import { isWithin, useRemoteKeys } from "../../../../web/presenter/use-remote-keys.ts";
 import { uiStore } from "../../../../web/state/hooks.ts";

@@ -3,10 +3,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import type { LabEntry } from "../../../../catalog/lab-entry.ts";
 import { LABS } from "../../../../catalog/labs.ts";
-import type { UserCode } from "../../../../host/user-code.ts";
-import { labFileName } from "../../host/lab-files.ts";
-import type { Lab } from "../../model/lab.ts";
-import type { LabLanguage } from "../../model/results.ts";
+import type { UserCode } from "../../../../worker/user-code.ts";
+import { labFileName } from "../../../../worker/labs/lab-files.ts";
+import type { Lab } from "../../../../worker/labs/model/lab.ts";
+import type { LabLanguage } from "../../../../worker/labs/model/results.ts";
 
 export interface TestedSolution extends UserCode {
   readonly title: string;

@@ -1,7 +1,7 @@
 /** The history of a lab's run as a picture and a table, zoomed to what its violation refers to. */
 
 import { type ReactNode, useState } from "react";
-import type { LabAssigns, LabFault, LabLane, SolutionMessage } from "../../../../host/assigns/lab.ts";
+import type { LabAssigns, LabFault, LabLane, SolutionMessage } from "../../../../worker/assigns/lab.ts";
 import { useWidth } from "../../../../web/charts/use-width.ts";
 import type { PageProps } from "../../../../web/page.ts";
 import { type PlainColumn, PlainTable } from "../../../../web/parts/plain-table.tsx";

@@ -1,6 +1,6 @@
 /** Chooses the time range of a lab's history, and places the labels that fit. */
 
-import type { LabAssigns } from "../../../../host/assigns/lab.ts";
+import type { LabAssigns } from "../../../../worker/assigns/lab.ts";
 import { listMultiples, roundAbove } from "../../../../web/charts/ticks.ts";
 import type { Entry } from "./entries.ts";
 

@@ -23,8 +23,8 @@
  * @reference plans Votes of a class
  */
 
-import type { BallotAssigns, ClassroomAssigns } from "../../../../../host/assigns/classroom.ts";
-import type { Action } from "../../../../../host/protocol.ts";
+import type { BallotAssigns, ClassroomAssigns } from "../../../../../worker/assigns/classroom.ts";
+import type { Action } from "../../../../../worker/protocol.ts";
 import { runStore } from "../../../../../web/state/hooks.ts";
 import type { Choice } from "../../../model/activities/agent.ts";
 import type { ActivityContext } from "../activity.ts";

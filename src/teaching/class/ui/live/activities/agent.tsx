@@ -1,7 +1,7 @@
 /** Be an agent: students cast the votes of the platform's agents. */
 
 import type { ReactNode } from "react";
-import type { BallotAssigns, SeatAssigns } from "../../../../../host/assigns/classroom.ts";
+import type { BallotAssigns, SeatAssigns } from "../../../../../worker/assigns/classroom.ts";
 import { PlainTable } from "../../../../../web/parts/plain-table.tsx";
 import { runStore, useAssigns } from "../../../../../web/state/hooks.ts";
 import { Button } from "../../../../../web/widgets/button.tsx";

@@ -4,7 +4,7 @@
  * Invariant: an entry is changed before it is given, never by the console, so a journal holds the text that ran.
  */
 
-import { scanTokens, type Token } from "../../elixir/syntax/tokens.ts";
+import { scanTokens, type Token } from "../syntax/tokens.ts";
 
 /** On the landing run, such code is entered at this time, when the agents have trained enough to judge a proposal. */
 export const PLATFORM_CODE_AT_US = 6_000_000;

@@ -1,6 +1,6 @@
 /** Runs a chapter's Elixir as the Playground does, and records its messages and its processes after each of them. */
 
-import { provideScenario } from "../../../catalog/load-scenario.ts";
+import { provideScenario } from "../../catalog/load-scenario.ts";
 import {
   CLUSTER_PARAMETERS,
   clusterScenario,
@@ -9,18 +9,18 @@ import {
   declaredApplication,
   loadElixir,
   sessionStart,
-} from "../../../elixir/index.ts";
-import { ensure } from "../../../beam/base/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import type { Sequence } from "../../../host/assigns/sequence.ts";
-import type { SupervisionAssigns } from "../../../host/assigns/supervision.ts";
-import { createConsoleView } from "../../../host/console/console-view.ts";
-import { stepToAnswer } from "../../../host/console/requests.ts";
-import { Driver } from "../../../host/driver.ts";
-import { loadConsole } from "../../../host/load-console.ts";
-import { openSpec } from "../../../host/open-spec.ts";
-import { ELIXIR_APPLICATION } from "../../../host/user-code.ts";
-import { createView, loadView } from "../../../host/views/index.ts";
+} from "../../elixir/index.ts";
+import { ensure } from "../../beam/base/index.ts";
+import type { Scenario } from "../../beam/world/scenario.ts";
+import type { Sequence } from "../assigns/sequence.ts";
+import type { SupervisionAssigns } from "../assigns/supervision.ts";
+import { createConsoleView } from "../console/console-view.ts";
+import { stepToAnswer } from "../console/requests.ts";
+import { Driver } from "../driver.ts";
+import { loadConsole } from "../load-console.ts";
+import { openSpec } from "../open-spec.ts";
+import { ELIXIR_APPLICATION } from "../user-code.ts";
+import { createView, loadView } from "../views/index.ts";
 
 export interface ProgramDrawing {
   readonly sequence: Sequence;

@@ -1,4 +1,4 @@
-/** Assigns of the alerts on the telemetry page. Conventions: host/assigns/views.ts. */
+/** Assigns of the alerts on the telemetry page. Conventions: worker/assigns/views.ts. */
 
 /** The alert rules of all nodes, and the alerts that they have raised. */
 export interface AlertsAssigns {

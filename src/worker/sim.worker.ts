@@ -42,7 +42,7 @@ if (self.name === "compare") become(loadCode(() => import("./become-compare.ts")
 else if (self.name === "experiment")
   become(loadCode(() => import("./become-experiment.ts"))).catch(reportError);
 else if (self.name === "program")
-  become(loadCode(() => import("../teaching/course/host/become-program.ts"))).catch(reportError);
+  become(loadCode(() => import("./program/become-program.ts"))).catch(reportError);
 else {
   expose(
     new RunHost({

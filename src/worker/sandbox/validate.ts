@@ -5,7 +5,7 @@
 
 import * as v from "valibot";
 import { ALL_FORMATS } from "../../catalog/export-formats.ts";
-import { LAB_INFO, LAB_PROGRESS, LAB_RESULT } from "../../teaching/labs/host/lab-protocol.ts";
+import { LAB_INFO, LAB_PROGRESS, LAB_RESULT } from "../labs/lab-protocol.ts";
 import { DIAGNOSIS, DIAGNOSIS_PROGRESS } from "../diagnosis/protocol.ts";
 import { applyPatch, type Patch } from "../diff.ts";
 import type { PortMessage } from "../protocol.ts";

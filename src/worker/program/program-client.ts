@@ -1,8 +1,8 @@
 /** The page's side of running a chapter's Elixir. The worker fetches the compiler on first use, and is kept for the next program. */
 
-import { keepParts } from "../../../host/keep-offline.ts";
-import { connect, type RemoteWorker, threadOf } from "../../../host/remote-worker.ts";
-import { startPlainWorker } from "../../../host/start-role-worker.ts";
+import { keepParts } from "../keep-offline.ts";
+import { connect, type RemoteWorker, threadOf } from "../remote-worker.ts";
+import { startPlainWorker } from "../start-role-worker.ts";
 import type { RunProgram } from "./become-program.ts";
 import type { ProgramResult } from "./run-program.ts";
 

@@ -1,12 +1,12 @@
 /** Runs Elixir from a teacher's chapter, each time in a new sandbox. */
 
-import { attach } from "../../../host/attachments/attach.ts";
-import { reasonOf } from "../../../host/load-code.ts";
-import type { Reply } from "../../../host/protocol.ts";
-import { connect, threadOf } from "../../../host/remote-worker.ts";
-import { approveCode } from "../../../host/sandbox/approval.ts";
-import { Sandbox } from "../../../host/sandbox/sandbox.ts";
-import { CODE_PARAMETER } from "../../../host/user-code.ts";
+import { attach } from "../attachments/attach.ts";
+import { reasonOf } from "../load-code.ts";
+import type { Reply } from "../protocol.ts";
+import { connect, threadOf } from "../remote-worker.ts";
+import { approveCode } from "../sandbox/approval.ts";
+import { Sandbox } from "../sandbox/sandbox.ts";
+import { CODE_PARAMETER } from "../user-code.ts";
 import type { ProgramApi, ProgramResult } from "./run-program.ts";
 
 /** Only for code that the user has approved. It never rejects, and answers at once when `signal` is aborted. */

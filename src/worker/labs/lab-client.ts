@@ -1,15 +1,15 @@
 /** Reads a lab file and checks a solution. Each request gets a new sandbox, so no solution can alter the next one's engine. */
 
 import type { Remote } from "comlink";
-import { err } from "../../../beam/base/index.ts";
-import { attach } from "../../../host/attachments/attach.ts";
-import { reasonOf } from "../../../host/load-code.ts";
-import type { Parameters, Reply } from "../../../host/protocol.ts";
-import { connect, threadOf } from "../../../host/remote-worker.ts";
-import { approveCode } from "../../../host/sandbox/approval.ts";
-import { Sandbox } from "../../../host/sandbox/sandbox.ts";
-import { CODE_PARAMETER, type UserCode } from "../../../host/user-code.ts";
-import type { LabInfo, LabProgress, LabResult } from "../model/results.ts";
+import { err } from "../../beam/base/index.ts";
+import { attach } from "../attachments/attach.ts";
+import { reasonOf } from "../load-code.ts";
+import type { Parameters, Reply } from "../protocol.ts";
+import { connect, threadOf } from "../remote-worker.ts";
+import { approveCode } from "../sandbox/approval.ts";
+import { Sandbox } from "../sandbox/sandbox.ts";
+import { CODE_PARAMETER, type UserCode } from "../user-code.ts";
+import type { LabInfo, LabProgress, LabResult } from "./model/results.ts";
 import { LAB_PARAMETER } from "./lab-files.ts";
 import type { LabApi } from "./lab-protocol.ts";
 

@@ -1,4 +1,4 @@
-/** Assigns of the Telemetry page. Conventions: host/assigns/views.ts. */
+/** Assigns of the Telemetry page. Conventions: worker/assigns/views.ts. */
 
 import type { AlertsAssigns } from "./alerts.ts";
 import type { Board } from "./board.ts";

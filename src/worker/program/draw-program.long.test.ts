@@ -1,11 +1,11 @@
 // The course's examples as the reader gets them: drawn below their output, and opened in the Playground.
 
 import { expect, test } from "vitest";
-import { openIexSession } from "../../../dev/testkit/iex-session.ts";
-import { createSupervisionView } from "../../../pages/supervisors/view/supervision-view.ts";
-import { labelText } from "../../../web/parts/sequence-layout.ts";
-import { blocksOf } from "../model/contents.ts";
-import { BUILT_IN } from "../testkit/chapters.ts";
+import { openIexSession } from "../../dev/testkit/iex-session.ts";
+import { createSupervisionView } from "../../pages/supervisors/view/supervision-view.ts";
+import { labelText } from "../../web/parts/sequence-layout.ts";
+import { blocksOf } from "../../teaching/course/model/contents.ts";
+import { BUILT_IN } from "../../teaching/course/testkit/chapters.ts";
 import { runAndDraw } from "./run-program.ts";
 
 const PROGRAMS = BUILT_IN.flatMap((chapter) =>

@@ -1,8 +1,8 @@
 /** Runs a chapter's Elixir as `mabeam elixir` runs a script. */
 
-import { CompileError, loadElixir, runScript } from "../../../elixir/index.ts";
-import { loadCode } from "../../../host/load-code.ts";
-import type { Reply } from "../../../host/protocol.ts";
+import { CompileError, loadElixir, runScript } from "../../elixir/index.ts";
+import { loadCode } from "../load-code.ts";
+import type { Reply } from "../protocol.ts";
 import type { ProgramDrawing } from "./draw-program.ts";
 
 export interface ProgramResult {

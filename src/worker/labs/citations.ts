@@ -1,7 +1,7 @@
 /** Finds the observations that a violation refers to. A check returns only a sentence, so they are found by what it names. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { LabAssigns, LabObservation } from "../../../host/assigns/lab.ts";
+import type { Term } from "../../beam/kernel/index.ts";
+import type { LabAssigns, LabObservation } from "../assigns/lab.ts";
 
 /** An observation with the name and data of its record, or the `op` and value of its operation. */
 export interface Observed {

@@ -1,4 +1,4 @@
-/** Assigns of the supervision page. Conventions: host/assigns/views.ts. */
+/** Assigns of the supervision page. Conventions: worker/assigns/views.ts. */
 
 import type { CrashCard } from "../../analysis/crash/crash-words.ts";
 import type { NameLane } from "./registry.ts";
