@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
 import { journalOfFailure } from "../src/worker/labs/lab-files.ts";
-import { idleCounter } from "../src/teaching/labs/loader/testkit/tampering.ts";
+import { idleCounter } from "../src/api/user-code/labs/testkit/tampering.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseExport, chooseFromCourse, openCodeEditor } from "./frame.ts";
 import { openPage, readRun, waitForRun, withoutTypeChecker } from "./page.ts";

@@ -6,7 +6,7 @@ import { runText } from "../cli/run.ts";
 import { defineChecker, defineFeature, exit, isTagged, runScenario } from "../index.ts";
 import { readMessageCounts, readRecentMessages } from "../mabeam/agents/own/message-log.ts";
 import { readOwnAgents } from "../mabeam/agents/own/readings.ts";
-import { loadCode } from "../user-code/load.ts";
+import { loadCode } from "./user-code/load.ts";
 import { clusterOf } from "./define-checker.ts";
 import { openScenario, settingsOf } from "./options.ts";
 import { definePlatform, listAgents, propose, readVariable, sendToAgent, sendToSelf } from "./platform.ts";

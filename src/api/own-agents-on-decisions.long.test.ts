@@ -8,7 +8,7 @@ import { textsOf } from "../dev/testkit/picture-texts.tsx";
 import { topicOf } from "../pages/decisions/ui/proposals/proposals-page.tsx";
 import { createProposalsView } from "../pages/decisions/view/proposals/proposals-view.ts";
 import { createTuningView } from "../pages/tuning/view/tuning-view.ts";
-import { loadCode } from "../user-code/load.ts";
+import { loadCode } from "./user-code/load.ts";
 import { settingsOf } from "./options.ts";
 
 test("a vote by the agents' own code is told with their reasons, and without trials or training", () => {

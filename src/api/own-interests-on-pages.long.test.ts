@@ -12,7 +12,7 @@ import { defineFeature, defineServer, noreply, started } from "../index.ts";
 import { topicOf } from "../pages/decisions/ui/proposals/proposals-page.tsx";
 import { createProposalsView } from "../pages/decisions/view/proposals/proposals-view.ts";
 import { createTelemetryExtension } from "../pages/telemetry/view/board.ts";
-import { scenarioOfElixir } from "../user-code/elixir/load-elixir.ts";
+import { scenarioOfElixir } from "./user-code/elixir/load-elixir.ts";
 import { openScenario, settingsOf } from "./options.ts";
 import { definePlatform, recordMetric } from "./platform.ts";
 

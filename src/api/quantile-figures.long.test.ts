@@ -11,7 +11,7 @@ import { readObservations } from "../beam/kernel/index.ts";
 import { createView, loadView, loadViewExtensions } from "../worker/views/index.ts";
 import { notableEvents } from "../worker/views/why-subject.ts";
 import { curvesOf } from "../pages/overview/ui/charts/chart-cards.tsx";
-import { loadCode } from "../user-code/load.ts";
+import { loadCode } from "./user-code/load.ts";
 import { settingsOf } from "./options.ts";
 
 const ANSWERS = { name: "answers", keysKept: 1 };

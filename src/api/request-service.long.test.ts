@@ -16,8 +16,8 @@ import { outcomeOf } from "../pages/decisions/ui/proposals/outcome.ts";
 import { healthLineOf } from "../pages/overview/ui/overview-words.ts";
 import { explainRequests } from "../pages/shared/view/service-telemetry.ts";
 import { readOutcomeTotals, summarizePlatform } from "../mabeam/platform/index.ts";
-import { scenarioOfElixir } from "../user-code/elixir/load-elixir.ts";
-import { loadCode } from "../user-code/load.ts";
+import { scenarioOfElixir } from "./user-code/elixir/load-elixir.ts";
+import { loadCode } from "./user-code/load.ts";
 import { settingsOf } from "./options.ts";
 
 const example = (fileName) => ({ fileName, text: readFileSync(`examples/${fileName}`, "utf8") });

@@ -3,8 +3,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { DEFAULT_SCENARIO } from "../catalog/provided.ts";
-import { scenarioOfElixir } from "../user-code/elixir/load-elixir.ts";
-import { loadCode } from "../user-code/load.ts";
+import { scenarioOfElixir } from "./user-code/elixir/load-elixir.ts";
+import { loadCode } from "./user-code/load.ts";
 import { measureScenario } from "./measure-scenario.ts";
 
 const code = (path: string) => ({ fileName: path.split("/").at(-1) ?? "", text: readFileSync(path, "utf8") });

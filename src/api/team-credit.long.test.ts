@@ -17,8 +17,8 @@ import { defineFeature, defineServer, noreply, started } from "../index.ts";
 import { describeIncident } from "../pages/overview/ui/overview-topic.tsx";
 import { createOverviewView } from "../pages/overview/view/overview-view.ts";
 import { createTuningView } from "../pages/tuning/view/tuning-view.ts";
-import { loadCode } from "../user-code/load.ts";
-import { playModel } from "../user-code/testkit/play-model.ts";
+import { loadCode } from "./user-code/load.ts";
+import { playModel } from "./user-code/testkit/play-model.ts";
 import { settingsOf } from "./options.ts";
 import { definePlatform, propose, readVariable, recordMetric } from "./platform.ts";
 

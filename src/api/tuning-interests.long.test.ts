@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { briefLines } from "../cli/summary-brief.ts";
 import { summarizePlatform } from "../mabeam/platform/index.ts";
-import { loadCode } from "../user-code/load.ts";
+import { loadCode } from "./user-code/load.ts";
 import { runScenario } from "./run-scenario.ts";
 import { runTuning } from "./testkit/tuning.ts";
 

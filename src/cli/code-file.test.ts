@@ -5,8 +5,8 @@ import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { provideScenario } from "../catalog/load-scenario.ts";
 import { runScenario } from "../index.ts";
 import { journalOfFailure } from "../worker/labs/lab-files.ts";
-import { check, echoLab, elixirEcho } from "../teaching/labs/loader/testkit/small-lab.ts";
-import { loadCode } from "../user-code/load.ts";
+import { check, echoLab, elixirEcho } from "../api/user-code/labs/testkit/small-lab.ts";
+import { loadCode } from "../api/user-code/load.ts";
 import { main } from "./main.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-code-"));

@@ -16,7 +16,7 @@ import { note, type ParsedOptions } from "../worker/node/subcommand.ts";
 import { sessionFileName } from "../worker/session-file.ts";
 import { codeIn, isPython, type UserCode } from "../worker/user-code.ts";
 import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../worker/labs/lab-files.ts";
-import { CodeError } from "../user-code/code-error.ts";
+import { CodeError } from "../api/user-code/code-error.ts";
 import { readCheckout } from "./elixir-project.ts";
 import { attachEmbedded, attachFile, codeOf } from "./file-parameters.ts";
 import { attachWithIgnoredFiles } from "./private-files.ts";

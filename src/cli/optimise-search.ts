@@ -13,7 +13,7 @@ import {
   type Sampler,
   search,
 } from "../ml/samplers/index.ts";
-import { FatalCodeError } from "../user-code/code-error.ts";
+import { FatalCodeError } from "../api/user-code/code-error.ts";
 import { runOnWorkers } from "./nats/remote.ts";
 
 export interface SearchJob {

@@ -23,7 +23,7 @@ async function loadedBy(command: string): Promise<{ stdout: string; sources: str
 const SIMULATOR = /^src\/(engine\/(kernel|otp)|platform|analysis)\//;
 const OTHER_SUBCOMMANDS =
   /^src\/cli\/(list|serve|export|optimise|alerts|history|elixir)\.ts|^src\/cli\/(iex|campaign)\/|\/commands\/(?!index)/;
-const COMPILERS = /^src\/elixir\/compiler\/|^src\/user-code\/load\.ts|\bsucrase\//;
+const COMPILERS = /^src\/elixir\/compiler\/|^src\/api\/user-code\/load\.ts|\bsucrase\//;
 
 it.each([
   ["--version", /^mabeam \d/],

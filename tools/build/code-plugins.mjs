@@ -156,7 +156,7 @@ function withImports(entries, chunks) {
 }
 
 /**
- * A script that runs the first of its chunks. Their `linker` is declared in src/user-code/sandbox.worker.ts.
+ * A script that runs the first of its chunks. Their `linker` is declared in src/api/user-code/sandbox.worker.ts.
  *
  * @param {readonly Chunk[]} chunks
  */
@@ -199,7 +199,7 @@ async function buildSandbox(rolldownOptions, minify) {
       minify,
       target: "es2022",
       reportCompressedSize: false,
-      lib: { entry: join(root, "src/user-code/sandbox.worker.ts"), formats: ["cjs"] },
+      lib: { entry: join(root, "src/api/user-code/sandbox.worker.ts"), formats: ["cjs"] },
       rolldownOptions: {
         ...rolldownOptions,
         output: {

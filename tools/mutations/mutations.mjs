@@ -118,14 +118,14 @@ export const MUTATIONS = [
     what: "the grader repeats one seed",
     file: "src/worker/labs/model/check.ts",
     replace: ["options.seed + seedsPassed", "options.seed"],
-    tests: ["src/teaching/labs/loader/check.test.ts"],
+    tests: ["src/api/user-code/labs/check.test.ts"],
   },
   {
     id: "double-delivery",
     what: "the broadcast lab accepts double delivery",
     file: "src/scenarios/distributed/cluster-services/labs/reliable-broadcast/lab.ts",
     replace: ["if (firstMs !== undefined)", "if (false)"],
-    tests: ["src/teaching/labs/loader/catalog.test.ts"],
+    tests: ["src/api/user-code/labs/catalog.test.ts"],
   },
   {
     id: "deleted-files",

@@ -1,13 +1,13 @@
 /** The part of lab-report.mjs that is bundled: how often each solution fails each stage, why, and what a run costs. */
 
 import { LABS } from "../../src/catalog/labs.ts";
-import { loadLab, loadSolution } from "../../src/teaching/labs/loader/load-lab.ts";
+import { loadLab, loadSolution } from "../../src/api/user-code/labs/load-lab.ts";
 import {
   labFileOf,
   mistakesOf,
   referencesOf,
   startersOf,
-} from "../../src/teaching/labs/loader/testkit/solutions.ts";
+} from "../../src/api/user-code/labs/testkit/solutions.ts";
 import { runSeed } from "../../src/worker/labs/model/check.ts";
 import { type LabSession, stageOf } from "../../src/worker/labs/model/lab.ts";
 

@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { playTeam } from "../../user-code/elixir/testkit/play-team.ts";
-import { loadCode } from "../../user-code/load.ts";
+import { playTeam } from "../user-code/elixir/testkit/play-team.ts";
+import { loadCode } from "../user-code/load.ts";
 import { openScenario, settingsOf } from "../options.ts";
 import { whyTooLarge } from "./agent-callback.ts";
 

@@ -25,7 +25,7 @@ import { platform } from "../../features/dashboard/scenarios/platform.ts";
 import { faultFacade } from "../../worker/fault-facade.ts";
 import { inputFacts } from "../../worker/input-facts.ts";
 import { defineFeature, measureScenario } from "../../index.ts";
-import { playTeam } from "../../user-code/elixir/testkit/play-team.ts";
+import { playTeam } from "../../api/user-code/elixir/testkit/play-team.ts";
 import { firstPageOfRun, pagesOf } from "../../web/navigation/index.ts";
 import { RETIRED_PARAMETERS } from "./testkit/fields.ts";
 

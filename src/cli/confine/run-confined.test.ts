@@ -67,7 +67,7 @@ it.runIf(hasNetworkNamespace())("cannot reach a server on loopback from its netw
 });
 
 it("leaves later code no way to Node's modules once it is locked down", async () => {
-  const source = ["src/user-code/built-ins.ts", "src/cli/confine/lock-down.ts"]
+  const source = ["src/api/user-code/built-ins.ts", "src/cli/confine/lock-down.ts"]
     .map((path) => readFileSync(path, "utf8").replace(/^import .*built-ins\.ts";$/m, ""))
     .join("\n");
   const attempts = [

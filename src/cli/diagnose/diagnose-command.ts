@@ -134,7 +134,7 @@ function showProgress({ phase, done, total, beforeTests }: Progress): void {
 
 async function diagnosisOf(request: Request, skipsTests: boolean): Promise<Result<Diagnosis>> {
   const { CompileError, diagnose, loadElixir } = await import("../../elixir/index.ts");
-  const { prepareDiagnosis } = await import("../../user-code/elixir/diagnose.ts");
+  const { prepareDiagnosis } = await import("../../api/user-code/elixir/diagnose.ts");
   const { withJournals } = await import("./journals.ts");
   const { project, seed, untilUs, journalFolder: folder, includesPrivate } = request;
   const fileName = `${project.name.replace(/\.exs?$/, "")}.exs`;

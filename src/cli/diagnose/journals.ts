@@ -11,8 +11,8 @@ import { World } from "../../beam/world/world.ts";
 import { attachText, readResources } from "../../worker/node/resources.ts";
 import { note } from "../../worker/node/subcommand.ts";
 import { CODE_PARAMETER } from "../../worker/user-code.ts";
-import type { DiagnosedScenario, PreparedDiagnosis } from "../../user-code/elixir/diagnose.ts";
-import { installScenario } from "../../user-code/install.ts";
+import type { DiagnosedScenario, PreparedDiagnosis } from "../../api/user-code/elixir/diagnose.ts";
+import { installScenario } from "../../api/user-code/install.ts";
 
 export interface ReportedFinding extends Finding {
   /** The path of the journal of an observed one. */

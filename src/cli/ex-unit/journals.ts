@@ -10,8 +10,8 @@ import { type Journal, journalOf } from "../../beam/world/journal.ts";
 import { attachText, readResources } from "../../worker/node/resources.ts";
 import { messageOf, note } from "../../worker/node/subcommand.ts";
 import { CODE_PARAMETER, type UserCode } from "../../worker/user-code.ts";
-import { parametersOf, testScenario } from "../../user-code/elixir/test-scenario.ts";
-import { installScenario } from "../../user-code/install.ts";
+import { parametersOf, testScenario } from "../../api/user-code/elixir/test-scenario.ts";
+import { installScenario } from "../../api/user-code/install.ts";
 import type { Failure } from "./report.ts";
 import type { Outcome } from "./search.ts";
 

@@ -15,7 +15,7 @@ import { warningText } from "../../beam/world/console.ts";
 import { userPath } from "../../worker/node/files.ts";
 import { note } from "../../worker/node/subcommand.ts";
 import type { UserCode } from "../../worker/user-code.ts";
-import { compileTests } from "../../user-code/elixir/test-scenario.ts";
+import { compileTests } from "../../api/user-code/elixir/test-scenario.ts";
 import { type Evidence, Journals, NO_EVIDENCE } from "./journals.ts";
 import type { Printer } from "./printer.ts";
 import { countOf, type SuiteReport, type TestResult } from "./report.ts";

@@ -26,7 +26,7 @@ import {
   parseOptions,
 } from "../../worker/node/subcommand.ts";
 import { readLeader, readServer } from "../../foundation/consensus/index.ts";
-import { NOTHING_TO_RUN } from "../../user-code/code-error.ts";
+import { NOTHING_TO_RUN } from "../../api/user-code/code-error.ts";
 import { isProjectPath } from "../code-file.ts";
 import { type FailedGuess, failedGuessOf } from "../failed-guess.ts";
 import { INCLUDE_PRIVATE, noteFilesLeftOut } from "../private-files.ts";

@@ -11,8 +11,8 @@ import { Driver } from "../../worker/driver.ts";
 import { loadConsole } from "../../worker/load-console.ts";
 import { openSpec } from "../../worker/open-spec.ts";
 import { sessionFileName } from "../../worker/session-file.ts";
-import { scenarioOfElixir } from "../../user-code/elixir/load-elixir.ts";
-import { installScenario } from "../../user-code/install.ts";
+import { scenarioOfElixir } from "../../api/user-code/elixir/load-elixir.ts";
+import { installScenario } from "../../api/user-code/install.ts";
 
 interface Options {
   readonly fileName?: string;

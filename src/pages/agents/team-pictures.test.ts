@@ -9,7 +9,7 @@ import { ensure } from "../../beam/base/index.ts";
 import type { ViewParams } from "../../worker/live-view.ts";
 import { createRunView } from "../../worker/views/run-view.ts";
 import { readMessageHistory } from "../../mabeam/platform/index.ts";
-import { loadModel, playModel } from "../../user-code/testkit/play-model.ts";
+import { loadModel, playModel } from "../../api/user-code/testkit/play-model.ts";
 import { listTicks } from "../../web/charts/ticks.ts";
 import { listPhaseSteps } from "../../web/figure-export/story.ts";
 import { toNextMessage } from "../../web/figures/next-message.ts";

@@ -10,8 +10,8 @@ import { sumBy } from "../../beam/numeric/index.ts";
 import { CompareHost } from "../../worker/compare-host.ts";
 import { readResource } from "../../worker/node/resources.ts";
 import { openSpec } from "../../worker/open-spec.ts";
-import { installScenario } from "../../user-code/install.ts";
-import { loadCode } from "../../user-code/load.ts";
+import { installScenario } from "../../api/user-code/install.ts";
+import { loadCode } from "../../api/user-code/load.ts";
 import { BandRunner } from "./band-store.ts";
 
 /** A job is good if the size is from `load` to `load` + 2, or in the mode "safe", which costs more than is allowed. */

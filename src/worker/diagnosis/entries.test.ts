@@ -3,7 +3,7 @@
 import { expect, it } from "vitest";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { bundleOf } from "../../elixir/project/bundle.ts";
-import { createDiagnosisHost } from "../../user-code/elixir/diagnosis-host.ts";
+import { createDiagnosisHost } from "../../api/user-code/elixir/diagnosis-host.ts";
 import { withEntries } from "./entries.ts";
 
 const JAR = `defmodule Jar do

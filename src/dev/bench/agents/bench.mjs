@@ -6,8 +6,8 @@ import { openScenario, settingsOf } from "../../../api/options.ts";
 import { SUMMARIES } from "../../../catalog/summaries.ts";
 import { printTable } from "../../commands/measuring/table.ts";
 import { loadSimd } from "../../../worker/load-simd.ts";
-import { scenarioOfElixir } from "../../../user-code/elixir/load-elixir.ts";
-import { loadCode } from "../../../user-code/load.ts";
+import { scenarioOfElixir } from "../../../api/user-code/elixir/load-elixir.ts";
+import { loadCode } from "../../../api/user-code/load.ts";
 
 /** The span of virtual time that is measured. It leaves out the cluster's start, and the traders trade throughout it. */
 const [FROM_US, UNTIL_US] = [2_000_000, 18_000_000];

@@ -16,7 +16,7 @@ import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
 import { readTuning, summarizePlatform } from "../../../mabeam/platform/index.ts";
 import { type MetricReading, readMetrics } from "../../../foundation/telemetry/index.ts";
 import type { Trial, Values } from "../../../mabeam/tuning/model/index.ts";
-import { loadCode } from "../../../user-code/load.ts";
+import { loadCode } from "../../../api/user-code/load.ts";
 
 /** The digits are beside the point here, so the agents train little. */
 export const LITTLE_TRAINING = { examplesPerTask: 16, trialEveryTasks: 1_000, taskEveryMs: 1_000 } as const;

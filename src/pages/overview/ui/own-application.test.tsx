@@ -15,7 +15,7 @@ import type { FigureBlock } from "../../../teaching/course/model/chapter.ts";
 import { figuresOf } from "../../../teaching/course/model/contents.ts";
 import { readChapter } from "../../../teaching/course/model/read-chapter.ts";
 import { approvedOptions } from "../../../teaching/course/ui/figure-options.ts";
-import { playTeam } from "../../../user-code/elixir/testkit/play-team.ts";
+import { playTeam } from "../../../api/user-code/elixir/testkit/play-team.ts";
 import { ApplicationPicture } from "../../../web/picture/application/application-picture.tsx";
 import { PictureWidth } from "../../../web/picture/picture.tsx";
 import { readOffers } from "../../shared/view/offers.ts";

@@ -12,7 +12,7 @@ import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { type DomainEvent, eventsNamed } from "../../../beam/world/domain-log.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import type { Action } from "../../../beam/world/input.ts";
-import { loadCode } from "../../../user-code/load.ts";
+import { loadCode } from "../../../api/user-code/load.ts";
 
 const SURGE = { kind: "set_inference_load", target: "network", requests: 1_000 } as const;
 

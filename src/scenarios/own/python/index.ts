@@ -1,4 +1,4 @@
-/** Scenarios whose processes call a user's function. The loaders in src/user-code/python/ and src/user-code/elixir/ supply it. */
+/** Scenarios whose processes call a user's function. The loaders in src/api/user-code/python/ and src/api/user-code/elixir/ supply it. */
 
 export {
   type Call,

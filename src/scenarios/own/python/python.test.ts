@@ -1,4 +1,4 @@
-// With functions written in TypeScript; src/user-code/python/python.long.test.ts has those in Python.
+// With functions written in TypeScript; src/api/user-code/python/python.long.test.ts has those in Python.
 import { expect, test } from "vitest";
 import { openRun } from "../../../dev/testkit/sim/open-run.ts";
 import { readStudy } from "../../ml/studies/index.ts";

@@ -10,10 +10,10 @@ import { projectIn } from "../../../worker/diagnosis/projects.ts";
 import { readResource } from "../../../worker/node/resources.ts";
 import { openSpec } from "../../../worker/open-spec.ts";
 import { isProjectScenario } from "../../../worker/user-code.ts";
-import { checkCode } from "../../../user-code/check.ts";
-import { createDiagnosisHost } from "../../../user-code/elixir/diagnosis-host.ts";
-import { scenarioOfElixir } from "../../../user-code/elixir/load-elixir.ts";
-import { installScenario } from "../../../user-code/install.ts";
+import { checkCode } from "../../../api/user-code/check.ts";
+import { createDiagnosisHost } from "../../../api/user-code/elixir/diagnosis-host.ts";
+import { scenarioOfElixir } from "../../../api/user-code/elixir/load-elixir.ts";
+import { installScenario } from "../../../api/user-code/install.ts";
 import { accepted } from "../../../web/figures/connection.ts";
 import type { FigureSpec } from "../../../web/figures/spec.ts";
 

@@ -19,7 +19,7 @@ import {
   wholeNumbers,
 } from "../../../worker/node/subcommand.ts";
 import type { UserCode } from "../../../worker/user-code.ts";
-import { importCandidates } from "../../../user-code/source-files.ts";
+import { importCandidates } from "../../../api/user-code/source-files.ts";
 import { PRINTS_MAX } from "../../../worker/labs/model/prints.ts";
 import type { LabInfo, LabLanguage, StageResult } from "../../../worker/labs/model/results.ts";
 import { type Checking, checkConfined, journalText } from "./check-confined.ts";

@@ -8,9 +8,9 @@ import { isCheckout } from "../../../cli/checkout.ts";
 import { err, nearestName, ok, type Result } from "../../../beam/base/index.ts";
 import { note } from "../../../worker/node/subcommand.ts";
 import type { UserCode } from "../../../worker/user-code.ts";
-import { CodeError } from "../../../user-code/code-error.ts";
+import { CodeError } from "../../../api/user-code/code-error.ts";
 import { labFileName } from "../../../worker/labs/lab-files.ts";
-import { loadLab } from "../loader/load-lab.ts";
+import { loadLab } from "../../../api/user-code/labs/load-lab.ts";
 import type { LabInfo } from "../../../worker/labs/model/results.ts";
 import { readSource } from "./source-file.ts";
 

@@ -25,7 +25,7 @@ import {
   withoutRequiredFiles,
 } from "../../../elixir/project/files.ts";
 import type { UserCode } from "../../../worker/user-code.ts";
-import { joinSourceFiles, resolveImport } from "../../../user-code/source-files.ts";
+import { joinSourceFiles, resolveImport } from "../../../api/user-code/source-files.ts";
 import { labIdIn } from "../../../worker/labs/lab-files.ts";
 import { solutionNameOf } from "./source-file.ts";
 

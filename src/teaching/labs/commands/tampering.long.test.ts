@@ -6,7 +6,7 @@ import { join } from "node:path";
 import Papa from "papaparse";
 import { expect, it, onTestFinished } from "vitest";
 import { runBinary } from "../../../dev/testkit/binary.ts";
-import { idleCounter, VANDALISE } from "../loader/testkit/tampering.ts";
+import { idleCounter, VANDALISE } from "../../../api/user-code/labs/testkit/tampering.ts";
 
 const REFERENCE = readFileSync(
   "src/scenarios/otp/supervision/labs/supervised-counter/solutions/reference.ts",

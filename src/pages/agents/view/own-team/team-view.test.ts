@@ -10,7 +10,7 @@ import type { ViewName } from "../../../../worker/assigns/views.ts";
 import type { ViewParams } from "../../../../worker/live-view.ts";
 import { loadExporter } from "../../../../worker/run-export.ts";
 import { createView, loadView, loadViewExtensions } from "../../../../worker/views/index.ts";
-import { playTeam } from "../../../../user-code/elixir/testkit/play-team.ts";
+import { playTeam } from "../../../../api/user-code/elixir/testkit/play-team.ts";
 import type { OwnTeamData } from "./assigns.ts";
 import { createTeamView } from "./team-view.ts";
 

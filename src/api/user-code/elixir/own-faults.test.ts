@@ -1,0 +1,134 @@
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { runSeed } from "../../../analysis/campaign/seed-run.ts";
+import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
+import { scenarioOfElixir } from "./load-elixir.ts";
+import { playTeam } from "./testkit/play-team.ts";
+
+const application = (functions: string): string => `defmodule Db do
+  use Agent
+  def start_link(_), do: Agent.start_link(fn -> :up end, name: Db)
+  def set(status), do: (IO.puts("#{node()} #{status}"); Agent.update(Db, fn _ -> status end))
+end
+defmodule Sim do
+  use MABEAM.Simulation, nodes: 2
+  def children, do: [Db]
+  ${functions}
+end`;
+const DB_DOWN = "def fault_db_down, do: Db.set(:down)\n  def cure_db_down, do: Db.set(:up)";
+
+async function play(text: string, plan: string, seconds = 6) {
+  const played = await playTeam(text, { plan });
+  played.run.advance(seconds * 1e6, Number.POSITIVE_INFINITY);
+  const spans = played.run.faults.map(({ label, fromUs, toUs }) => [
+    label,
+    Math.round(fromUs / 1e6),
+    toUs && Math.round(toUs / 1e6),
+  ]);
+  return { ...played, spans, statuses: outcomesOf(played.run).map(({ status }) => status) };
+}
+
+it("a fault and its cure run on every node, and are one fault of the record", async () => {
+  const { output, spans, run } = await play(application(DB_DOWN), "at 1 s: fault db_down for 2 s");
+  expect(output).toEqual(["n1 down", "n2 down", "n1 up", "n2 up"]);
+  expect(spans).toEqual([["db down", 1, 3]]);
+  expect(run.faults[0]).toMatchObject({ began: "Db down", cure: { title: "End: db down" } });
+});
+
+it("a node that starts during the fault gets it, and one that is down at the cure does not", async () => {
+  const plan = `at 1 s: crash n1 for 1 s
+    at 1.5 s: fault db_down for 3 s
+    at 3 s: crash n2 for 2 s`;
+  const { output } = await play(application(DB_DOWN), plan);
+  expect(output).toEqual(["n2 down", "n1 down", "n1 up"]);
+});
+
+it.each([
+  [["n1"], ["n1 down"]],
+  [
+    ["n1", "n2"],
+    ["n1 down", "n2 down"],
+  ],
+])("a lasting fault outlasts a restart of %j, until its cure", async (crashed, again) => {
+  const plan = ["at 1 s: fault db_down for 3 s", ...crashed.map((node) => `at 2 s: crash ${node} for 1 s`)];
+  const { output, spans } = await play(application(DB_DOWN), plan.join("\n"));
+  expect(output).toEqual(["n1 down", "n2 down", ...again, "n1 up", "n2 up"]);
+  expect(spans[0]).toEqual(["db down", 1, 4]);
+});
+
+it("a fault without a cure is over at once, and a cure without a fault is named with its line", async () => {
+  const text = application("def fault_crash, do: Db.set(:hit)\n  def cure_flood, do: :ok");
+  const { output, spans, run } = await play(text, "at 1 s: fault crash");
+  expect(output).toEqual(["n1 hit", "n2 hit"]);
+  expect(spans).toEqual([["crash", 1, 1]]);
+  expect(run.world.scenario.loadNotes).toEqual([
+    "team.ex:10: cure_flood/0 is never called, because there is no fault_flood/0",
+  ]);
+  await expect(play(text, "at 1 s: fault crash for 1 s")).rejects.toThrow("has no duration");
+});
+
+it("a function that blocks runs until the cure", async () => {
+  const text = application(`def fault_flood, do: (Db.set(:hit); Process.sleep(700); fault_flood())
+    def cure_flood, do: :ok`);
+  const { output, spans } = await play(text, "at 1 s: fault flood for 1 s");
+  expect(output).toHaveLength(4);
+  expect(spans).toEqual([["flood", 1, 2]]);
+});
+
+it("a function that raises breaks the invariant, unless another fault came first", async () => {
+  const text = application('def fault_bad, do: raise("oops")\n  def cure_bad, do: :ok');
+  expect((await play(text, "at 1 s: fault bad")).violation()).toMatch(
+    /^application_runs: on n1, fault_bad\/0 failed: .*oops.*team\.ex:9/s,
+  );
+  const excused = await play(text, "at 1 s: kill n1:Db\nat 2 s: fault bad for 1 s");
+  expect([excused.violation(), excused.statuses]).toEqual([undefined, ["done", "refused", "skipped"]]);
+});
+
+it("functions that the file uses for something else are no actions, and a built-in name stays", async () => {
+  const text = application(`def fault_rate, do: 0.1
+    def cure_time, do: 5
+    def fault_tolerant?, do: true
+    def workload, do: IO.puts(fault_rate() * __MODULE__.cure_time())
+    def fault_registry, do: :ok
+    def cure_registry, do: :ok`);
+  const { actions = [], loadNotes } = await scenarioOfElixir({ fileName: "app.ex", text });
+  expect(actions.map(({ kind }) => kind)).toEqual(["fault_registry", "cure_fault_registry"]);
+  expect(loadNotes).toEqual([]);
+});
+
+it("a fault that the file injects by itself stays the file's own, with its cure", async () => {
+  const text = application(`${DB_DOWN}
+    def fault_rate, do: 0.1
+    def fault_total, do: 2 * fault_rate()
+    def fault_share, do: 0.5
+    defp fault_delay(ms), do: round(ms * fault_share())
+    def fault_leak, do: :ok
+    def cure_leak, do: :ok
+    def workload, do: (fault_db_down(); Process.sleep(fault_delay(100)); cure_db_down(); fault_total(); fault_leak())`);
+  const { run, output } = await play(text, "", 1);
+  expect(output).toEqual(["n1 down", "n2 down", "n1 up", "n2 up"]);
+  expect(run.world.scenario.actions).toBeUndefined();
+  expect(run.world.scenario.loadNotes).toEqual([
+    expect.stringMatching(/^team.ex:16: cure_leak\/0 is never called, because your code calls fault_leak/),
+  ]);
+});
+
+it("a campaign draws the fault, and cures it before it judges liveness", async () => {
+  const text = application(`${DB_DOWN}
+    def invariant_recovers, do: not healthy_for?(500) or Enum.all?(states(Db), &(elem(&1, 1) == :up))
+    def workload, do: :ok`);
+  const scenario = await scenarioOfElixir({ fileName: "app.ex", text });
+  const setup = { scenario, parameters: { nodes: 2 }, resources: {}, defects: [] };
+  const times = { faultsUs: 3e6, healthyUs: 3e6, meanGapUs: 300_000 };
+  const outcomes = [1, 2, 3, 4, 5, 6].map((seed) => runSeed({ ...setup, ...times, seed }));
+  expect(outcomes.flatMap(({ violation }) => violation ?? [])).toEqual([]);
+  expect(outcomes.flatMap(({ faults }) => faults.map(({ action }) => action.kind))).toContain(
+    "fault_db_down",
+  );
+});
+
+it("the job queue's fault works on the platform", async () => {
+  const text = readFileSync("examples/job-queue.ex", "utf8");
+  const { spans, violation } = await play(text, "at 1 s: fault mail_provider_down for 1 s", 3);
+  expect([spans, violation()]).toEqual([[["mail provider down", 1, 2]], undefined]);
+});
