@@ -13,7 +13,7 @@ import { seek } from "./virtual-time.ts";
 
 const LAB = "#/labs/supervised-counter";
 const source = (name: string): string =>
-  readFileSync(`src/scenarios/otp/supervision/labs/supervised-counter/${name}`, "utf8");
+  readFileSync(`src/scenarios/supervision/labs/supervised-counter/${name}`, "utf8");
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true });
 const code = (page: Page) => page.getByRole("textbox", { name: /^Code of supervised|^Code of my/ });
 const status = (page: Page) => page.locator(".lab-footer").getByRole("status");

@@ -69,7 +69,7 @@ test("a model is trained and downloaded, and predicts for a new file after a rel
 freshTest(
   "a workbook's sheet is trained on with a split by time, and another sheet is predicted for",
   async ({ page }) => {
-    const workbook = "src/features/boosting/commands/recorded/sales.xlsx";
+    const workbook = "src/scenarios/boosting/commands/recorded/sales.xlsx";
     const fetched: string[] = [];
     page.context().on("request", (request) => fetched.push(request.url()));
     await openPage(page, "#/run/platform?v=7&t=0.5");

@@ -384,9 +384,9 @@ const cleanTree: Readonly<Record<string, string>> = {
   "src/beam/kernel/clock.test.ts": `import { it } from "vitest";\nimport { clock } from "./clock.ts";\nit("x", () => clock);`,
   "src/cli/main.ts": `// Main.\nimport "../engine/kernel/index.ts";\nimport "../catalog/all.ts";`,
   "src/catalog/all.ts": `// All.\nimport "../features/serving/index.ts";`,
-  "src/features/market/index.ts": `// Index.\nexport { a } from "./auction.ts";`,
-  "src/features/market/auction.ts": "// Auction.\nexport const a = 1;",
-  "src/features/serving/index.ts": `// Index.\nimport { a } from "../market/index.ts";\nexport const b = a;`,
+  "src/scenarios/market/index.ts": `// Index.\nexport { a } from "./auction.ts";`,
+  "src/scenarios/market/auction.ts": "// Auction.\nexport const a = 1;",
+  "src/scenarios/serving/index.ts": `// Index.\nimport { a } from "../market/index.ts";\nexport const b = a;`,
   "src/dev/testkit/setup.ts": "// Setup.\nexport {};",
 };
 
@@ -426,7 +426,7 @@ describe("the checker", () => {
     ],
     [
       "entry-points",
-      "src/features/serving/index.ts",
+      "src/scenarios/serving/index.ts",
       `import { a } from "../market/auction.ts";\nexport const b = a;`,
     ],
     ["layers", "src/analysis/campaign.ts", `import "../features/market/index.ts";`],
@@ -435,23 +435,23 @@ describe("the checker", () => {
     ["layers", "src/beam/world/world.ts", `import "../../platform/foundation/consensus/index.ts";`],
     ["layers", "src/web/more.ts", `import "../pages/overview/ui/index.ts";`],
     ["layers", "src/worker/more.ts", `import "../pages/shared/view/offers.ts";`],
-    ["layers", "src/features/market/ui/more.ts", `import "../../../pages/overview/ui/card.tsx";`],
+    ["layers", "src/scenarios/market/ui/more.ts", `import "../../../pages/overview/ui/card.tsx";`],
     ["layers", "src/pages/shared/ui/more.ts", `import "../../overview/ui/card.tsx";`],
     ["layers", "src/pages/overview/view/more.ts", `import "../ui/card.tsx";`],
     ["pages", "src/pages/agents/ui/more.ts", `import "../../overview/ui/card.tsx";`],
     ["layers", "src/catalog/more.ts", `import "./generated/commands.ts";`],
-    ["layers", "src/features/market/auction.ts", `import "./commands/index.ts";\nexport const a = 1;`],
+    ["layers", "src/scenarios/market/auction.ts", `import "./commands/index.ts";\nexport const a = 1;`],
     ["layers", "src/api/more.ts", `import "../features/market/index.ts";`],
     ["layers", "src/api/user-code/more.ts", `import "../scenarios/own/python/index.ts";`],
     ["layers", "src/teaching/labs/ui/more.ts", `import "../../../features/market/index.ts";`],
     ["layers", "src/analysis/campaign.ts", `import "../teaching/labs/model/lab.ts";`],
-    ["layers", "src/features/market/commands/index.ts", `import "../../../cli/main.ts";`],
-    ["layers", "src/features/distributed-training/commands/index.ts", `import "../../../catalog/all.ts";`],
+    ["layers", "src/scenarios/market/commands/index.ts", `import "../../../cli/main.ts";`],
+    ["layers", "src/scenarios/distributed-training/commands/index.ts", `import "../../../catalog/all.ts";`],
     ["layers", "src/worker/node/more.ts", `import "../../catalog/all.ts";`],
     ["layers", "src/cli/more.ts", `import "../dev/commands/raft.ts";`],
     ["layers", "src/cli/more.ts", `import("../dev/bench/kernel/index.ts");`],
     ["layers", "src/web/more.ts", `loadCode(() => import("../dev/commands/raft.ts"));`],
-    ["entry-points", "src/scenarios/ml/studies/more.ts", `import "../learning/manifest.ts";`],
+    ["entry-points", "src/scenarios/studies/more.ts", `import "../learning/manifest.ts";`],
     ["re-export", "src/beam/kernel/index.ts", `export { assert } from "../base/index.ts";`],
     ["npm", "src/beam/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
     ["npm", "src/beam/kernel/clock.ts", `import { a } from "node:fs";\nexport const clock = a;`],
@@ -472,9 +472,9 @@ describe("the checker", () => {
 
   it("allows a package in the feature that declares it, and in no other", () => {
     const code = `// Bids.\nimport "lodash";`;
-    const sources = new Map(["market", "serving"].map((id) => [`src/features/${id}/bids.ts`, code]));
-    const found = checkTree({ ...architecture, packages: { "src/features/market/": ["lodash"] } }, sources);
-    expect(found.map(({ rule, path }) => `${rule} ${path}`)).toEqual(["npm src/features/serving/bids.ts"]);
+    const sources = new Map(["market", "serving"].map((id) => [`src/scenarios/${id}/bids.ts`, code]));
+    const found = checkTree({ ...architecture, packages: { "src/scenarios/market/": ["lodash"] } }, sources);
+    expect(found.map(({ rule, path }) => `${rule} ${path}`)).toEqual(["npm src/scenarios/serving/bids.ts"]);
   });
 
   const CLOCK = "src/beam/kernel/clock.ts";
@@ -536,15 +536,15 @@ describe("the checker", () => {
 
   it("finds modules that know each other, also where no two files do", () => {
     const changes = {
-      "src/features/market/auction.ts": `// Auction.\nimport { c } from "../serving/index.ts";\nexport const a = c;`,
-      "src/features/serving/index.ts": `// Index.\nexport { b } from "./b.ts";\nexport { c } from "./c.ts";`,
-      "src/features/serving/b.ts": "// B.\nexport const b = 1;",
-      "src/features/serving/c.ts": `// C.\nexport const c = 1;`,
+      "src/scenarios/market/auction.ts": `// Auction.\nimport { c } from "../serving/index.ts";\nexport const a = c;`,
+      "src/scenarios/serving/index.ts": `// Index.\nexport { b } from "./b.ts";\nexport { c } from "./c.ts";`,
+      "src/scenarios/serving/b.ts": "// B.\nexport const b = 1;",
+      "src/scenarios/serving/c.ts": `// C.\nexport const c = 1;`,
     };
     expect(violationsWith(changes)).toEqual([]);
     const tied = `// Server.\nimport { d } from "../market/index.ts";\nexport const b = d;`;
-    const found = violationsWith({ ...changes, "src/features/serving/b.ts": tied });
-    expect(found).toContain("module-cycles src/features/market/");
+    const found = violationsWith({ ...changes, "src/scenarios/serving/b.ts": tied });
+    expect(found).toContain("module-cycles src/scenarios/market/");
   });
 
   it("lets two files name each other's types", () => {

@@ -5,7 +5,7 @@ import { dirname, join, resolve, sep } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { belowRoot, projectPath } from "./project.mjs";
 
-const TOP = resolve("/src/features/x/node_modules/a+b (1) [é]/src") + sep;
+const TOP = resolve("/src/scenarios/x/node_modules/a+b (1) [é]/src") + sep;
 
 function temporaryFolder(name: string): string {
   const folder = mkdtempSync(join(tmpdir(), `mabeam ${name} `));

@@ -7,7 +7,7 @@ import { findResponse } from "../analysis/incident/incident.ts";
 import { readIncident } from "../analysis/incident/read-incident.ts";
 import { Run } from "../analysis/run/run.ts";
 import { textsOf } from "../dev/testkit/picture-texts.tsx";
-import { runComparisonJob } from "../features/protocols/compare.ts";
+import { runComparisonJob } from "../scenarios/protocols/compare.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
 import { topicOf } from "../pages/decisions/ui/proposals/proposals-page.tsx";
 import { createProposalsView } from "../pages/decisions/view/proposals/proposals-view.ts";

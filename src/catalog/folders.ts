@@ -1,4 +1,4 @@
-/** Which folders of `features/` and `scenarios/` a run is made of. Workers use this instead of the manifests, which they do not load. */
+/** Which folders of `scenarios/` and `scenarios/` a run is made of. Workers use this instead of the manifests, which they do not load. */
 
 import { CODE_PARAMETER } from "../beam/world/attachments.ts";
 import { PAGE_FOLDERS, PLATFORM_FEATURE_FOLDERS, SCENARIO_FOLDERS } from "./generated/folders.ts";

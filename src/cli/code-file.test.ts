@@ -192,7 +192,7 @@ it("optimise calls the objective once for each trial, and five more times to che
 });
 
 it("run SOLUTION finds its built-in lab, and takes a stage and faults", async () => {
-  const starter = "src/scenarios/otp/supervision/labs/supervised-counter/starter.ts";
+  const starter = "src/scenarios/supervision/labs/supervised-counter/starter.ts";
   const args = ["run", starter, "--until", "3s", "--set", "stage=node-crash"];
   expect((await cli(...args)).code).toBe(0);
   expect(await cli(...args, "--faults", fileOf("crash.txt", "at 1 s: crash n1 for 100 ms"))).toMatchObject({

@@ -58,11 +58,11 @@ export const workerChunks = [
   {
     name: "run",
     test: anyOf(
-      /^src\/features\/dashboard\/scenarios\//,
+      /^src\/scenarios\/platform\/scenarios\//,
       /^src\/pages\/(overview\/view\/overview-view|shared\/view\/run-extension)\./,
     ),
   },
-  { name: "landing", test: /^src\/features\/serving\/(feature|view\/overview-extension)\./ },
+  { name: "landing", test: /^src\/scenarios\/serving\/(feature|view\/overview-extension)\./ },
   { name: "inspector", test: /^src\/worker\/views\/(inspect|why-)/ },
   // Wanted by pool workers only.
   {
@@ -102,7 +102,7 @@ export const pageChunks = [
     ),
   },
   { name: "overview-page", test: /^src\/pages\/overview\/ui\/overview-page\./ },
-  { name: "overview-extension", test: /^src\/features\/serving\/ui\/overview-extension\./ },
+  { name: "overview-extension", test: /^src\/scenarios\/serving\/ui\/overview-extension\./ },
   // For the menus and the search.
   { name: "manifests", test: /^src\/catalog\/summaries\./ },
   // Small packages that several libraries use. Inside one library's chunk they would make the others load it.

@@ -67,7 +67,7 @@ const withoutBuiltInScenarios = {
       return "export const VIEWS = {};";
     if (path.endsWith("/view/index.ts")) return readFileSync(id, "utf8").replace(loadersOfBuiltInViews, "");
     // The roadmap's jobs always run the built-in platform, and so in ordinary workers.
-    if (path === "src/features/roadmap/jobs.ts") return "export const JOB_RUNNER = undefined;";
+    if (path === "src/scenarios/roadmap/jobs.ts") return "export const JOB_RUNNER = undefined;";
     const name = builtInLoaders.get(path);
     return name && `export const ${name} = {};`;
   },

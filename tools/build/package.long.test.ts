@@ -29,7 +29,7 @@ const INSTALL_TIMEOUT_MS = 600_000;
 const temporary = mkdtempSync(join(tmpdir(), "mabeam-package-"));
 /** Everything is built and installed behind a symbolic link, below folders whose names a pattern could mistake for the project's. */
 const scratch = join(temporary, "link");
-const awkward = join(temporary, "tools/lib/src/features/Größe é (1)/src");
+const awkward = join(temporary, "tools/lib/src/scenarios/Größe é (1)/src");
 mkdirSync(awkward, { recursive: true });
 symlinkSync(awkward, scratch, "junction");
 const repository = join(scratch, "repository");

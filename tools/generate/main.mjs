@@ -21,7 +21,7 @@ export const GENERATORS = [
   {
     name: "roadmap",
     summary: "the recorded results that the Roadmap page opens with",
-    command: updateSnapshots("src/pages/roadmap/recorded"),
+    command: updateSnapshots("src/scenarios/roadmap/page/recorded"),
   },
   {
     name: "day",

@@ -1,4 +1,4 @@
-// Where features and standalone scenarios are: `src/features/<id>/` and `src/scenarios/<group>/<id>/`. Both have the
+// Where features and standalone scenarios are: `src/scenarios/<id>/` and `src/scenarios/<group>/<id>/`. Both have the
 // same shape, and the tools call either a topic.
 import { readdirSync } from "node:fs";
 import { join, posix } from "node:path";

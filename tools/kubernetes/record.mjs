@@ -13,7 +13,7 @@ import { until, withControlPlane } from "./control-plane.mjs";
 /** @typedef {import("./control-plane.mjs").Api} Api */
 /** @typedef {{ namespace: string, text: string, pods: { what: string, state: string }[] }} Case */
 
-const RECORDING = join(root, "src/features/kubernetes/real-controllers.txt");
+const RECORDING = join(root, "src/scenarios/kubernetes/real-controllers.txt");
 /** For the controllers' caches to catch up with the API server. */
 const SETTLE_MS = 5_000;
 const SETS = "/apis/apps/v1/statefulsets";

@@ -123,7 +123,7 @@ export const MUTATIONS = [
   {
     id: "double-delivery",
     what: "the broadcast lab accepts double delivery",
-    file: "src/scenarios/distributed/cluster-services/labs/reliable-broadcast/lab.ts",
+    file: "src/scenarios/cluster-services/labs/reliable-broadcast/lab.ts",
     replace: ["if (firstMs !== undefined)", "if (false)"],
     tests: ["src/api/user-code/labs/catalog.test.ts"],
   },

@@ -16,7 +16,7 @@ const IGNORE_PLAY = `(() => {
   client.transport = (command) => transport(command.kind === "play" ? { kind: "pause" } : command);
   window.allowPlay = () => void (client.transport = transport);
 })()`;
-const SOLUTIONS = "src/scenarios/otp/supervision/labs/supervised-counter/solutions";
+const SOLUTIONS = "src/scenarios/supervision/labs/supervised-counter/solutions";
 
 /** @type {Readonly<Record<string, (tab: Tab) => Promise<string | void>>>} */
 export const TASKS = {

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { affectedTests, changedFiles } from "./changed-tests.mjs";
 
 const TESTS = {
-  edge: "src/features/edge/budgets.long.test.ts",
+  edge: "src/scenarios/edge/budgets.long.test.ts",
   edgeSpec: "e2e/edge.spec.ts",
   scenarioSpec: "e2e/tune-digits.spec.ts",
   pageSpec: "e2e/keys.spec.ts",
@@ -16,8 +16,8 @@ const TESTS = {
 };
 
 it.each([
-  ["src/features/edge/ui/page.tsx", [TESTS.edge, TESTS.edgeSpec]],
-  ["src/scenarios/ml/studies/manifest.ts", [TESTS.scenarioSpec]],
+  ["src/scenarios/edge/ui/page.tsx", [TESTS.edge, TESTS.edgeSpec]],
+  ["src/scenarios/studies/manifest.ts", [TESTS.scenarioSpec]],
   ["src/teaching/course/chapters/06-raft.md", [TESTS.course]],
   ["docs/plans.md", [TESTS.manual]],
   [TESTS.pageSpec, [TESTS.pageSpec]],

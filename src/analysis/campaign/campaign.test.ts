@@ -19,10 +19,10 @@ import {
   MACHINE_BUGS,
   READS_COPY,
 } from "../../mabeam/variables/bugs.ts";
-import { AGREEMENT_BUGS } from "../../scenarios/distributed/replication/model/index.ts";
-import * as auctionBugs from "../../scenarios/ml/auctions/auction/bugs.ts";
-import * as exchangeBugs from "../../scenarios/ml/auctions/exchange/bugs.ts";
-import * as studyBugs from "../../scenarios/ml/studies/model/bugs.ts";
+import { AGREEMENT_BUGS } from "../../scenarios/replication/model/index.ts";
+import * as auctionBugs from "../../scenarios/auctions/auction/bugs.ts";
+import * as exchangeBugs from "../../scenarios/auctions/exchange/bugs.ts";
+import * as studyBugs from "../../scenarios/studies/model/bugs.ts";
 import { CONVERGENCE_CHECKS } from "./convergence.ts";
 import { Nemesis } from "./nemesis.ts";
 import { replaySeed, runSeed, type SeedOptions } from "./seed-run.ts";

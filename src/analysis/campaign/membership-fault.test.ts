@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { PHASES } from "../../dev/testkit/sim/bug-seeds.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { membershipChanges } from "../../scenarios/distributed/raft/scenarios/membership-changes.ts";
+import { membershipChanges } from "../../scenarios/raft/scenarios/membership-changes.ts";
 import { runSeed } from "./seed-run.ts";
 
 function violationOf(seed: number, defects: readonly string[]): string | undefined {

@@ -5,7 +5,7 @@ import { createVersionedModel } from "../../dev/testkit/linearizability/versione
 import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import type { InputRecord } from "../../beam/world/input.ts";
-import { rolloutPreset } from "../../features/distributed-training/index.ts";
+import { rolloutPreset } from "../../scenarios/distributed-training/index.ts";
 import {
   VARIABLE_CLIENT_MODULE,
   variableClientChild,

@@ -6,7 +6,7 @@ import { openRun } from "../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import type { Action } from "../../beam/world/input.ts";
 import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
-import { en } from "../../scenarios/ml/parallel-search/text/en.ts";
+import { en } from "../../scenarios/parallel-search/text/en.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { describeInput } from "./action-descriptions.ts";
 import { tellEvent } from "./narrate.ts";

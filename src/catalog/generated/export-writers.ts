@@ -2,8 +2,8 @@
 import type { FormatWriters } from "../../analysis/exports/export-format.ts";
 
 export const WRITER_LOADERS: Readonly<Record<string, () => Promise<FormatWriters>>> = {
-  "agent-memory": async () => (await import("../../features/agent-memory/exports/index.ts")).WRITERS,
-  "boosting": async () => (await import("../../features/boosting/exports/index.ts")).WRITERS,
-  "dashboard": async () => (await import("../../features/dashboard/exports/index.ts")).WRITERS,
-  "studies": async () => (await import("../../scenarios/ml/studies/exports/index.ts")).WRITERS,
+  "agent-memory": async () => (await import("../../scenarios/agent-memory/exports/index.ts")).WRITERS,
+  "boosting": async () => (await import("../../scenarios/boosting/exports/index.ts")).WRITERS,
+  "dashboard": async () => (await import("../../scenarios/platform/exports/index.ts")).WRITERS,
+  "studies": async () => (await import("../../scenarios/studies/exports/index.ts")).WRITERS,
 };

@@ -2,9 +2,9 @@
 import type { JobRunner } from "../../analysis/experiments/feature-job.ts";
 
 export const JOB_RUNNER_LOADERS: Readonly<Record<string, () => Promise<JobRunner>>> = {
-  "agent-memory": async () => (await import("../../features/agent-memory/jobs.ts")).JOB_RUNNER,
-  "boosting": async () => (await import("../../features/boosting/jobs.ts")).JOB_RUNNER,
-  "multi-region": async () => (await import("../../features/multi-region/jobs.ts")).JOB_RUNNER,
-  "protocols": async () => (await import("../../features/protocols/jobs.ts")).JOB_RUNNER,
-  "roadmap": async () => (await import("../../features/roadmap/jobs.ts")).JOB_RUNNER,
+  "agent-memory": async () => (await import("../../scenarios/agent-memory/jobs.ts")).JOB_RUNNER,
+  "boosting": async () => (await import("../../scenarios/boosting/jobs.ts")).JOB_RUNNER,
+  "multi-region": async () => (await import("../../scenarios/multi-region/jobs.ts")).JOB_RUNNER,
+  "protocols": async () => (await import("../../scenarios/protocols/jobs.ts")).JOB_RUNNER,
+  "roadmap": async () => (await import("../../scenarios/roadmap/jobs.ts")).JOB_RUNNER,
 };

@@ -8,7 +8,7 @@ import { TABS as of_pages_diagnosis } from "../../pages/diagnosis/manifest.ts";
 import { TABS as of_pages_events } from "../../pages/events/manifest.ts";
 import { TABS as of_pages_overview } from "../../pages/overview/manifest.ts";
 import { TABS as of_pages_registry } from "../../pages/registry/manifest.ts";
-import { TABS as of_pages_roadmap } from "../../pages/roadmap/manifest.ts";
+import { TABS as of_pages_roadmap } from "../../scenarios/roadmap/page/manifest.ts";
 import { TABS as of_pages_supervisors } from "../../pages/supervisors/manifest.ts";
 import { TABS as of_pages_telemetry } from "../../pages/telemetry/manifest.ts";
 import { TABS as of_pages_tuning } from "../../pages/tuning/manifest.ts";

@@ -21,7 +21,7 @@ import { loadElixir } from "../../elixir/index.ts";
 import { compileForPlatform } from "../../elixir/platform/index.ts";
 import { writePhrase } from "../../beam/world/faults/phrases.ts";
 import { readPhrase } from "../../beam/world/faults/read-phrase.ts";
-import { platform } from "../../features/dashboard/scenarios/platform.ts";
+import { platform } from "../../scenarios/platform/scenarios/platform.ts";
 import { faultFacade } from "../../worker/fault-facade.ts";
 import { inputFacts } from "../../worker/input-facts.ts";
 import { defineFeature, measureScenario } from "../../index.ts";

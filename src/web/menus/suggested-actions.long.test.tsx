@@ -7,7 +7,7 @@ import { expect, test, vi } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";
 import { SUMMARIES } from "../../catalog/summaries.ts";
 import { openLivePage } from "../../dev/testkit/live-page.tsx";
-import { readClients } from "../../features/serving/read-clients.ts";
+import { readClients } from "../../scenarios/serving/read-clients.ts";
 import { uiStore } from "../state/hooks.ts";
 
 /** What the world must show afterwards. `events` are those since the press, as name and data in one line. */

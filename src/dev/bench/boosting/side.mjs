@@ -3,8 +3,8 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { openPlan, planOf } from "../../../cli/run-plan.ts";
-import { readTask } from "../../../features/boosting/model/task.ts";
-import { readBoosting, readPhase } from "../../../features/boosting/readings.ts";
+import { readTask } from "../../../scenarios/boosting/model/task.ts";
+import { readBoosting, readPhase } from "../../../scenarios/boosting/readings.ts";
 import { loadSimd } from "../../../worker/load-simd.ts";
 import { readResources } from "../../../worker/node/resources.ts";
 import {

@@ -2,7 +2,7 @@
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
 import { openPlan, planOf } from "../../../cli/run-plan.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readClients } from "../../../features/serving/read-clients.ts";
+import { readClients } from "../../../scenarios/serving/read-clients.ts";
 import { loadSimd } from "../../../worker/load-simd.ts";
 import { memberNodes } from "../../../mabeam/platform/index.ts";
 

@@ -8,7 +8,7 @@ import type { Json } from "../../../beam/world/client-events.ts";
 import {
   applyToRegisters,
   type Registers,
-} from "../../../scenarios/distributed/raft/model/register-machine.ts";
+} from "../../../scenarios/raft/model/register-machine.ts";
 
 export interface HistoryBench {
   readonly history: readonly Operation[];

@@ -1,4 +1,4 @@
-// The parts of the managed registry that need no cluster. features/dashboard/scenarios/registry.test.ts tests it in use.
+// The parts of the managed registry that need no cluster. scenarios/platform/scenarios/registry.test.ts tests it in use.
 
 import { expect, test } from "vitest";
 import { type Context, createCode, Node, receive, receiveWithin } from "../../../beam/kernel/index.ts";

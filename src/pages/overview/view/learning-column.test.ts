@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
-import { platformPreset } from "../../../features/dashboard/index.ts";
+import { platformPreset } from "../../../scenarios/platform/index.ts";
 import { readAccuracy, taskOf } from "../../../mabeam/platform/index.ts";
 import { createSearchReading } from "../../shared/view/search-reading.ts";
 import { readHistory } from "./history.ts";

@@ -17,7 +17,7 @@ import { briefLines, incidentLines } from "../../../cli/summary-brief.ts";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { checkRandomPresses } from "../../../features/dashboard/testkit/second-run.ts";
+import { checkRandomPresses } from "../../../scenarios/platform/testkit/second-run.ts";
 import { readStatus, readVariableValues, summarizePlatform } from "../../../mabeam/platform/index.ts";
 import { listDatedCards } from "../../../web/parts/incident-cards.tsx";
 import { arrangeRows } from "../../../web/parts/incident-timeline.tsx";

@@ -9,7 +9,7 @@ import { runBinary } from "../../../dev/testkit/binary.ts";
 import { idleCounter, VANDALISE } from "../../../api/user-code/labs/testkit/tampering.ts";
 
 const REFERENCE = readFileSync(
-  "src/scenarios/otp/supervision/labs/supervised-counter/solutions/reference.ts",
+  "src/scenarios/supervision/labs/supervised-counter/solutions/reference.ts",
   "utf8",
 );
 

@@ -3,7 +3,7 @@
 
 import { expect, test } from "vitest";
 import { openLivePage } from "../../../../dev/testkit/live-page.tsx";
-import { readClients } from "../../../../features/serving/read-clients.ts";
+import { readClients } from "../../../../scenarios/serving/read-clients.ts";
 import { CompareHost } from "../../../../worker/compare-host.ts";
 import { readResource } from "../../../../worker/node/resources.ts";
 import { runStore } from "../../../../web/state/hooks.ts";

@@ -5,7 +5,7 @@
 
 /**
  * In a [class's vote](docs/live-class.md#vote-draw-and-inject-faults), every agent holds its vote back for
- * {@value ../../../../../features/classroom/model/student-votes.ts#WAIT_US} of virtual time after measuring, and the page
+ * {@value ../../../../../scenarios/classroom/model/student-votes.ts#WAIT_US} of virtual time after measuring, and the page
  * pauses just before the first of these waits ends. The countdown is outside the simulation.
  *
  * | situation | what happens |

@@ -1,5 +1,0 @@
-/** What the catalog lists of this feature before its code is loaded. Its page is in `pages/roadmap/`. */
-
-import type { FeatureManifest } from "../../analysis/catalog.ts";
-
-export const manifest = { id: "roadmap", title: "Roadmap", scenarios: [] } as const satisfies FeatureManifest;

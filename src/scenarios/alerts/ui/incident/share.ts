@@ -1,0 +1,20 @@
+/** Sharing an incident: a link that opens the same incident for everyone, and copying text to the clipboard. */
+
+import { uiStore } from "../../../../web/state/hooks.ts";
+import { incidentHash } from "../../../../web/state/incident-place.ts";
+import { addNotice } from "../../../../web/state/ui-store.ts";
+import { WORDS } from "./messages.ts";
+
+export function linkTo(seed: number): string {
+  return new URL(incidentHash(seed), location.href).href;
+}
+
+export async function copyText(text: string): Promise<void> {
+  const { copied, notCopied } = WORDS;
+  try {
+    await navigator.clipboard.writeText(text);
+    addNotice(uiStore, "info", copied);
+  } catch {
+    addNotice(uiStore, "problem", notCopied + text);
+  }
+}

@@ -1,5 +1,0 @@
-/** This feature's page, loaded on demand. */
-
-import type { FeaturePages } from "../../../../web/page.ts";
-
-export const PAGES: FeaturePages = { pages: { market: () => import("./market-page.tsx") } };

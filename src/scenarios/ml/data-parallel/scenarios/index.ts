@@ -1,8 +1,0 @@
-/** The scenarios of this feature. */
-
-import { type Scenario, withMessages } from "../../../../beam/world/scenario.ts";
-import { en } from "../text/en.ts";
-import { labels } from "../text/labels.ts";
-import { straggler } from "./straggler.ts";
-
-export const SCENARIOS: readonly Scenario[] = withMessages({ en, labels }, [straggler]);

@@ -1,7 +1,0 @@
-/** The scenarios of this feature. */
-
-import { type Scenario, withMessages } from "../../../../beam/world/scenario.ts";
-import { en } from "../text/en.ts";
-import { eightAgents } from "./eight-agents.ts";
-
-export const SCENARIOS: readonly Scenario[] = withMessages({ en }, [eightAgents]);

@@ -1,0 +1,36 @@
+/** Buttons that open a Python example in the editor and run it. */
+
+import type { ReactNode } from "react";
+import { withCode } from "../../../web/loading/retry.ts";
+import { uiStore } from "../../../web/state/hooks.ts";
+import { Button } from "../../../web/widgets/button.tsx";
+
+const EXAMPLES = [
+  { fileName: "voting-policy.py", label: "Run the voting policy" },
+  { fileName: "objective.py", label: "Run the objective" },
+  { fileName: "failing-objective.py", label: "Run an objective that fails" },
+] as const;
+
+export function runTemplate(fileName: string): void {
+  void withCode(
+    "The editor",
+    () => import("../../../web/editor/drafts.ts"),
+    ({ requestRun }) => {
+      requestRun(fileName);
+      uiStore.setState({ editorOpen: true });
+    },
+  );
+}
+
+export function Examples(): ReactNode {
+  return (
+    <div className="control-row">
+      {EXAMPLES.map(({ fileName, label }) => (
+        <Button key={fileName} onPress={() => runTemplate(fileName)}>
+          {label}
+        </Button>
+      ))}
+      <p className="hint">Python runs in this tab (6 MB on first use), with its standard library only.</p>
+    </div>
+  );
+}

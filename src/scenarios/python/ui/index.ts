@@ -1,0 +1,7 @@
+/** This feature's page, loaded on demand. */
+
+import type { FeaturePages } from "../../../web/page.ts";
+
+export const PAGES: FeaturePages = {
+  pages: { python: () => import("./python-page.tsx"), policy: () => import("./policy-page.tsx") },
+};

@@ -1,0 +1,11 @@
+/** The worker's side of this feature's page, loaded on demand. */
+
+import type { FeatureViews } from "../../../worker/live-view.ts";
+
+export const VIEWS: FeatureViews = {
+  views: {
+    raft: async () => (await import("./raft-view.ts")).createRaftView,
+    "raft-messages": async () => (await import("./protocol-view.ts")).createProtocolView,
+    "client-history": async () => (await import("./client-history-view.ts")).createClientHistoryView,
+  },
+};

@@ -1,0 +1,13 @@
+/** What the pages of the box offices show in other scenarios. */
+
+import type { ReactNode } from "react";
+import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+
+export function NoSales(): ReactNode {
+  return (
+    <EmptyState
+      title="No seats are for sale"
+      reason="This page shows the box offices of the scenario last-seats."
+    />
+  );
+}

@@ -1,0 +1,14 @@
+/** The export of a study's trials. */
+
+import type { FeatureFormat } from "../../../analysis/exports/formats.ts";
+
+export const FORMATS: readonly FeatureFormat[] = [
+  {
+    id: "trials-csv",
+    title: "Trials, CSV",
+    opensIn: "A study's trials, with the columns of Optuna's trials_dataframe: pandas",
+    ending: "-trials.csv",
+    mime: "text/csv",
+    position: 10,
+  },
+];

@@ -1,0 +1,5 @@
+/** What this feature adds to the Tuning page, loaded on demand. */
+
+import type { FeaturePages } from "../../../web/page.ts";
+
+export const PAGES: FeaturePages = { extensions: { tuning: () => import("./study-extension.tsx") } };
