@@ -6,7 +6,7 @@ import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
 import * as outlines from "./src/catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "./src/catalog/provided.ts";
-import { firstPageOf } from "./src/web/navigation/index.ts";
+import { firstPageOf } from "./src/dashboard/shell/navigation/index.ts";
 import { assembled } from "./tools/build/assembly-plugin.mjs";
 import { chunkFileName, chunkGroups, pageChunks, workerChunks } from "./tools/build/chunks.mjs";
 import {

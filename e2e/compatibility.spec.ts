@@ -7,7 +7,7 @@ import { expect, type Page } from "playwright/test";
 import { migratePageId } from "../src/analysis/retired-pages.ts";
 import { withProcessNames } from "../src/cli/compatibility/testkit/fields.ts";
 import { FORMER_LESSONS } from "../src/teaching/course/model/former-lessons.ts";
-import { type Item, itemOf } from "../src/web/saved/items.ts";
+import { type Item, itemOf } from "../src/dashboard/shell/saved/items.ts";
 import { chooseFromMenu, openCodeEditor, openQuiz, openTool } from "./frame.ts";
 import { inPage, openPage, waitForRun } from "./page.ts";
 import { DIST, StaticHost } from "./static-host.ts";

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, type Frame, type Locator, type Page } from "playwright/test";
-import { embedCode } from "../src/web/figures/embed-code.ts";
+import { embedCode } from "../src/dashboard/parts/figures/embed-code.ts";
 import { chooseFromMenu, closePopover, openPopover } from "./frame.ts";
 import { openPage, readRun, waitForRun } from "./page.ts";
 import { test } from "./test.ts";

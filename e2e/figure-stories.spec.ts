@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { strFromU8, unzipSync } from "fflate";
 import { ALL_FORMATS, BufferSource, Input } from "mediabunny";
 import { type Download, expect, type Page } from "playwright/test";
-import { LICENCES } from "../src/web/shell/licences.ts";
+import { LICENCES } from "../src/dashboard/shell/licences.ts";
 import { choose } from "../tools/generate/topics.mjs";
 import { axeFindings } from "./axe.ts";
 import { chooseFromMenu } from "./frame.ts";

@@ -1,7 +1,7 @@
 /** The frame around the page: its size on a projector, and the timeline's cursor. */
 
 import { expect, type Page } from "playwright/test";
-import { STRIP } from "../src/web/shell/strip-lanes.ts";
+import { STRIP } from "../src/dashboard/shell/strip-lanes.ts";
 import { test } from "./test.ts";
 import { openPaused } from "./virtual-time.ts";
 

@@ -1,4 +1,4 @@
-// The suggested action's button in a real browser. src/web/menus/suggested-actions.long.test.tsx presses that of every scenario.
+// The suggested action's button in a real browser. src/dashboard/shell/menus/suggested-actions.long.test.tsx presses that of every scenario.
 
 import { expect } from "playwright/test";
 import { test } from "./test.ts";

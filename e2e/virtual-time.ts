@@ -4,7 +4,7 @@
  */
 
 import { expect, type Locator, type Page } from "playwright/test";
-import { CHART_INTERVAL_MS } from "../src/web/charts/use-throttled.ts";
+import { CHART_INTERVAL_MS } from "../src/dashboard/parts/charts/use-throttled.ts";
 import { openPage, type RunFacts, waitForRun } from "./page.ts";
 
 declare global {

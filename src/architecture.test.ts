@@ -207,9 +207,9 @@ const architecture: Architecture = {
   catalog: /^src\/catalog\//,
   packages: Object.fromEntries(MANIFESTS.map(({ id, npm = [] }) => [`src/${topicFolders().get(id)}/`, npm])),
   entryPoints: [
-    "src/web/app/main.tsx",
+    "src/dashboard/shell/app/main.tsx",
     "src/teaching/class/phone/main.ts",
-    "src/web/search/manual-search.ts",
+    "src/dashboard/shell/search/manual-search.ts",
     "src/teaching/course/model/search-text.ts",
     "src/worker/sim.worker.ts",
     "src/api/user-code/sandbox.worker.ts",
@@ -273,7 +273,7 @@ function eagerImportsFrom(entry: string, folder: string): string[] {
 describe("the codebase", () => {
   // One value from the platform's index adds about 30 kB to the download before the first picture.
   it("loads the page's first download without the platform", () => {
-    expect(eagerImportsFrom("src/web/app/main.tsx", "src/mabeam/")).toEqual([]);
+    expect(eagerImportsFrom("src/dashboard/shell/app/main.tsx", "src/mabeam/")).toEqual([]);
   });
 
   // Before you add a line, measure the first picture with e2e/start-up.spec.ts.
@@ -296,13 +296,13 @@ describe("the codebase", () => {
     `);
   });
 
-  it.each(["src/web/app/main.tsx", "src/worker/sim.worker.ts"])(
+  it.each(["src/dashboard/shell/app/main.tsx", "src/worker/sim.worker.ts"])(
     "loads %s with only the pages' lists",
     (entry) => {
-      const targets = eagerImportsFrom(entry, "src/pages/").map((edge) => edge.split(" ").at(-1));
-      expect(targets).toContain(`src/pages/overview/${entry.includes("/web/") ? "ui" : "view"}/index.ts`);
+      const targets = eagerImportsFrom(entry, "src/dashboard/pages/").map((edge) => edge.split(" ").at(-1));
+      expect(targets).toContain(`src/dashboard/pages/overview/${entry.includes("/web/") ? "ui" : "view"}/index.ts`);
       const others = [...eagerImportsOf(entry).keys()].filter((path) =>
-        /^src\/pages\/(?!\w+\/(manifest|(ui|view)\/index)\.ts$)/.test(path),
+        /^src\/dashboard\/pages\/(?!\w+\/(manifest|(ui|view)\/index)\.ts$)/.test(path),
       );
       expect(others).toEqual([]);
     },
@@ -319,15 +319,15 @@ describe("the codebase", () => {
   it("has every file and folder that the architecture page lists as a part of the product", () => {
     const [, section = ""] = readFileSync("docs/ARCHITECTURE.md", "utf8").split(/^## /m);
     const paths = [...section.matchAll(/`([\w-]+\/[\w./-]*)`/g)].map(([, path]) => path);
-    expect(paths).toContain("pages/registry/view/registry-view.ts");
+    expect(paths).toContain("dashboard/pages/registry/view/registry-view.ts");
     expect(paths.filter((path) => !existsSync(path) && !existsSync(`src/${path}`))).toEqual([]);
   });
 
   it("has a README in each page's folder, which the dashboard's README lists", () => {
-    const list = readFileSync("src/web/README.md", "utf8");
+    const list = readFileSync("src/dashboard/README.md", "utf8");
     const readmes = listPageFolders().map((folder) => `${folder.replace("pages/", "")}/README.md`);
     expect(
-      readmes.filter((path) => !existsSync(`src/pages/${path}`) || !list.includes(`(../pages/${path})`)),
+      readmes.filter((path) => !existsSync(`src/dashboard/pages/${path}`) || !list.includes(`(../pages/${path})`)),
     ).toEqual([]);
   });
 
@@ -433,12 +433,12 @@ describe("the checker", () => {
     ["layers", "src/analysis/campaign.ts", `import "../catalog/all.ts";`],
     ["layers", "src/worker/views.ts", `import "../features/market/index.ts";`],
     ["layers", "src/beam/world/world.ts", `import "../../platform/foundation/consensus/index.ts";`],
-    ["layers", "src/web/more.ts", `import "../pages/overview/ui/index.ts";`],
+    ["layers", "src/dashboard/more.ts", `import "../pages/overview/ui/index.ts";`],
     ["layers", "src/worker/more.ts", `import "../pages/shared/view/offers.ts";`],
     ["layers", "src/scenarios/market/ui/more.ts", `import "../../../pages/overview/ui/card.tsx";`],
-    ["layers", "src/pages/shared/ui/more.ts", `import "../../overview/ui/card.tsx";`],
-    ["layers", "src/pages/overview/view/more.ts", `import "../ui/card.tsx";`],
-    ["pages", "src/pages/agents/ui/more.ts", `import "../../overview/ui/card.tsx";`],
+    ["layers", "src/dashboard/pages/shared/ui/more.ts", `import "../../overview/ui/card.tsx";`],
+    ["layers", "src/dashboard/pages/overview/view/more.ts", `import "../ui/card.tsx";`],
+    ["pages", "src/dashboard/pages/agents/ui/more.ts", `import "../../overview/ui/card.tsx";`],
     ["layers", "src/catalog/more.ts", `import "./generated/commands.ts";`],
     ["layers", "src/scenarios/market/auction.ts", `import "./commands/index.ts";\nexport const a = 1;`],
     ["layers", "src/api/more.ts", `import "../features/market/index.ts";`],
@@ -450,7 +450,7 @@ describe("the checker", () => {
     ["layers", "src/worker/node/more.ts", `import "../../catalog/all.ts";`],
     ["layers", "src/cli/more.ts", `import "../dev/commands/raft.ts";`],
     ["layers", "src/cli/more.ts", `import("../dev/bench/kernel/index.ts");`],
-    ["layers", "src/web/more.ts", `loadCode(() => import("../dev/commands/raft.ts"));`],
+    ["layers", "src/dashboard/more.ts", `loadCode(() => import("../dev/commands/raft.ts"));`],
     ["entry-points", "src/scenarios/studies/more.ts", `import "../learning/manifest.ts";`],
     ["re-export", "src/beam/kernel/index.ts", `export { assert } from "../base/index.ts";`],
     ["npm", "src/beam/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
@@ -639,7 +639,7 @@ describe("the checker", () => {
     [`lazyComponent(async () => (await import("react")).Fragment);`, 0],
     [`const load: Loader<unknown> = () => import("react");`, 0],
   ])("finds where the page avoids the loader: %s", (code, count) => {
-    const path = "src/web/index.ts";
+    const path = "src/dashboard/index.ts";
     expect(violationsWith({ [path]: `// Slot.\n${code}` })).toEqual(Array(count).fill(`loader ${path}`));
   });
 
@@ -662,7 +662,7 @@ describe("the checker", () => {
   it("bans nothing of this in the page, nor in tests", () => {
     const code = `// Free.\nexport const now = async () => Date.now() + Math.exp(Math.random());`;
     const index = `// Index.\nexport { now } from "./now.ts";`;
-    expect(violationsWith({ "src/web/now.ts": code, "src/web/index.ts": index })).toEqual([]);
+    expect(violationsWith({ "src/dashboard/now.ts": code, "src/dashboard/index.ts": index })).toEqual([]);
     expect(violationsWith({ "src/beam/kernel/now.test.ts": code })).toEqual([]);
   });
 

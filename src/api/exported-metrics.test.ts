@@ -5,7 +5,7 @@ import { writeOtlpMetrics } from "../analysis/exports/otlp-metrics.ts";
 import { writePrometheus } from "../analysis/exports/prometheus.ts";
 import { inBaseUnit, inRecordedUnit } from "../analysis/exports/prometheus-names.ts";
 import { defineFeature } from "../index.ts";
-import { metricRows } from "../pages/telemetry/view/metric-rows.ts";
+import { metricRows } from "../dashboard/pages/telemetry/view/metric-rows.ts";
 import { definePlatform, recordMetric } from "./platform.ts";
 import { runPlatform, scripted, sleepUntil } from "./testkit/platform.ts";
 

@@ -5,9 +5,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
 import { textsOf } from "../dev/testkit/picture-texts.tsx";
-import { topicOf } from "../pages/decisions/ui/proposals/proposals-page.tsx";
-import { createProposalsView } from "../pages/decisions/view/proposals/proposals-view.ts";
-import { createTuningView } from "../pages/tuning/view/tuning-view.ts";
+import { topicOf } from "../dashboard/pages/decisions/ui/proposals/proposals-page.tsx";
+import { createProposalsView } from "../dashboard/pages/decisions/view/proposals/proposals-view.ts";
+import { createTuningView } from "../dashboard/pages/tuning/view/tuning-view.ts";
 import { loadCode } from "./user-code/load.ts";
 import { settingsOf } from "./options.ts";
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { readClusterPicture } from "../analysis/cluster/read-picture.ts";
 import { incidentLines } from "../cli/summary-brief.ts";
 import { defineFeature, defineServer, started } from "../index.ts";
-import { readOffers } from "../pages/shared/view/offers.ts";
+import { readOffers } from "../dashboard/pages/shared/view/offers.ts";
 import { readServerState } from "../mabeam/platform/index.ts";
 import { definePlatform } from "./platform.ts";
 import { runPlatform } from "./testkit/platform.ts";

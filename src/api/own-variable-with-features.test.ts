@@ -6,7 +6,7 @@ import { optionsFor } from "../dev/testkit/sim/open-run.ts";
 import type { Parameters } from "../beam/world/scenario.ts";
 import { readEntries } from "../scenarios/agent-memory/readings.ts";
 import { readDevices } from "../scenarios/edge/readings.ts";
-import { createProposalsView } from "../pages/decisions/view/proposals/proposals-view.ts";
+import { createProposalsView } from "../dashboard/pages/decisions/view/proposals/proposals-view.ts";
 import { readTuning } from "../mabeam/platform/index.ts";
 import { defineFeature } from "./define-feature.ts";
 import { definePlatform } from "./define-platform.ts";

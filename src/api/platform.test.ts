@@ -11,7 +11,7 @@ import {
   serverChild,
   started,
 } from "../index.ts";
-import { storedEventRow } from "../pages/events/view/events-extension.ts";
+import { storedEventRow } from "../dashboard/pages/events/view/events-extension.ts";
 import { readHealth, readServices, readStoredEvents } from "../mabeam/platform/index.ts";
 import * as api from "./platform.ts";
 import { report, runPlatform, scripted, sleepUntil } from "./testkit/platform.ts";

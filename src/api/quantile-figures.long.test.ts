@@ -10,7 +10,7 @@ import { summaryLines } from "../cli/summary-text.ts";
 import { readObservations } from "../beam/kernel/index.ts";
 import { createView, loadView, loadViewExtensions } from "../worker/views/index.ts";
 import { notableEvents } from "../worker/views/why-subject.ts";
-import { curvesOf } from "../pages/overview/ui/charts/chart-cards.tsx";
+import { curvesOf } from "../dashboard/pages/overview/ui/charts/chart-cards.tsx";
 import { loadCode } from "./user-code/load.ts";
 import { settingsOf } from "./options.ts";
 

@@ -9,9 +9,9 @@ import { SECOND_US } from "../beam/base/index.ts";
 import { scriptOf } from "../beam/world/fault-script.ts";
 import type { AssignsByView } from "../worker/assigns/views.ts";
 import type { Parameters } from "../worker/protocol.ts";
-import { PictureWidth } from "../web/picture/picture.tsx";
-import { lanesOf } from "../web/picture/supervision/restart-lanes.ts";
-import { RestartPicture } from "../web/picture/supervision/restart-picture.tsx";
+import { PictureWidth } from "../dashboard/parts/picture/picture.tsx";
+import { lanesOf } from "../dashboard/parts/picture/supervision/restart-lanes.ts";
+import { RestartPicture } from "../dashboard/parts/picture/supervision/restart-picture.tsx";
 import { ALL_ACTIONS } from "./actions.ts";
 
 const plain = (text: string): string => text.replace(/\s+/g, " ").trim();

@@ -11,7 +11,7 @@ import { optionsFor } from "../dev/testkit/sim/open-run.ts";
 import { readResource } from "../worker/node/resources.ts";
 import { parseOptions } from "../worker/node/subcommand.ts";
 import { openSpec } from "../worker/open-spec.ts";
-import { CATALOG_IDS, resolveLink } from "../web/state/session-address.ts";
+import { CATALOG_IDS, resolveLink } from "../dashboard/shell/state/session-address.ts";
 import { setupOf } from "./campaign/block.ts";
 import { OPTIONS, planOf as planOfCampaign } from "./campaign/plan.ts";
 import { planOf, planOptions } from "./run-plan.ts";

@@ -59,7 +59,7 @@ export const workerChunks = [
     name: "run",
     test: anyOf(
       /^src\/scenarios\/platform\/scenarios\//,
-      /^src\/pages\/(overview\/view\/overview-view|shared\/view\/run-extension)\./,
+      /^src\/dashboard\/pages\/(overview\/view\/overview-view|shared\/view\/run-extension)\./,
     ),
   },
   { name: "landing", test: /^src\/scenarios\/serving\/(feature|view\/overview-extension)\./ },
@@ -93,15 +93,15 @@ export const pageChunks = [
   {
     name: "parts",
     test: anyOf(
-      /^src\/web\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/(cluster\/|search\/(scales|figure-grid)\.))/,
-      /^src\/web\/picture\/(picture|score|segments|use-cut-drag|use-early-press)\./,
-      /^src\/web\/parts\/(form|form-fields|page|stat-cards|story-cards|time-series)\./,
-      /^src\/web\/report\/(score-series|use-baselines)\./,
-      /^src\/web\/(slots\/prediction-slot|variables\/variable-values)\./,
+      /^src\/dashboard\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/(cluster\/|search\/(scales|figure-grid)\.))/,
+      /^src\/dashboard\/parts\/picture\/(picture|score|segments|use-cut-drag|use-early-press)\./,
+      /^src\/dashboard\/parts\/(form|form-fields|page|stat-cards|story-cards|time-series)\./,
+      /^src\/dashboard\/parts\/report\/(score-series|use-baselines)\./,
+      /^src\/dashboard\/(slots\/prediction-slot|variables\/variable-values)\./,
       /^src\/(platform\/drawing|engine\/base\/(listed|node-name|percent|pluralize))\./,
     ),
   },
-  { name: "overview-page", test: /^src\/pages\/overview\/ui\/overview-page\./ },
+  { name: "overview-page", test: /^src\/dashboard\/pages\/overview\/ui\/overview-page\./ },
   { name: "overview-extension", test: /^src\/scenarios\/serving\/ui\/overview-extension\./ },
   // For the menus and the search.
   { name: "manifests", test: /^src\/catalog\/summaries\./ },
@@ -110,9 +110,9 @@ export const pageChunks = [
   { name: "vendor-aria", test: /^node_modules\/react-aria-components\// },
   { name: "vendor-charts", test: /^node_modules\/recharts\// },
   // Added as soon as the shell is drawn.
-  { name: "strip", test: /^src\/web\/shell\/(strip-|trouble-)/ },
-  { name: "why", test: /^src\/web\/(widgets\/why-|shell\/(inspector-|why-))/ },
-  { name: "frame", test: /^src\/web\/shell\/frame-/ },
+  { name: "strip", test: /^src\/dashboard\/shell\/(strip-|trouble-)/ },
+  { name: "why", test: /^src\/dashboard\/(widgets\/why-|shell\/(inspector-|why-))/ },
+  { name: "frame", test: /^src\/dashboard\/shell\/frame-/ },
 ];
 
 /**
@@ -127,8 +127,8 @@ export const optionalParts = [
     test: /^node_modules\/@typescript\/|virtual:api-types|\/type-service\./,
   },
   // The Roadmap page shows the texts of roadmap-code.ts, and must stay precached.
-  { id: "playground", test: /^src\/web\/playground\/(?!roadmap-code\.ts)/ },
-  { id: "editor", test: /^src\/web\/editor\/|^node_modules\/@codemirror\// },
+  { id: "playground", test: /^src\/dashboard\/tools\/playground\/(?!roadmap-code\.ts)/ },
+  { id: "editor", test: /^src\/dashboard\/tools\/editor\/|^node_modules\/@codemirror\// },
   { id: "sandbox", test: /virtual:sandbox-(script|alerts)/ },
   // The worker that evaluates a supervision tree is built apart, with its own copy of Elixir.
   { id: "tree", test: /^src\/elixir\/tree\// },
@@ -153,7 +153,7 @@ export const optionalParts = [
   // Its style sheet and fonts are named in maths-plugin.mjs.
   { id: "maths", test: /^node_modules\/katex\// },
   // The editor imports landing-console.ts with its store, and must open offline without the console.
-  { id: "console", test: /^src\/web\/console\/(?!(landing-console|console-store)\.ts)/ },
+  { id: "console", test: /^src\/dashboard\/tools\/console\/(?!(landing-console|console-store)\.ts)/ },
   // Not chunks, but a folder of files (tools/build/python-plugin.mjs).
   { id: "python" },
 ];

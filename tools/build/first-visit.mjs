@@ -64,7 +64,7 @@ function stopAtFirstLiveEvent() {
     apply: (post, port, args) =>
       args[0]?.ack !== undefined && isLive() ? undefined : Reflect.apply(post, port, args),
   });
-  // The page starts to prefetch its menus straight after this mark (src/web/app/start.tsx).
+  // The page starts to prefetch its menus straight after this mark (src/dashboard/shell/app/start.tsx).
   const mark = performance.mark.bind(performance);
   performance.mark = (name, options) => {
     const entry = mark(name, options);

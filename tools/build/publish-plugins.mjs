@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { decodeText } from "../../src/beam/base/index.ts";
-import { CHAPTER_ENDING, LIST_FILE } from "../../src/teaching/course/model/chapter-file.ts";
+import { CHAPTER_ENDING, LIST_FILE } from "../../src/analysis/chapter-file.ts";
 import { TEMPLATE_FILE } from "../../src/teaching/course/model/published-site.ts";
 import { publicText } from "../../src/teaching/course/model/read-chapter.ts";
 import { projectPath } from "../project.mjs";

@@ -1,5 +1,5 @@
 // The script in index.html that shows the prerendered first screen until the live page takes over
-// (src/web/app/placeholder.ts). The build replaces the constant `screen` (plugin.mjs).
+// (src/dashboard/shell/app/placeholder.ts). The build replaces the constant `screen` (plugin.mjs).
 //
 // Invariants
 // - It does nothing for a link that names a run, a page or a frame.
@@ -16,7 +16,7 @@ const screen = /** @type {Screen & { style: string }} */ (JSON.parse("{}"));
 
 const CONTROL = "button, a, summary, [role=button]";
 const SEARCH = '[aria-keyshortcuts="Control+K"]';
-/** There a picture is drawn for a smaller size and enlarged (src/web/picture/picture.tsx). */
+/** There a picture is drawn for a smaller size and enlarged (src/dashboard/parts/picture/picture.tsx). */
 const PROJECTOR = "(min-width: 1800px) and (min-height: 950px)";
 const STARTING = "Starting the cluster…";
 

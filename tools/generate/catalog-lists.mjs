@@ -106,7 +106,7 @@ export const catalogLists = [
     file: "ui/index.ts",
     exported: "PAGES",
     type: "T",
-    item: ["FeaturePages", "web/page.ts"],
+    item: ["FeaturePages", "dashboard/page.ts"],
     of: "both",
     isKeyed: true,
   },

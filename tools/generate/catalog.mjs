@@ -1,4 +1,4 @@
-// `npm run generate -- catalog`: writes src/catalog/generated/ from the folders in src/scenarios/, src/scenarios/ and src/pages/.
+// `npm run generate -- catalog`: writes src/catalog/generated/ from the folders in src/scenarios/, src/scenarios/ and src/dashboard/pages/.
 //
 // The lists are files, not `import.meta.glob`, because tests and the package load the source without Vite.
 

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { SUMMARIES } from "../../src/catalog/summaries.ts";
-import { SEARCHABLE_EXAMPLES } from "../../src/web/menus/example-projects.ts";
-import { TEMPLATES } from "../../src/web/menus/templates.ts";
+import { SEARCHABLE_EXAMPLES } from "../../src/dashboard/shell/menus/example-projects.ts";
+import { TEMPLATES } from "../../src/dashboard/shell/menus/templates.ts";
 
 const folder = new URL("../../public/thumbnails/", import.meta.url);
 

@@ -21,7 +21,7 @@ export function topicFolders() {
 }
 
 /**
- * The folders of the dashboard's pages below `src/`, such as `pages/overview`. The catalog's lists name them by this path.
+ * The folders of the dashboard's pages below `src/`, such as `dashboard/pages/overview`. The catalog's lists name them by this path.
  *
  * @returns {string[]}
  */

@@ -4,8 +4,8 @@ import { CHAPTERS } from "../../src/catalog/chapters.ts";
 import { LABS } from "../../src/catalog/labs.ts";
 import { SUMMARIES } from "../../src/catalog/summaries.ts";
 import { sectionTextsOf } from "../../src/teaching/course/model/search-text.ts";
-import type { SearchDocument } from "../../src/web/search/text-index.ts";
-import { writeSetting } from "../../src/web/state/settings-codec.ts";
+import type { SearchDocument } from "../../src/dashboard/shell/search/text-index.ts";
+import { writeSetting } from "../../src/dashboard/shell/state/settings-codec.ts";
 
 /** By scenario, the link that opens it with its preset. */
 export const RUN_LINKS: ReadonlyMap<string, string> = new Map(

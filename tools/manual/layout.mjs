@@ -1,7 +1,7 @@
 // The HTML around an article of the manual: header, search, navigation and the list of its sections.
 import { posix } from "node:path";
 import { decodeHTML } from "entities/decode";
-import { LICENCES } from "../../src/web/shell/licences.ts";
+import { LICENCES } from "../../src/dashboard/shell/licences.ts";
 import { metadataTags } from "../build/page-metadata.mjs";
 import { withPolicy, withTrailingSlash } from "../build/page-plugins.mjs";
 import { escapeHtml } from "./markdown.mjs";
@@ -15,7 +15,7 @@ import { escapeHtml } from "./markdown.mjs";
  * @property {(address: string) => string} linkTo makes such a path relative to this page
  */
 
-/** Applies the theme that was chosen in the dashboard (src/web/app/preferences.ts), or else the system's. */
+/** Applies the theme that was chosen in the dashboard (src/dashboard/shell/app/preferences.ts), or else the system's. */
 const THEME_SCRIPT = `let choice;
 try { choice = JSON.parse(localStorage.getItem("mabeam.preferences")).themeChoice; } catch {}
 const isDark = choice === "dark" || (choice !== "light" && matchMedia("(prefers-color-scheme: dark)").matches);

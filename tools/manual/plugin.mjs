@@ -1,13 +1,13 @@
 // Writes the manual and the search index into manual/ beside the built page, and serves them under `npm run dev`.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import { INDEX_ADDRESS, writeIndex } from "../../src/web/search/text-index.ts";
+import { INDEX_ADDRESS, writeIndex } from "../../src/dashboard/shell/search/text-index.ts";
 import { root, tsconfig } from "../project.mjs";
 import { contentTypeOf } from "../static-server.mjs";
 import { NOT_FOUND_FILE, notFoundPage } from "./not-found.mjs";
 import { buildManual } from "./site.mjs";
 
-const STYLE_SHEETS = ["src/web/theme/tokens.css", "src/web/theme/brand.css", "tools/manual/manual.css"];
+const STYLE_SHEETS = ["src/dashboard/parts/theme/tokens.css", "src/dashboard/parts/theme/brand.css", "tools/manual/manual.css"];
 
 /** @returns {Promise<typeof import("./catalog-documents.ts")>} */
 async function loadCatalog() {
@@ -22,7 +22,7 @@ async function loadCatalog() {
 /** @returns {Promise<string>} */
 async function buildSearchScript() {
   const { build } = await import("vite");
-  const lib = { entry: join(root, "src/web/search/manual-search.ts"), name: "search" };
+  const lib = { entry: join(root, "src/dashboard/shell/search/manual-search.ts"), name: "search" };
   const built = await build({
     root,
     configFile: false,

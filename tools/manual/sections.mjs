@@ -19,7 +19,7 @@ function textOf(html) {
  * @param {import("./markdown.mjs").Article} article
  * @param {string} address its path in the manual's folder
  * @param {number} weight
- * @returns {import("../../src/web/search/text-index.ts").SearchDocument[]}
+ * @returns {import("../../src/dashboard/shell/search/text-index.ts").SearchDocument[]}
  */
 export function documentsOf({ html }, address, weight) {
   const sections = [...html.matchAll(/<h\d id="([^"]*)">(.*?)<\/h\d>(.*?)(?=<h\d id="|$)/gs)];

@@ -21,7 +21,7 @@ const FOR_CONTRIBUTORS = /^(src\/|tools\/|CONTRIBUTING\.md|docs\/ARCHITECTURE\.m
 /**
  * @typedef {object} Manual
  * @property {Map<string, string | Uint8Array>} files by their path in the manual's folder
- * @property {import("../../src/web/search/text-index.ts").SearchDocument[]} documents its sections, for the search
+ * @property {import("../../src/dashboard/shell/search/text-index.ts").SearchDocument[]} documents its sections, for the search
  * @property {string[]} brokenLinks
  */
 

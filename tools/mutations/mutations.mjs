@@ -97,21 +97,21 @@ export const MUTATIONS = [
     what: "the story gives absolute time as the time after the fault",
     file: "src/analysis/incident/response-text.ts",
     replace: ["atUs - incident.atUs", "atUs"],
-    tests: ["src/pages/shared/view/incident.test.ts"],
+    tests: ["src/dashboard/pages/shared/view/incident.test.ts"],
   },
   {
     id: "story-recovery",
     what: "the story reports recovery after the first moved agent",
     file: "src/analysis/incident/cluster-responses.ts",
     replace: ["missing.length === 0", "starts.length > 0"],
-    tests: ["src/pages/shared/view/incident.test.ts"],
+    tests: ["src/dashboard/pages/shared/view/incident.test.ts"],
   },
   {
     id: "story-cure",
     what: "a cure gets cards of its own, which hide its fault's cost",
     file: "src/analysis/incident/episodes.ts",
     replace: ["if (cures.includes(action)) return [];", ""],
-    tests: ["src/pages/shared/view/incident.test.ts"],
+    tests: ["src/dashboard/pages/shared/view/incident.test.ts"],
   },
   {
     id: "grader-seed",
@@ -130,9 +130,9 @@ export const MUTATIONS = [
   {
     id: "deleted-files",
     what: "deleting a saved item deletes all files",
-    file: "src/web/saved/database.ts",
+    file: "src/dashboard/shell/saved/database.ts",
     replace: ["if (!kept.has(String(hash))) await", "await"],
-    tests: ["src/web/saved/database.test.ts"],
+    tests: ["src/dashboard/shell/saved/database.test.ts"],
   },
   {
     id: "beyond-constraint",

@@ -13,9 +13,9 @@ import { attachExample } from "../../worker/examples/texts.ts";
 import { findLesson } from "../../teaching/course/model/migrate-lessons.ts";
 import { standingIn } from "../../teaching/course/model/progress.ts";
 import { readChapter } from "../../teaching/course/model/read-chapter.ts";
-import { readLinkFile } from "../../web/state/link-files.ts";
-import { readDeck } from "../../web/state/teach/deck.ts";
-import { parseAddress, writeAddress } from "../../web/state/url-state.ts";
+import { readLinkFile } from "../../dashboard/shell/state/link-files.ts";
+import { readDeck } from "../../teaching/class/results/deck.ts";
+import { parseAddress, writeAddress } from "../../dashboard/shell/state/url-state.ts";
 import { planOf } from "../run-plan.ts";
 import { CHANGED_DEFAULTS, RETIRED_PARAMETERS, withProcessNames } from "./testkit/fields.ts";
 

@@ -26,7 +26,7 @@ import { faultFacade } from "../../worker/fault-facade.ts";
 import { inputFacts } from "../../worker/input-facts.ts";
 import { defineFeature, measureScenario } from "../../index.ts";
 import { playTeam } from "../../api/user-code/elixir/testkit/play-team.ts";
-import { firstPageOfRun, pagesOf } from "../../web/navigation/index.ts";
+import { firstPageOfRun, pagesOf } from "../../dashboard/shell/navigation/index.ts";
 import { RETIRED_PARAMETERS } from "./testkit/fields.ts";
 
 const surfaceOf = (release) => readReleased(release, "surface.json");

@@ -13,9 +13,9 @@ import { RELEASES, readReleased, runCli } from "../../dev/testkit/released.ts";
 import { migrateSeededBugs } from "../../beam/world/migration.ts";
 import { resolveParameters } from "../../beam/world/scenario.ts";
 import { FORMER_LESSONS } from "../../teaching/course/model/former-lessons.ts";
-import { PAGE_IDS } from "../../web/navigation/index.ts";
-import { VERBS } from "../../web/state/input-codec.ts";
-import { type Address, parseAddress } from "../../web/state/url-state.ts";
+import { PAGE_IDS } from "../../dashboard/shell/navigation/index.ts";
+import { VERBS } from "../../dashboard/shell/state/input-codec.ts";
+import { type Address, parseAddress } from "../../dashboard/shell/state/url-state.ts";
 import { CHANGED_DEFAULTS, RETIRED_PARAMETERS } from "./testkit/fields.ts";
 
 interface Parameter {

@@ -9,7 +9,7 @@ import { type Ast, atomIn, isCall, mapChildren, type Variable } from "../syntax/
 import type { Directives } from "./entries.ts";
 
 /**
- * Whether a console entry is a cell whose dependencies are tracked, by its heading (web/notebook/cell-entries.ts). Cells of 0.5.0
+ * Whether a console entry is a cell whose dependencies are tracked, by its heading (dashboard/tools/notebook/cell-entries.ts). Cells of 0.5.0
  * are not.
  */
 export const isDependentCell = (text: string): boolean => /^# Cell \d+ \(/.test(text);

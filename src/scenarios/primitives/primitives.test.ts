@@ -6,7 +6,7 @@ import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
-import { readOffers } from "../../pages/shared/view/offers.ts";
+import { readOffers } from "../../dashboard/pages/shared/view/offers.ts";
 import { readAgentStates, readStoredEvents } from "../../mabeam/platform/index.ts";
 import { compareClocks } from "../../foundation/shared-data/index.ts";
 import { CHECKER_OF } from "./checkers.ts";

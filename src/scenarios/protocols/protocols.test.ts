@@ -6,7 +6,7 @@ import { describeRequest } from "../../analysis/incident/request-outcome.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
-import { createProposalsView } from "../../pages/decisions/view/proposals/proposals-view.ts";
+import { createProposalsView } from "../../dashboard/pages/decisions/view/proposals/proposals-view.ts";
 import {
   readCalls,
   readProposals,

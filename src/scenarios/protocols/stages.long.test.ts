@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
-import { createProposalsView } from "../../pages/decisions/view/proposals/proposals-view.ts";
+import { createProposalsView } from "../../dashboard/pages/decisions/view/proposals/proposals-view.ts";
 import { readVariableValues } from "../../mabeam/platform/index.ts";
 import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
 import { platform } from "../platform/index.ts";

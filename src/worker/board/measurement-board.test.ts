@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
-import { figureText } from "../../pages/shared/ui/rows/readings.ts";
+import { figureText } from "../../dashboard/pages/shared/ui/rows/readings.ts";
 import { createTelemetryView } from "../views/telemetry-view.ts";
 import { withMeasurementSeries } from "./measurement-board.ts";
 

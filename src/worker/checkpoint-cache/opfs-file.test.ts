@@ -2,7 +2,7 @@
 
 import { afterEach, expect, test, vi } from "vitest";
 import { fakeStorage } from "../../dev/testkit/local-storage.ts";
-import { freeSpaceWith, writeText } from "../../web/storage/stored-text.ts";
+import { freeSpaceWith, writeText } from "../../dashboard/shell/storage/stored-text.ts";
 import { CACHE_BYTES_MAX } from "./cache-file.ts";
 import { OpfsFile } from "./opfs-file.ts";
 import { freeCheckpointFiles, removeOrphans, SLOT_BYTES } from "./slots.ts";

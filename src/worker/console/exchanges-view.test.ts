@@ -7,8 +7,8 @@ import { Run } from "../../analysis/run/run.ts";
 import type { Target } from "../../analysis/timeline/target.ts";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { callbackStateOf } from "../../beam/otp/index.ts";
-import { labelText } from "../../web/parts/sequence-layout.ts";
-import { groupByEntry } from "../../web/playground/entry-groups.ts";
+import { labelText } from "../../dashboard/parts/sequence-layout.ts";
+import { groupByEntry } from "../../dashboard/tools/playground/entry-groups.ts";
 import { createConsoleView } from "./console-view.ts";
 import { createExchangesView } from "./exchanges-view.ts";
 

@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
-import { createSupervisionView } from "../../pages/supervisors/view/supervision-view.ts";
+import { createSupervisionView } from "../../dashboard/pages/supervisors/view/supervision-view.ts";
 
 const PROGRAM = `defmodule Clerk do
   use GenServer

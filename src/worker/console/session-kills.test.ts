@@ -3,9 +3,9 @@
 import { expect, it } from "vitest";
 import { processAt } from "../../analysis/console/process-place.ts";
 import { type IexSession, openIexSession } from "../../dev/testkit/iex-session.ts";
-import { createEventsView } from "../../pages/events/view/events-view.ts";
-import { createRegistryView } from "../../pages/registry/view/registry-view.ts";
-import { createSupervisionView } from "../../pages/supervisors/view/supervision-view.ts";
+import { createEventsView } from "../../dashboard/pages/events/view/events-view.ts";
+import { createRegistryView } from "../../dashboard/pages/registry/view/registry-view.ts";
+import { createSupervisionView } from "../../dashboard/pages/supervisors/view/supervision-view.ts";
 import { createInspectorView } from "../views/inspector-view.ts";
 
 const PROGRAM = `sleeper = fn -> spawn(fn -> Process.sleep(:infinity) end) end

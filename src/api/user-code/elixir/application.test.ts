@@ -13,8 +13,8 @@ import { exampleProject } from "../../../worker/diagnosis/examples.ts";
 import { EXAMPLE_PROJECTS } from "../../../worker/user-code.ts";
 import { domainRow } from "../../../worker/views/domain-rows.ts";
 import { inspectProcess } from "../../../worker/views/inspect-process.ts";
-import { explainReason } from "../../../pages/supervisors/view/exit-reasons.ts";
-import { createSupervisionView } from "../../../pages/supervisors/view/supervision-view.ts";
+import { explainReason } from "../../../dashboard/pages/supervisors/view/exit-reasons.ts";
+import { createSupervisionView } from "../../../dashboard/pages/supervisors/view/supervision-view.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const load = (text: string): Promise<Scenario> => scenarioOfElixir({ fileName: "app.ex", text });

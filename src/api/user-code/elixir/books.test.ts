@@ -5,7 +5,7 @@ import { type IexSession, openIexSession } from "../../../dev/testkit/iex-sessio
 import { bundleOf, type ProjectFile } from "../../../elixir/project/bundle.ts";
 import { readCheckout } from "../../../elixir/project/read-checkout.ts";
 import { createConsoleView } from "../../../worker/console/console-view.ts";
-import { createSupervisionView } from "../../../pages/supervisors/view/supervision-view.ts";
+import { createSupervisionView } from "../../../dashboard/pages/supervisors/view/supervision-view.ts";
 
 const SEQUENCE = `defmodule Sequence do
   use GenServer

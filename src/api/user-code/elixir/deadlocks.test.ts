@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { openIexSession } from "../../../dev/testkit/iex-session.ts";
 import { loadElixir, runScript } from "../../../elixir/index.ts";
-import { createSupervisionView } from "../../../pages/supervisors/view/supervision-view.ts";
+import { createSupervisionView } from "../../../dashboard/pages/supervisors/view/supervision-view.ts";
 import { compileTests } from "./test-scenario.ts";
 
 const MODULES = `defmodule Room do

@@ -5,12 +5,12 @@ import { Run } from "../../../analysis/run/run.ts";
 import { Timeline } from "../../../analysis/timeline/timeline.ts";
 import { compareForecasts } from "../../../dev/testkit/sim/compare-forecasts.ts";
 import { prepareInputs } from "../../../worker/load-console.ts";
-import { createRegistryView } from "../../../pages/registry/view/registry-view.ts";
-import { restartToDraw } from "../../../pages/supervisors/ui/last-restart.tsx";
-import { createProcessesView } from "../../../pages/supervisors/view/processes/processes-view.ts";
-import { createSupervisionView } from "../../../pages/supervisors/view/supervision-view.ts";
-import { foldTree } from "../../../web/picture/supervision/tree-fold.ts";
-import { layOutTree } from "../../../web/picture/supervision/tree-layout.ts";
+import { createRegistryView } from "../../../dashboard/pages/registry/view/registry-view.ts";
+import { restartToDraw } from "../../../dashboard/pages/supervisors/ui/last-restart.tsx";
+import { createProcessesView } from "../../../dashboard/pages/supervisors/view/processes/processes-view.ts";
+import { createSupervisionView } from "../../../dashboard/pages/supervisors/view/supervision-view.ts";
+import { foldTree } from "../../../dashboard/parts/picture/supervision/tree-fold.ts";
+import { layOutTree } from "../../../dashboard/parts/picture/supervision/tree-layout.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const CHAT = `defmodule Chat.Room do

@@ -58,7 +58,7 @@ function checkPath(
     return ["layers", `${from} may not import ${to}; it may import ${layer.imports.join(", ") || "nothing"}`];
   const module = moduleOf(architecture, target);
   const isOutside = module !== undefined && module !== moduleOf(architecture, path);
-  if (isOutside && module.startsWith("src/pages/") && !architecture.catalog.test(path))
+  if (isOutside && module.startsWith("src/dashboard/pages/") && !architecture.catalog.test(path))
     return ["pages", `a page may not import another; move what both need from ${target} to pages/shared/`];
   if (!isOutside || target === `${module}index.ts` || architecture.catalog.test(path)) return undefined;
   return ["entry-points", `import from ${module}index.ts instead of ${target}`];

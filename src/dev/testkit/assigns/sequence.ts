@@ -10,7 +10,7 @@ import { CrashLog } from "../../../analysis/crash/crash-log.ts";
 import type { Run } from "../../../analysis/run/run.ts";
 import { EVENT_KIND, type EventKind, Trace } from "../../../beam/kernel/index.ts";
 import type { SequenceAssigns } from "../../../worker/assigns/sequence.ts";
-import { createSequenceView } from "../../../pages/events/view/sequence-view.ts";
+import { createSequenceView } from "../../../dashboard/pages/events/view/sequence-view.ts";
 
 const NAMES = ["n1", "n2", "n3"];
 const NO_INPUT = 0xffff;

@@ -2,7 +2,7 @@
 # the crash of a linked process. A module stays loaded when its cell no longer defines it, and another cell may define it again.
 # @difference Console
 
-# Chooses the variables, aliases and imports for a notebook's cell, by the first line of its entry (web/notebook/cell-entries.ts).
+# Chooses the variables, aliases and imports for a notebook's cell, by the first line of its entry (dashboard/tools/notebook/cell-entries.ts).
 defmodule :elixir_notebook do
   # `saved` has what each cell has defined, as `{variables, directives}`. `branch` is 0 in the main flow.
   def new, do: %{cell: 0, branch: 0, saved: %{}}

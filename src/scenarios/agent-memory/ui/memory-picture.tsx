@@ -2,11 +2,11 @@
 
 import type { ReactNode } from "react";
 import { pluralize } from "../../../beam/base/index.ts";
-import { Bars } from "../../../web/picture/bars.tsx";
-import type { Point } from "../../../web/picture/geometry.ts";
-import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
-import { scoreText } from "../../../web/picture/score.ts";
-import { Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
+import { Bars } from "../../../dashboard/parts/picture/bars.tsx";
+import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
+import { type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
+import { scoreText } from "../../../dashboard/parts/picture/score.ts";
+import { Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
 import type { Arm } from "../jobs.ts";
 import { RADIUS } from "../model/vector-store.ts";
 import type { MemoryData } from "../view/memory-view.ts";

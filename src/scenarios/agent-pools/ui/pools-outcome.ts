@@ -2,8 +2,8 @@
 
 import { pluralize } from "../../../beam/base/index.ts";
 import type { Action } from "../../../worker/protocol.ts";
-import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import { formatDuration } from "../../../web/widgets/format.ts";
+import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
+import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
 import { AGENT_TYPES, type AgentType } from "../model/agent-types.ts";
 import { JOBS_MAX } from "../model/directory.ts";
 import type { Pools } from "../view/pools-view.ts";

@@ -2,19 +2,19 @@
 
 import type { ReactNode } from "react";
 import { percentText } from "../../../beam/base/index.ts";
-import { type Point, translate } from "../../../web/picture/geometry.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { Panel } from "../../../web/picture/panel.tsx";
+import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { Panel } from "../../../dashboard/parts/picture/panel.tsx";
 import {
   type Canvas,
   type LegendEntry,
   Picture,
   type PictureProps,
-} from "../../../web/picture/picture.tsx";
-import { Box, Label } from "../../../web/picture/shapes.tsx";
-import type { Tone } from "../../../web/picture/tone.ts";
-import { formatCount } from "../../../web/widgets/format.ts";
-import { counted } from "../../../web/widgets/words.ts";
+} from "../../../dashboard/parts/picture/picture.tsx";
+import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
+import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 import type { MarketAssigns, MarketRound, RoundTotal, UnitBid } from "../view/market-assigns.ts";
 import { passedOver } from "../view/round-figures.ts";
 import { ruleWords } from "./market-messages.ts";

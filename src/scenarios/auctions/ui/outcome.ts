@@ -2,9 +2,9 @@
 
 import { percentText } from "../../../beam/base/index.ts";
 import type { Action } from "../../../worker/protocol.ts";
-import type { TopicOutcome } from "../../../web/picture/contract.ts";
-import { formatCount } from "../../../web/widgets/format.ts";
-import { counted, secondsText } from "../../../web/widgets/words.ts";
+import type { TopicOutcome } from "../../../dashboard/parts/picture/contract.ts";
+import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+import { counted, secondsText } from "../../../dashboard/parts/widgets/words.ts";
 import { isPackageRule } from "../auction/rule-names.ts";
 import type { ExchangeAssigns, MarketAssigns, MarketRound, RoundTotal } from "../view/market-assigns.ts";
 import { roundSentence, ruleWords } from "./market-messages.ts";

@@ -2,14 +2,14 @@
 
 import type { ReactNode } from "react";
 import type { Action } from "../../../worker/protocol.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import { PanelSections } from "../../../web/parts/panels.tsx";
-import { type Rerun, useRerun } from "../../../web/parts/use-rerun.ts";
-import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { useBaselines } from "../../../web/report/use-baselines.ts";
-import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import { PanelSections } from "../../../dashboard/parts/panels.tsx";
+import { type Rerun, useRerun } from "../../../dashboard/parts/use-rerun.ts";
+import type { TopicAction, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { useBaselines } from "../../../dashboard/parts/report/use-baselines.ts";
+import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
 import { manifest } from "../manifest.ts";
 import { ROUNDS_MAX } from "../model/names.ts";
 import type { PipelinesData } from "../view/pipelines-view.ts";

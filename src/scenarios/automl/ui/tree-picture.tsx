@@ -2,13 +2,13 @@
 
 import type { ReactNode } from "react";
 import { pluralize } from "../../../beam/base/index.ts";
-import { Bars } from "../../../web/picture/bars.tsx";
-import { Control } from "../../../web/picture/control.tsx";
-import type { Point } from "../../../web/picture/geometry.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
-import { scoreText } from "../../../web/picture/score.ts";
-import { Box, Label } from "../../../web/picture/shapes.tsx";
+import { Bars } from "../../../dashboard/parts/picture/bars.tsx";
+import { Control } from "../../../dashboard/parts/picture/control.tsx";
+import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
+import { scoreText } from "../../../dashboard/parts/picture/score.ts";
+import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
 import type { PipelinesData } from "../view/pipelines-view.ts";
 import { type Block, blocksOf, parentOf, pathToBest, sourceOf, stepsOf } from "./family-tree.ts";
 import { standingOf } from "./outcome.ts";

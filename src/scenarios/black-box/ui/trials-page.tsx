@@ -2,17 +2,17 @@
 
 import type { ReactNode } from "react";
 import type { StudyData, TrialData } from "../../../analysis/trials/study-data.ts";
-import type { XyData } from "../../../web/charts/chart-types.ts";
-import { fitAxis } from "../../../web/charts/fit-axis.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Card, Page } from "../../../web/parts/page.tsx";
-import { defineTable, formatCell, type Sections } from "../../../web/parts/panel-types.ts";
-import { PanelSections } from "../../../web/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { valueText } from "../../../web/picture/trials/trials-picture.tsx";
-import { trialsTopic } from "../../../web/picture/trials/trials-topic.tsx";
-import { Button } from "../../../web/widgets/button.tsx";
+import type { XyData } from "../../../dashboard/parts/charts/chart-types.ts";
+import { fitAxis } from "../../../dashboard/parts/charts/fit-axis.ts";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Card, Page } from "../../../dashboard/parts/page.tsx";
+import { defineTable, formatCell, type Sections } from "../../../dashboard/parts/panel-types.ts";
+import { PanelSections } from "../../../dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { valueText } from "../../../dashboard/parts/picture/trials/trials-picture.tsx";
+import { trialsTopic } from "../../../dashboard/parts/picture/trials/trials-topic.tsx";
+import { Button } from "../../../dashboard/parts/widgets/button.tsx";
 import { SpaceForm } from "./space-form.tsx";
 
 export function topicOf(input: TopicInput<"trials">): TopicParts {

@@ -2,27 +2,27 @@
 
 import { type ReactNode, useEffect, useState } from "react";
 import { pluralize } from "../../../beam/base/index.ts";
-import type { XyData } from "../../../web/charts/chart-types.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page, Section } from "../../../web/parts/page.tsx";
+import type { XyData } from "../../../dashboard/parts/charts/chart-types.ts";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page, Section } from "../../../dashboard/parts/page.tsx";
 import {
   type Control,
   defineTable,
   formatCell,
   listActionForms,
   type PanelList,
-} from "../../../web/parts/panel-types.ts";
-import { Panels } from "../../../web/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { ModelReportView } from "../../../web/report/model-report.tsx";
-import { IncidentLine } from "../../../web/shell/incident-line.tsx";
-import { useSession } from "../../../web/shell/session-context.tsx";
-import { uiStore, useRun } from "../../../web/state/hooks.ts";
-import { setPage } from "../../../web/state/ui-store.ts";
-import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import { formatNumber } from "../../../web/widgets/format.ts";
-import { spelled } from "../../../web/widgets/words.ts";
+} from "../../../dashboard/parts/panel-types.ts";
+import { Panels } from "../../../dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { ModelReportView } from "../../../dashboard/parts/report/model-report.tsx";
+import { IncidentLine } from "../../../dashboard/shell/incident-line.tsx";
+import { useSession } from "../../../dashboard/shell/session-context.tsx";
+import { uiStore, useRun } from "../../../dashboard/shell/state/hooks.ts";
+import { setPage } from "../../../dashboard/shell/state/ui-store.ts";
+import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import { formatNumber } from "../../../dashboard/parts/widgets/format.ts";
+import { spelled } from "../../../dashboard/parts/widgets/words.ts";
 import type { BoostingData } from "../view/boosting-view.ts";
 import { BoostingPicture } from "./boosting-picture.tsx";
 import { comparisonOf, killHolder, nextStepOf, outcomeOf } from "./outcome.ts";

@@ -8,16 +8,16 @@ import {
   type ModelReport,
   metricText,
 } from "../../../ml/scoring/index.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Bars } from "../../../web/picture/bars.tsx";
-import { translate } from "../../../web/picture/geometry.ts";
-import { Flow, Link } from "../../../web/picture/links.tsx";
-import { Pill } from "../../../web/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
-import type { Tone } from "../../../web/picture/tone.ts";
-import { formatNumber } from "../../../web/widgets/format.ts";
-import { counted, secondsText } from "../../../web/widgets/words.ts";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Bars } from "../../../dashboard/parts/picture/bars.tsx";
+import { translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
+import { Pill } from "../../../dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
+import { formatNumber } from "../../../dashboard/parts/widgets/format.ts";
+import { counted, secondsText } from "../../../dashboard/parts/widgets/words.ts";
 import type { BoostingData, ShardRow } from "../view/boosting-view.ts";
 import { type Area, Histogram } from "./histogram.tsx";
 import type { Comparison } from "./outcome.ts";

@@ -4,8 +4,8 @@ import { listed } from "../../../beam/base/index.ts";
 import type { InvariantLight } from "../../../worker/assigns/views.ts";
 import type { Action } from "../../../worker/protocol.ts";
 import { metricText } from "../../../ml/scoring/index.ts";
-import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import { counted } from "../../../web/widgets/words.ts";
+import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 import type { BoostingData, Takeover } from "../view/boosting-view.ts";
 
 /** What the invariant has found that grows the committed rounds again, with one learner that has all rows. */

@@ -2,11 +2,11 @@
 
 import type { ReactNode } from "react";
 import { labelAgent } from "../../../beam/base/index.ts";
-import { Control } from "../../../web/picture/control.tsx";
-import { translate } from "../../../web/picture/geometry.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { AgentShape, Box, Label } from "../../../web/picture/shapes.tsx";
-import { counted } from "../../../web/widgets/words.ts";
+import { Control } from "../../../dashboard/parts/picture/control.tsx";
+import { translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { AgentShape, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 import type { BoostingData, ShardRow } from "../view/boosting-view.ts";
 import { type Area, Histogram } from "./histogram.tsx";
 

@@ -2,8 +2,8 @@
 import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { clusterFixture } from "../../../dev/testkit/assigns/cluster.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Panels } from "../../../web/parts/panels.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Panels } from "../../../dashboard/parts/panels.tsx";
 import { PageComponent } from "./cluster-page.tsx";
 import { declareDetails } from "./details.ts";
 

@@ -2,15 +2,15 @@
 
 import type { ReactNode } from "react";
 import { listed } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import { PanelSections } from "../../../web/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
-import { withOutage } from "../../../web/picture/outage.ts";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import { IncidentLine } from "../../../web/shell/incident-line.tsx";
-import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import { PanelSections } from "../../../dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { withOutage } from "../../../dashboard/parts/picture/outage.ts";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
+import { IncidentLine } from "../../../dashboard/shell/incident-line.tsx";
+import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
 import type { ClusterAssigns, PlatformCluster } from "../view/cluster-assigns.ts";
 import { clusterAction } from "./cluster-action.ts";
 import { declareDetails } from "./details.ts";

@@ -2,13 +2,13 @@
 
 import type { ReactNode } from "react";
 import { listed } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import { PanelSections } from "../../../web/parts/panels.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import { counted, secondsText } from "../../../web/widgets/words.ts";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import { PanelSections } from "../../../dashboard/parts/panels.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import { counted, secondsText } from "../../../dashboard/parts/widgets/words.ts";
 import type { ClusterAssigns } from "../view/cluster-assigns.ts";
 import type { FailoverHistory } from "../view/failover-view.ts";
 import { clusterAction } from "./cluster-action.ts";

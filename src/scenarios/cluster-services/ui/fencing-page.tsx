@@ -2,16 +2,16 @@
 
 import type { ReactNode } from "react";
 import type { InputRecord } from "../../../worker/protocol.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import { TimeAxis } from "../../../web/picture/axes.tsx";
-import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
-import { Lane, timeScale } from "../../../web/picture/time-lanes.tsx";
-import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import { TimeAxis } from "../../../dashboard/parts/picture/axes.tsx";
+import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { type Canvas, Picture } from "../../../dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+import { Lane, timeScale } from "../../../dashboard/parts/picture/time-lanes.tsx";
+import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
 import type { SharedPressParameters } from "../scenarios/shared-press.ts";
 import type { FencingAssigns, Holding } from "../view/fencing-view.ts";
 

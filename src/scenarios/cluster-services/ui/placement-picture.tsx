@@ -6,15 +6,15 @@ import type {
   PictureAgent,
   PictureQueue,
 } from "../../../analysis/cluster/picture-data.ts";
-import { describeCluster, stateOf } from "../../../web/picture/cluster/wording.ts";
-import type { TopicInput } from "../../../web/picture/contract.ts";
-import { Control } from "../../../web/picture/control.tsx";
-import { Gauge } from "../../../web/picture/gauges.tsx";
-import { Link } from "../../../web/picture/links.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
-import { AgentShape, Box, type Fill, Label } from "../../../web/picture/shapes.tsx";
-import type { Tone } from "../../../web/picture/tone.ts";
-import { counted } from "../../../web/widgets/words.ts";
+import { describeCluster, stateOf } from "../../../dashboard/parts/picture/cluster/wording.ts";
+import type { TopicInput } from "../../../dashboard/parts/picture/contract.ts";
+import { Control } from "../../../dashboard/parts/picture/control.tsx";
+import { Gauge } from "../../../dashboard/parts/picture/gauges.tsx";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
+import { AgentShape, Box, type Fill, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 
 type Props = TopicInput<"cluster"> & { readonly data: ClusterPictureData };
 

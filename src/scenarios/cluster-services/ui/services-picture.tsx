@@ -2,13 +2,13 @@
 
 import type { ReactNode } from "react";
 import { pluralize } from "../../../beam/base/index.ts";
-import type { TopicInput } from "../../../web/picture/contract.ts";
-import { Control } from "../../../web/picture/control.tsx";
-import { onEllipse, type Point } from "../../../web/picture/geometry.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { Picture } from "../../../web/picture/picture.tsx";
-import { Box, Label } from "../../../web/picture/shapes.tsx";
-import type { Tone } from "../../../web/picture/tone.ts";
+import type { TopicInput } from "../../../dashboard/parts/picture/contract.ts";
+import { Control } from "../../../dashboard/parts/picture/control.tsx";
+import { onEllipse, type Point } from "../../../dashboard/parts/picture/geometry.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { Picture } from "../../../dashboard/parts/picture/picture.tsx";
+import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
 import type { ClusterAssigns, ClusterNode } from "../view/cluster-assigns.ts";
 import { doubtersOf } from "../view/cluster-messages.ts";
 

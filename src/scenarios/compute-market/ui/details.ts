@@ -7,9 +7,9 @@ import {
   formatCell,
   listActionForms,
   type Sections,
-} from "../../../web/parts/panel-types.ts";
-import type { Stat } from "../../../web/parts/stat-cards.tsx";
-import { formatCount } from "../../../web/widgets/format.ts";
+} from "../../../dashboard/parts/panel-types.ts";
+import type { Stat } from "../../../dashboard/parts/stat-cards.tsx";
+import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
 import { RULES } from "../names.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import { otherAuctionNote } from "../readings/incentives.ts";

@@ -2,7 +2,7 @@
 
 import { pluralize } from "../../../beam/base/index.ts";
 import type { Action } from "../../../beam/world/faults/action.ts";
-import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
 import { isAhead } from "../incentives/scoreboard.ts";
 import { suggestedDeviator } from "../incentives/suggested-deviators.ts";
 import type { Enforcement, MechanismId } from "../names.ts";

@@ -2,18 +2,18 @@
 
 import type { ReactNode } from "react";
 import { percentText } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
 import {
   type CardPanel,
   defineTable,
   formatCell,
   listActionForms,
   type PanelList,
-} from "../../../web/parts/panel-types.ts";
-import { Panels } from "../../../web/parts/panels.tsx";
-import { formatCount } from "../../../web/widgets/format.ts";
-import { spelled } from "../../../web/widgets/words.ts";
+} from "../../../dashboard/parts/panel-types.ts";
+import { Panels } from "../../../dashboard/parts/panels.tsx";
+import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+import { spelled } from "../../../dashboard/parts/widgets/words.ts";
 import { CONDUCTS, RULES } from "../names.ts";
 import type { MarketplaceData } from "../view/assigns.ts";
 import { describeProgress } from "./details.ts";

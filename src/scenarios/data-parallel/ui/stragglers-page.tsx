@@ -4,21 +4,21 @@ import type { ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import { percentText } from "../../../beam/base/index.ts";
 import { numberParam } from "../../../worker/live-view.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import type { TopicAction, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
-import { type Point, translate } from "../../../web/picture/geometry.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { Panel, type Verdict } from "../../../web/picture/panel.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { Panel, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
 import {
   type Canvas,
   type LegendEntry,
   Picture,
   type PictureProps,
-} from "../../../web/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
-import { counted } from "../../../web/widgets/words.ts";
+} from "../../../dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 import type { Gathering } from "../model/index.ts";
 import type { StragglerParameters } from "../scenarios/straggler.ts";
 import type { ModeRow, StragglersAssigns, WorkerLane } from "../view/stragglers-view.ts";

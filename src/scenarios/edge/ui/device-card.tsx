@@ -4,12 +4,12 @@ import type { ReactNode } from "react";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import { percentText } from "../../../beam/base/index.ts";
 import { QUEUE_MAX_US } from "../../../beam/world/link-bandwidth.ts";
-import { Gauge } from "../../../web/picture/gauges.tsx";
-import type { Point } from "../../../web/picture/geometry.ts";
-import { Box, Label } from "../../../web/picture/shapes.tsx";
-import type { Tone } from "../../../web/picture/tone.ts";
-import { formatDuration } from "../../../web/widgets/format.ts";
-import { counted } from "../../../web/widgets/words.ts";
+import { Gauge } from "../../../dashboard/parts/picture/gauges.tsx";
+import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
+import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
+import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 import { CONGESTED_US, type DeviceState } from "./devices.ts";
 
 /** A compact card has the figures without their bars, so that several rows of cards stay readable. */

@@ -3,12 +3,12 @@
 import type { ReactNode } from "react";
 import { percentText } from "../../../beam/base/index.ts";
 import type { Action } from "../../../worker/protocol.ts";
-import { Control } from "../../../web/picture/control.tsx";
-import { translate } from "../../../web/picture/geometry.ts";
-import { Flow, Link } from "../../../web/picture/links.tsx";
-import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
-import { Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
-import { counted } from "../../../web/widgets/words.ts";
+import { Control } from "../../../dashboard/parts/picture/control.tsx";
+import { translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
+import { type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
+import { Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 import type { DevicesData } from "../view/devices-view.ts";
 import { CARD_HEIGHTS, type CardSize, DeviceCard } from "./device-card.tsx";
 import { CONGESTED_US, type DeviceState, deviceStates } from "./devices.ts";

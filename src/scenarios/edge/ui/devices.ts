@@ -2,9 +2,9 @@
 
 import { nodeName } from "../../../beam/base/index.ts";
 import type { Action } from "../../../worker/protocol.ts";
-import type { TopicOutcome } from "../../../web/picture/topic.tsx";
-import { formatDuration } from "../../../web/widgets/format.ts";
-import { counted } from "../../../web/widgets/words.ts";
+import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
+import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 import type { CatchUpRow, DeviceLink, DevicesData } from "../view/devices-view.ts";
 
 /** A queue that is longer than this delays votes and versions visibly. */

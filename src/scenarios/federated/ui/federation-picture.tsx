@@ -2,11 +2,11 @@
 
 import type { ReactNode } from "react";
 import { labelAgent, pluralize } from "../../../beam/base/index.ts";
-import { Control } from "../../../web/picture/control.tsx";
-import type { Path, Point } from "../../../web/picture/geometry.ts";
-import { Flow, Link } from "../../../web/picture/links.tsx";
-import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
+import { Control } from "../../../dashboard/parts/picture/control.tsx";
+import type { Path, Point } from "../../../dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
 import type { ClientRow, FederatedData } from "../view/federated-view.ts";
 import { AccuracyPlot } from "./accuracy-plot.tsx";
 import { isSkewed, outcomeOf, type Tally, tallyOf } from "./outcome.ts";

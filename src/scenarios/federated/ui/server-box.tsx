@@ -2,9 +2,9 @@
 
 import type { ReactNode } from "react";
 import { lowerMedian } from "../../../beam/numeric/index.ts";
-import type { Path, Point } from "../../../web/picture/geometry.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
+import type { Path, Point } from "../../../dashboard/parts/picture/geometry.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
 import type { Arrow } from "../model/projection.ts";
 import type { FederatedData } from "../view/federated-view.ts";
 import { isPulledBackwards, RULES, tallyOf } from "./outcome.ts";

@@ -4,7 +4,7 @@
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { openLivePage } from "../../../dev/testkit/live-page.tsx";
-import { runStore } from "../../../web/state/hooks.ts";
+import { runStore } from "../../../dashboard/shell/state/hooks.ts";
 
 const cards = () =>
   [...screen.getByRole("list", { name: "What sharing does" }).children].map(({ textContent }) =>

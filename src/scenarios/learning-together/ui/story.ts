@@ -3,8 +3,8 @@
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { pluralize } from "../../../beam/base/index.ts";
 import type { TeamData } from "../../../worker/assigns/agents.ts";
-import type { StoryCard } from "../../../web/parts/story-cards.tsx";
-import type { AgentsSlots } from "../../../web/slots/agents-slots.ts";
+import type { StoryCard } from "../../../dashboard/parts/story-cards.tsx";
+import type { AgentsSlots } from "../../../dashboard/parts/slots/agents-slots.ts";
 import type { TogetherData } from "../view/agents-extension.ts";
 
 type Team = Pick<TeamData, "shows" | "target" | "rows">;

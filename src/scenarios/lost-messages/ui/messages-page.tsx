@@ -3,15 +3,15 @@
 import type { ReactNode } from "react";
 import { numberParam } from "../../../worker/live-view.ts";
 import type { InputRecord } from "../../../worker/protocol.ts";
-import { NextMessageButton } from "../../../web/figures/next-message-button.tsx";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import { MESSAGE_LEGEND, MessageArrow } from "../../../web/parts/sequence-arrow.tsx";
-import type { Stepping, TopicInput, TopicParts } from "../../../web/picture/contract.ts";
-import { Link, Token } from "../../../web/picture/links.tsx";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { Picture, type PictureProps } from "../../../web/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
+import { NextMessageButton } from "../../../dashboard/parts/figures/next-message-button.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import { MESSAGE_LEGEND, MessageArrow } from "../../../dashboard/parts/sequence-arrow.tsx";
+import type { Stepping, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { Link, Token } from "../../../dashboard/parts/picture/links.tsx";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
 import type { MessagesData, SentMessage } from "../view/messages-view.ts";
 import {
   isStale,

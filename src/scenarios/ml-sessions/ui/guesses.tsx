@@ -2,12 +2,12 @@
 
 import { type ReactNode, useState } from "react";
 import { labelAgent, percentText } from "../../../beam/base/index.ts";
-import { Control } from "../../../web/picture/control.tsx";
-import { type Point, translate } from "../../../web/picture/geometry.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
-import type { Tone } from "../../../web/picture/tone.ts";
-import { shortened } from "../../../web/widgets/words.ts";
+import { Control } from "../../../dashboard/parts/picture/control.tsx";
+import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
+import { shortened } from "../../../dashboard/parts/widgets/words.ts";
 import type { ExampleReading, Guess } from "../view/contest.ts";
 import type { ContestData } from "../view/sessions-view.ts";
 

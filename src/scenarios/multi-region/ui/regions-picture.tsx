@@ -2,13 +2,13 @@
 
 import type { ReactNode } from "react";
 import { formatRoundedDuration } from "../../../analysis/figures/numbers.ts";
-import { Control } from "../../../web/picture/control.tsx";
-import { type Path, type Point, translate } from "../../../web/picture/geometry.ts";
-import { Flow, Link } from "../../../web/picture/links.tsx";
-import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
-import { QuorumBar } from "../../../web/picture/quorum-bar.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
-import { shortened } from "../../../web/widgets/words.ts";
+import { Control } from "../../../dashboard/parts/picture/control.tsx";
+import { type Path, type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
+import { QuorumBar } from "../../../dashboard/parts/picture/quorum-bar.tsx";
+import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+import { shortened } from "../../../dashboard/parts/widgets/words.ts";
 import { placeName } from "../model/names.ts";
 import type { NodeRow, RegionsData } from "../view/regions-view.ts";
 import {

@@ -2,7 +2,7 @@
 
 import { formatRoundedDuration } from "../../../analysis/figures/numbers.ts";
 import { listed, pluralize } from "../../../beam/base/index.ts";
-import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
 import { type Level, placeName } from "../model/names.ts";
 import type { NodeRow, RegionsData } from "../view/regions-view.ts";
 

@@ -2,9 +2,9 @@
 
 import type { ReactNode } from "react";
 import { formatRoundedDuration } from "../../../analysis/figures/numbers.ts";
-import { translate } from "../../../web/picture/geometry.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
+import { translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
 import type { RegionsData } from "../view/regions-view.ts";
 import type { WriteSecond } from "../view/write-history.ts";
 import type { Rect } from "./map-layout.ts";

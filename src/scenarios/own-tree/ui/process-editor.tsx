@@ -2,10 +2,10 @@
 
 import { type ReactNode, useState } from "react";
 import type { Result } from "../../../beam/base/index.ts";
-import { Form } from "../../../web/parts/form.tsx";
-import type { Field, FieldValue } from "../../../web/parts/form-fields.ts";
-import { Card } from "../../../web/parts/page.tsx";
-import { Button } from "../../../web/widgets/button.tsx";
+import { Form } from "../../../dashboard/parts/form.tsx";
+import type { Field, FieldValue } from "../../../dashboard/parts/form-fields.ts";
+import { Card } from "../../../dashboard/parts/page.tsx";
+import { Button } from "../../../dashboard/parts/widgets/button.tsx";
 import { addChild, moveProcess, newChildId, removeProcess, updateProcess } from "../model/edit-tree.ts";
 import {
   CRASHES_PER_MINUTE_MAX,

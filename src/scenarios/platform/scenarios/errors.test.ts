@@ -5,7 +5,7 @@ import { Run } from "../../../analysis/run/run.ts";
 import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
 import { sendFromOutside } from "../../../beam/kernel/index.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { inspectError, readErrorRows } from "../../../pages/shared/view/errors.ts";
+import { inspectError, readErrorRows } from "../../../dashboard/pages/shared/view/errors.ts";
 import { ERROR_CODES, readErrors } from "../../../foundation/errors/index.ts";
 import { platform } from "./platform.ts";
 

@@ -19,7 +19,7 @@ import { type DomainEvent, eventsNamed } from "../../../beam/world/domain-log.ts
 import { findProcess } from "../../../beam/world/find-process.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import type { Action, InputRecord } from "../../../beam/world/input.ts";
-import { readOffers } from "../../../pages/shared/view/offers.ts";
+import { readOffers } from "../../../dashboard/pages/shared/view/offers.ts";
 import { readClientFigures } from "../../../mabeam/platform/index.ts";
 
 /** The titles of the buttons that are pressed in pairs. */

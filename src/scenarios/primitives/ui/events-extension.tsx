@@ -2,11 +2,11 @@
 
 import type { ReactNode } from "react";
 import { pluralize } from "../../../beam/base/index.ts";
-import type { ExtensionProps } from "../../../web/page.ts";
-import { type CardPanel, defineTable, flagCell, listActionForms } from "../../../web/parts/panel-types.ts";
-import { Panels } from "../../../web/parts/panels.tsx";
-import { EventStoreSlot } from "../../../web/slots/event-store-slot.ts";
-import { usePush } from "../../../web/widgets/use-push.ts";
+import type { ExtensionProps } from "../../../dashboard/page.ts";
+import { type CardPanel, defineTable, flagCell, listActionForms } from "../../../dashboard/parts/panel-types.ts";
+import { Panels } from "../../../dashboard/parts/panels.tsx";
+import { EventStoreSlot } from "../../../dashboard/parts/slots/event-store-slot.ts";
+import { usePush } from "../../../dashboard/parts/widgets/use-push.ts";
 import type { CausalOrder } from "../view/causal-order.ts";
 
 export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNode {

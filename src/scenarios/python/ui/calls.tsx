@@ -9,11 +9,11 @@ import {
   flagCell,
   formatCell,
   type PanelList,
-} from "../../../web/parts/panel-types.ts";
-import { Panels } from "../../../web/parts/panels.tsx";
-import { useRunState } from "../../../web/state/hooks.ts";
-import { formatCount } from "../../../web/widgets/format.ts";
-import { secondsText } from "../../../web/widgets/words.ts";
+} from "../../../dashboard/parts/panel-types.ts";
+import { Panels } from "../../../dashboard/parts/panels.tsx";
+import { useRunState } from "../../../dashboard/shell/state/hooks.ts";
+import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+import { secondsText } from "../../../dashboard/parts/widgets/words.ts";
 import { withFileName } from "../model/contract.ts";
 import type { CallRow, CallsAssigns } from "../view/python-view.ts";
 

@@ -4,8 +4,8 @@ import { cleanup, fireEvent, render } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
 import { openFigure } from "../../../dev/testkit/figure-run.ts";
 import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
-import { SessionProvider } from "../../../web/shell/session-context.tsx";
-import { runStore } from "../../../web/state/hooks.ts";
+import { SessionProvider } from "../../../dashboard/shell/session-context.tsx";
+import { runStore } from "../../../dashboard/shell/state/hooks.ts";
 import { runTemplate } from "./examples.tsx";
 import { PageComponent } from "./python-page.tsx";
 

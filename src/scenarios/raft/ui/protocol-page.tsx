@@ -1,19 +1,19 @@
 /** The page that steps through Raft's messages. At a step, its sentence says what the servers do at that instant. */
 
 import type { ReactNode } from "react";
-import { NextMessageButton } from "../../../web/figures/next-message-button.tsx";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import { MESSAGE_LEGEND, MessageArrow } from "../../../web/parts/sequence-arrow.tsx";
-import type { Stepping, TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
-import { Control } from "../../../web/picture/control.tsx";
-import { Ring } from "../../../web/picture/gauges.tsx";
-import { Link, Polyline, Token } from "../../../web/picture/links.tsx";
-import { type LogCell, LogMark, LogRow } from "../../../web/picture/log.tsx";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
-import { Box, Label } from "../../../web/picture/shapes.tsx";
-import { counted } from "../../../web/widgets/words.ts";
+import { NextMessageButton } from "../../../dashboard/parts/figures/next-message-button.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import { MESSAGE_LEGEND, MessageArrow } from "../../../dashboard/parts/sequence-arrow.tsx";
+import type { Stepping, TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { Control } from "../../../dashboard/parts/picture/control.tsx";
+import { Ring } from "../../../dashboard/parts/picture/gauges.tsx";
+import { Link, Polyline, Token } from "../../../dashboard/parts/picture/links.tsx";
+import { type LogCell, LogMark, LogRow } from "../../../dashboard/parts/picture/log.tsx";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
+import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 import type { ProtocolData, ProtocolMessage, ProtocolRow } from "../view/protocol-assigns.ts";
 import type { RaftServer } from "../view/raft-assigns.ts";
 import { electionTextOf, labelOf, stepTextOf } from "./protocol-words.ts";

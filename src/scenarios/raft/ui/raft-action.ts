@@ -2,7 +2,7 @@
 
 import { listed } from "../../../beam/base/index.ts";
 import type { Action } from "../../../worker/protocol.ts";
-import type { TopicAction, TopicInput } from "../../../web/picture/contract.ts";
+import type { TopicAction, TopicInput } from "../../../dashboard/parts/picture/contract.ts";
 import type { JointParameters } from "../scenarios/joint-consensus.ts";
 import type { RaftData, RaftServer } from "../view/raft-assigns.ts";
 

@@ -2,12 +2,12 @@
 
 import type { ReactNode } from "react";
 import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import { counted } from "../../../web/widgets/words.ts";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 import type { JointParameters } from "../scenarios/joint-consensus.ts";
 import type { RaftData } from "../view/raft-assigns.ts";
 import { actionOf, toggleOf } from "./raft-action.ts";

@@ -2,16 +2,16 @@
 
 import type { ReactNode } from "react";
 import { pluralize } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import { defineTable, type Sections } from "../../../web/parts/panel-types.ts";
-import { PanelSections } from "../../../web/parts/panels.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { Panel, type Verdict } from "../../../web/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import { defineTable, type Sections } from "../../../dashboard/parts/panel-types.ts";
+import { PanelSections } from "../../../dashboard/parts/panels.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { Panel, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
 import { GATEWAY } from "../model/names.ts";
 import type { GatewayRow } from "../view/rate-limits-view.ts";
 

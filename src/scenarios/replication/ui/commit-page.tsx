@@ -2,17 +2,17 @@
 
 import type { ReactNode } from "react";
 import { listed, nodeName } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import { Bars } from "../../../web/picture/bars.tsx";
-import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { Pill } from "../../../web/picture/panel.tsx";
-import { type Canvas, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
-import { Badge, Label } from "../../../web/picture/shapes.tsx";
-import { Lane, Span } from "../../../web/picture/time-lanes.tsx";
-import { secondsText } from "../../../web/widgets/words.ts";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import { Bars } from "../../../dashboard/parts/picture/bars.tsx";
+import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { Pill } from "../../../dashboard/parts/picture/panel.tsx";
+import { type Canvas, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
+import { Badge, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { Lane, Span } from "../../../dashboard/parts/picture/time-lanes.tsx";
+import { secondsText } from "../../../dashboard/parts/widgets/words.ts";
 import type { Sale } from "../readings/sale-record.ts";
 import type { CommitAssigns } from "../view/replica-views.ts";
 import type { SalesAssigns } from "../view/sales-assigns.ts";

@@ -2,13 +2,13 @@
 
 import type { ReactNode } from "react";
 import { pluralize } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
-import { Box, Label } from "../../../web/picture/shapes.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { type Canvas, Picture } from "../../../dashboard/parts/picture/picture.tsx";
+import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
 import type { CounterAssigns } from "../view/replica-views.ts";
 import type { SalesAssigns } from "../view/sales-assigns.ts";
 import { NoSales } from "./no-sales.tsx";

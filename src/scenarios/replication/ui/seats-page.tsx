@@ -2,23 +2,23 @@
 
 import type { ReactNode } from "react";
 import { listed } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
-import { PanelSections } from "../../../web/parts/panels.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
-import { type Point, translate } from "../../../web/picture/geometry.ts";
-import { Link } from "../../../web/picture/links.tsx";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { Panel, Pill, type Verdict } from "../../../web/picture/panel.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
+import { PanelSections } from "../../../dashboard/parts/panels.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { Panel, Pill, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
 import {
   type Canvas,
   type LegendEntry,
   Picture,
   type PictureProps,
-} from "../../../web/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../web/picture/shapes.tsx";
-import type { Tone } from "../../../web/picture/tone.ts";
-import { counted } from "../../../web/widgets/words.ts";
+} from "../../../dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 import type { SeatsAssigns } from "../view/replica-views.ts";
 import type { SalesAssigns } from "../view/sales-assigns.ts";
 import { declareSales } from "./details.ts";

@@ -13,7 +13,7 @@ import {
 import { readFacts } from "../story/record.ts";
 import { STEPS } from "../story/steps.ts";
 import { LAST_STAGE } from "../../../mabeam/platform/index.ts";
-import { DEBT_PROGRAMS } from "../../../web/playground/roadmap-code.ts";
+import { DEBT_PROGRAMS } from "../../../dashboard/tools/playground/roadmap-code.ts";
 import { RECORDED } from "./ui/recorded.ts";
 import { diffLines } from "./ui/roadmap-page.tsx";
 import { describeStep, formatMetric, judgeStep, SCORECARD } from "./ui/wording.ts";

@@ -4,7 +4,7 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { playPreset } from "../../../dev/testkit/sim/play-preset.ts";
-import { PictureWidth } from "../../../web/picture/picture.tsx";
+import { PictureWidth } from "../../../dashboard/parts/picture/picture.tsx";
 import { manifest } from "../manifest.ts";
 import { createSecurityView } from "../view/security-view.ts";
 import { lastAttack, nextStep, outcomeOf, switchSignatures } from "./attack.ts";

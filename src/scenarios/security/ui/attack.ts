@@ -2,7 +2,7 @@
 
 import { percentText, pluralize } from "../../../beam/base/index.ts";
 import type { Action } from "../../../worker/protocol.ts";
-import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
 import { FORGER } from "../model/names.ts";
 import type { ForgeryReading } from "../readings.ts";
 import type { SecurityData } from "../view/security-view.ts";

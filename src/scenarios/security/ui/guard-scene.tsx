@@ -2,11 +2,11 @@
 
 import type { ReactNode } from "react";
 import type { Action } from "../../../worker/protocol.ts";
-import { Control } from "../../../web/picture/control.tsx";
-import { type Point, translate } from "../../../web/picture/geometry.ts";
-import { Flow, Link } from "../../../web/picture/links.tsx";
-import { AgentShape, Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
-import type { Tone } from "../../../web/picture/tone.ts";
+import { Control } from "../../../dashboard/parts/picture/control.tsx";
+import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
+import { AgentShape, Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
 import { FORGER } from "../model/names.ts";
 import type { ForgeryReading } from "../readings.ts";
 import type { SecurityData } from "../view/security-view.ts";

@@ -11,8 +11,8 @@ import {
   verifyAuditFile,
   writeAuditFile,
 } from "../../../foundation/security/audit/index.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
 import {
   type CardPanel,
   defineTable,
@@ -20,12 +20,12 @@ import {
   listActionForms,
   type PanelList,
   type Sections,
-} from "../../../web/parts/panel-types.ts";
-import { PanelSections } from "../../../web/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
-import { PageTopic } from "../../../web/picture/page-topic.tsx";
-import { saveFile } from "../../../web/shell/save-file.ts";
-import { EmptyState } from "../../../web/widgets/empty-state.tsx";
+} from "../../../dashboard/parts/panel-types.ts";
+import { PanelSections } from "../../../dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import { saveFile } from "../../../dashboard/shell/save-file.ts";
+import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
 import { ADMIN, FORGER, ROLES } from "../model/names.ts";
 import { PERMISSIONS, type Permission } from "../model/policy.ts";
 import type { SecurityData } from "../view/security-view.ts";

@@ -3,7 +3,7 @@
 import type { ReactNode } from "react";
 import { pluralize } from "../../../beam/base/index.ts";
 import type { Action } from "../../../worker/protocol.ts";
-import { type LegendEntry, Picture, type PictureProps } from "../../../web/picture/picture.tsx";
+import { type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
 import type { SecurityData } from "../view/security-view.ts";
 import { formatScore, lastAttack } from "./attack.ts";
 import { GuardScene } from "./guard-scene.tsx";

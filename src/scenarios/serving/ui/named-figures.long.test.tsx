@@ -9,8 +9,8 @@ import { openLivePage } from "../../../dev/testkit/live-page.tsx";
 import { testSeeds } from "../../../dev/testkit/seeds.ts";
 import { compareViews, randomFault } from "../../../dev/testkit/sim/page-agreement.ts";
 import { createPrng } from "../../../beam/base/index.ts";
-import { rowCsv } from "../../../pages/shared/ui/rows/readings.ts";
-import { runStore, uiStore } from "../../../web/state/hooks.ts";
+import { rowCsv } from "../../../dashboard/pages/shared/ui/rows/readings.ts";
+import { runStore, uiStore } from "../../../dashboard/shell/state/hooks.ts";
 import { summarizeServing } from "../readings.ts";
 
 const PAGES =

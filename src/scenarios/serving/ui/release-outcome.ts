@@ -4,7 +4,7 @@ import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { formatSeconds } from "../../../analysis/figures/numbers.ts";
 import { percentText } from "../../../beam/base/index.ts";
-import type { TopicOutcome } from "../../../web/picture/topic.tsx";
+import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
 import type { Release, ReleasedVersion } from "../view/release.ts";
 
 export function nameOf({ flaw, version }: ReleasedVersion): string {

@@ -3,8 +3,8 @@
 import type { ReactNode } from "react";
 import { FIGURES } from "../../../analysis/figures/named-figures.ts";
 import { percentText } from "../../../beam/base/index.ts";
-import { type Point, translate } from "../../../web/picture/geometry.ts";
-import { Box, Label } from "../../../web/picture/shapes.tsx";
+import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
 import { SECONDS_SHOWN } from "../model/names.ts";
 import type { Release, Second } from "../view/release.ts";
 import { describeShares } from "./release-outcome.ts";

@@ -3,8 +3,8 @@
 import type { ReactNode } from "react";
 import { percentText, pluralize } from "../../../beam/base/index.ts";
 import type { TableBaselines } from "../../../ml/scoring/index.ts";
-import type { PageProps } from "../../../web/page.ts";
-import { Page } from "../../../web/parts/page.tsx";
+import type { PageProps } from "../../../dashboard/page.ts";
+import { Page } from "../../../dashboard/parts/page.tsx";
 import {
   type CardPanel,
   defineTable,
@@ -14,14 +14,14 @@ import {
   type Panel,
   type PanelList,
   type Sections,
-} from "../../../web/parts/panel-types.ts";
-import { PanelSections } from "../../../web/parts/panels.tsx";
-import { PageIntro } from "../../../web/parts/story-cards.tsx";
-import { TimedSequence } from "../../../web/parts/timed-sequence.tsx";
-import { baselinesText } from "../../../web/picture/score.ts";
-import { useBaselines } from "../../../web/report/use-baselines.ts";
-import { EmptyState } from "../../../web/widgets/empty-state.tsx";
-import { spelled } from "../../../web/widgets/words.ts";
+} from "../../../dashboard/parts/panel-types.ts";
+import { PanelSections } from "../../../dashboard/parts/panels.tsx";
+import { PageIntro } from "../../../dashboard/parts/story-cards.tsx";
+import { TimedSequence } from "../../../dashboard/parts/timed-sequence.tsx";
+import { baselinesText } from "../../../dashboard/parts/picture/score.ts";
+import { useBaselines } from "../../../dashboard/parts/report/use-baselines.ts";
+import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import { spelled } from "../../../dashboard/parts/widgets/words.ts";
 import type { Flaw } from "../model/names.ts";
 import type { ServingAssigns } from "../view/serving-view.ts";
 import { PredictionCard } from "./prediction-card.tsx";

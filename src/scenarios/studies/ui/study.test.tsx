@@ -5,7 +5,7 @@ import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-li
 import { afterEach, expect, test, vi } from "vitest";
 import { studyFixture } from "../../../dev/testkit/assigns/study.ts";
 import { openFigure } from "../../../dev/testkit/figure-run.ts";
-import { Panels } from "../../../web/parts/panels.tsx";
+import { Panels } from "../../../dashboard/parts/panels.tsx";
 import { declareDetails } from "./details.ts";
 import { stepCounts } from "./study-outcome.ts";
 

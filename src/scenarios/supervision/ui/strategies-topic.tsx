@@ -2,14 +2,14 @@
 
 import type { ReactNode } from "react";
 import { listed } from "../../../beam/base/index.ts";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
-import { Control } from "../../../web/picture/control.tsx";
-import { Branches, Lifeline } from "../../../web/picture/lifeline.tsx";
-import { Link } from "../../../web/picture/links.tsx";
-import { Pill } from "../../../web/picture/panel.tsx";
-import { type Canvas, Picture } from "../../../web/picture/picture.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../web/picture/shapes.tsx";
-import { formatCount } from "../../../web/widgets/format.ts";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { Control } from "../../../dashboard/parts/picture/control.tsx";
+import { Branches, Lifeline } from "../../../dashboard/parts/picture/lifeline.tsx";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { Pill } from "../../../dashboard/parts/picture/panel.tsx";
+import { type Canvas, Picture } from "../../../dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
 import type { StrategyChild, StrategyTree } from "../view/read-strategies.ts";
 import { CRASHED, NEW_PROCESS, STOPPED } from "./legend.tsx";
 

@@ -2,14 +2,14 @@
 
 import type { ReactNode } from "react";
 import { nodeName } from "../../../beam/base/index.ts";
-import { TimeAxis } from "../../../web/picture/axes.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../web/picture/contract.ts";
-import { Lifeline } from "../../../web/picture/lifeline.tsx";
-import { Link } from "../../../web/picture/links.tsx";
-import { Panel, Pill } from "../../../web/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../web/picture/picture.tsx";
-import { Badge, Label } from "../../../web/picture/shapes.tsx";
-import { counted } from "../../../web/widgets/words.ts";
+import { TimeAxis } from "../../../dashboard/parts/picture/axes.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import { Lifeline } from "../../../dashboard/parts/picture/lifeline.tsx";
+import { Link } from "../../../dashboard/parts/picture/links.tsx";
+import { Panel, Pill } from "../../../dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
+import { Badge, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { counted } from "../../../dashboard/parts/widgets/words.ts";
 import type { WorkerLife } from "../model/lives.ts";
 
 const PANEL_HEIGHT = 166;

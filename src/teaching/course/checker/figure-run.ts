@@ -10,11 +10,11 @@ import { readResource } from "../../../worker/node/resources.ts";
 import { openSpec } from "../../../worker/open-spec.ts";
 import { codeIn } from "../../../worker/user-code.ts";
 import { createView, loadView } from "../../../worker/views/index.ts";
-import { accepted } from "../../../web/figures/connection.ts";
-import { applyEffects, commandsTo, type Effect, type EffectTarget } from "../../../web/figures/effects.ts";
-import { type FigureOptions, type FigureSpec, figureSpec } from "../../../web/figures/spec.ts";
-import { loadTopic } from "../../../web/navigation/use-page.tsx";
-import type { TopicInput, TopicParts } from "../../../web/picture/contract.ts";
+import { accepted } from "../../../dashboard/parts/figures/connection.ts";
+import { applyEffects, commandsTo, type Effect, type EffectTarget } from "../../../dashboard/parts/figures/effects.ts";
+import { type FigureOptions, type FigureSpec, figureSpec } from "../../../dashboard/parts/figures/spec.ts";
+import { loadTopic } from "../../../dashboard/shell/navigation/use-page.tsx";
+import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
 
 export interface FigureReading extends TopicParts {
   readonly steps: NonNullable<TopicParts["steps"]>;

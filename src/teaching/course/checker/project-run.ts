@@ -14,8 +14,8 @@ import { checkCode } from "../../../api/user-code/check.ts";
 import { createDiagnosisHost } from "../../../api/user-code/elixir/diagnosis-host.ts";
 import { scenarioOfElixir } from "../../../api/user-code/elixir/load-elixir.ts";
 import { installScenario } from "../../../api/user-code/install.ts";
-import { accepted } from "../../../web/figures/connection.ts";
-import type { FigureSpec } from "../../../web/figures/spec.ts";
+import { accepted } from "../../../dashboard/parts/figures/connection.ts";
+import type { FigureSpec } from "../../../dashboard/parts/figures/spec.ts";
 
 export async function openProject(spec: FigureSpec): Promise<Run> {
   const project = ensure(projectIn(spec.parameters), "the figure's code is attached");

@@ -7,7 +7,7 @@ import { decodeText, ok, pluralize, type Result } from "../../../beam/base/index
 import { userPath } from "../../../worker/node/files.ts";
 import { type CommandBody, fail, parseOptions } from "../../../worker/node/subcommand.ts";
 import { withCodeFiles } from "../host/code-files.ts";
-import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile } from "../model/chapter-file.ts";
+import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile } from "../../../analysis/chapter-file.ts";
 import { hostedPath, whyNotFound } from "../model/hosted-files.ts";
 import { chapterIdOf, readCourseList } from "../model/own-course.ts";
 import { hasComments, readDraft } from "../model/read-chapter.ts";

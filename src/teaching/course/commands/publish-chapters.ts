@@ -16,7 +16,7 @@ import { claimFilesIn, outputFolder, userPath } from "../../../worker/node/files
 import { fail, messageOf, note, shellWord } from "../../../worker/node/subcommand.ts";
 import { assembleSite } from "../host/assemble-site.ts";
 import { collectCourse } from "../host/collect-course.ts";
-import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
+import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "../../../analysis/chapter-file.ts";
 import { writeCourseList } from "../model/own-course.ts";
 import { isInside, print, readInFolder, readLimited } from "./course-folder.ts";
 import { planFolderChange, writeSiteFolder } from "./site-folder.ts";

@@ -2,7 +2,7 @@
 
 import { normaliseText, type Result } from "../../../beam/base/index.ts";
 import { attachCode, detachCode } from "../model/attached-code.ts";
-import type { ChapterFile } from "../model/chapter-file.ts";
+import type { ChapterFile } from "../../../analysis/chapter-file.ts";
 import { codeFilesOf } from "../model/contents.ts";
 import { hostedPath, whyNotFound } from "../model/hosted-files.ts";
 import { createReport, readDraft, whyUnreadable } from "../model/read-chapter.ts";

@@ -7,7 +7,7 @@
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { decodeText, err, ok, type Result } from "../../../beam/base/index.ts";
 import type { Chapter } from "../model/chapter.ts";
-import { CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
+import { CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "../../../analysis/chapter-file.ts";
 import { partsOf } from "../model/contents.ts";
 import { hostedPath, isRelative, whyNotFound } from "../model/hosted-files.ts";
 import { filesInList, readCourseList, readOwnChapter, writeCourseList } from "../model/own-course.ts";

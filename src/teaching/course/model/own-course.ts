@@ -2,7 +2,7 @@
 
 import { nearestName, normaliseText, type Result } from "../../../beam/base/index.ts";
 import type { Chapter, ChapterOutline } from "./chapter.ts";
-import { CHAPTER_ENDING, type ChapterFile } from "./chapter-file.ts";
+import { CHAPTER_ENDING, type ChapterFile } from "../../../analysis/chapter-file.ts";
 import { entryOf } from "./contents.ts";
 import { readChapter } from "./read-chapter.ts";
 import { slugOf } from "./section-ids.ts";

@@ -2,7 +2,7 @@
 
 import { createContext, use, useMemo } from "react";
 import { ensure } from "../../../beam/base/index.ts";
-import type { FigureHandle } from "../../../web/figures/handle.ts";
+import type { FigureHandle } from "../../../dashboard/parts/figures/handle.ts";
 import type { Chapter } from "../model/chapter.ts";
 import type { Still } from "../model/still.ts";
 

@@ -2,10 +2,10 @@
 
 import { CHAPTERS } from "../../../catalog/chapters.ts";
 import { ensure, err, ok, type Result } from "../../../beam/base/index.ts";
-import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
-import { storedRecord, validItems } from "../../../web/storage/stored-record.ts";
+import { noteDeliberateSave } from "../../../dashboard/shell/storage/persistence.ts";
+import { storedRecord, validItems } from "../../../dashboard/shell/storage/stored-record.ts";
 import { detachCode } from "../model/attached-code.ts";
-import { type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
+import { type ChapterFile, LIST_FILE } from "../../../analysis/chapter-file.ts";
 import { entryOf } from "../model/contents.ts";
 import { splitHeader } from "../model/header.ts";
 import {

@@ -10,8 +10,8 @@ import {
   storedRecord,
   validEntries,
   validItems,
-} from "../../../web/storage/stored-record.ts";
-import { keptStore, progressOf } from "../../labs/ui/storage.ts";
+} from "../../../dashboard/shell/storage/stored-record.ts";
+import { keptStore, progressOf } from "../../../dashboard/shell/saved/lab-storage.ts";
 import { type ChapterProgress, NOT_BEGUN, type Standing, standingIn } from "../model/progress.ts";
 import { SITE_FOLDER } from "./course-chapters.ts";
 

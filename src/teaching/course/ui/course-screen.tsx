@@ -2,17 +2,17 @@
 
 import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { useCode } from "../../../web/loading/use-code.ts";
-import { usePausedRun } from "../../../web/shell/use-paused-run.ts";
-import { useTabTitle } from "../../../web/shell/use-tab-title.ts";
-import { compareStore } from "../../../web/state/compare-store.ts";
-import { type CoursePlace, writeCoursePlace } from "../../../web/state/course-place.ts";
-import { experimentStore } from "../../../web/state/experiment-store.ts";
-import { uiStore, useUi } from "../../../web/state/hooks.ts";
-import { LAB_LIST, writeLabPlace } from "../../../web/state/lab-place.ts";
-import { toggleTeach } from "../../../web/state/ui-store.ts";
-import { reportLinkRefusal, useLinkRefusal } from "../../../web/state/use-link-refusal.ts";
-import { Icon } from "../../../web/widgets/icon.tsx";
+import { useCode } from "../../../dashboard/shell/loading/use-code.ts";
+import { usePausedRun } from "../../../dashboard/shell/use-paused-run.ts";
+import { useTabTitle } from "../../../dashboard/shell/use-tab-title.ts";
+import { compareStore } from "../../../dashboard/shell/state/compare-store.ts";
+import { type CoursePlace, writeCoursePlace } from "../../../dashboard/shell/state/course-place.ts";
+import { experimentStore } from "../../../dashboard/shell/state/experiment-store.ts";
+import { uiStore, useUi } from "../../../dashboard/shell/state/hooks.ts";
+import { LAB_LIST, writeLabPlace } from "../../../dashboard/shell/state/lab-place.ts";
+import { toggleTeach } from "../../../dashboard/shell/state/ui-store.ts";
+import { reportLinkRefusal, useLinkRefusal } from "../../../dashboard/shell/state/use-link-refusal.ts";
+import { Icon } from "../../../dashboard/parts/widgets/icon.tsx";
 import { releaseWorker } from "../../../worker/program/program-client.ts";
 import { readChapterView } from "../model/chapter-views.ts";
 import { findLesson } from "../model/migrate-lessons.ts";

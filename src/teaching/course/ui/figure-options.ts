@@ -18,8 +18,8 @@ import {
   EXAMPLE_PROJECTS,
   isExampleProject,
 } from "../../../worker/user-code.ts";
-import type { FigureOptions } from "../../../web/figures/spec.ts";
-import { firstPageOf, PAGE_IDS, type PageId } from "../../../web/navigation/index.ts";
+import type { FigureOptions } from "../../../dashboard/parts/figures/spec.ts";
+import { firstPageOf, PAGE_IDS, type PageId } from "../../../dashboard/shell/navigation/index.ts";
 import type { Chapter, FigureBlock, FigureCode } from "../model/chapter.ts";
 import { figuresOf } from "../model/contents.ts";
 import { hasAgents, joinFile, PLAY_LABEL, whyNoModel } from "../model/figure-code.ts";

@@ -6,11 +6,11 @@ import { storedBytes } from "../../../worker/attachments/store.ts";
 import { loadCode } from "../../../worker/load-code.ts";
 import { isSessionRun } from "../../../worker/session-file.ts";
 import { codeIn, isExampleProject, programsIn } from "../../../worker/user-code.ts";
-import type { FigureOptions } from "../../../web/figures/spec.ts";
-import { withoutLesson } from "../../../web/state/lesson-link.ts";
-import { readLinkFile } from "../../../web/state/link-files.ts";
-import { CATALOG_IDS, resolveLink } from "../../../web/state/session-address.ts";
-import type { Address } from "../../../web/state/url-state.ts";
+import type { FigureOptions } from "../../../dashboard/parts/figures/spec.ts";
+import { withoutLesson } from "../../../dashboard/shell/state/lesson-link.ts";
+import { readLinkFile } from "../../../dashboard/shell/state/link-files.ts";
+import { CATALOG_IDS, resolveLink } from "../../../dashboard/shell/state/session-address.ts";
+import type { Address } from "../../../dashboard/shell/state/url-state.ts";
 import type { FigureBlock } from "../model/chapter.ts";
 import { PLAY_LABEL } from "../model/figure-code.ts";
 

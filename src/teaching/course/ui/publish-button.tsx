@@ -2,9 +2,9 @@
 
 import { type ReactNode, useMemo, useRef, useState } from "react";
 import { publishedVersion } from "../../../worker/published.ts";
-import { withCode } from "../../../web/loading/retry.ts";
-import { Button } from "../../../web/widgets/button.tsx";
-import type { ChapterFile } from "../model/chapter-file.ts";
+import { withCode } from "../../../dashboard/shell/loading/retry.ts";
+import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import type { ChapterFile } from "../../../analysis/chapter-file.ts";
 import { publicText } from "../model/read-chapter.ts";
 
 interface PublishProps {

@@ -3,10 +3,10 @@
 import { zipSync } from "fflate";
 import { ok, type Result } from "../../../beam/base/index.ts";
 import { loadBytes } from "../../../worker/load-code.ts";
-import { saveFile } from "../../../web/shell/save-file.ts";
+import { saveFile } from "../../../dashboard/shell/save-file.ts";
 import { assembleSite } from "../host/assemble-site.ts";
 import { collectCourse } from "../host/collect-course.ts";
-import { type ChapterFile, LIST_FILE } from "../model/chapter-file.ts";
+import { type ChapterFile, LIST_FILE } from "../../../analysis/chapter-file.ts";
 import { CODE_ENDING } from "../model/figure-code.ts";
 import { addressOf, findByName } from "../model/hosted-files.ts";
 import { chapterIdOf, writeCourseList } from "../model/own-course.ts";

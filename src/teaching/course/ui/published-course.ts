@@ -2,8 +2,8 @@
 
 import { hashText } from "../../../worker/attachments/reference.ts";
 import { isPublishedHash, publishedVersion } from "../../../worker/published.ts";
-import { updateOnce } from "../../../web/app/update.ts";
-import { fieldsOf, isText } from "../../../web/storage/stored-record.ts";
+import { updateOnce } from "../../../dashboard/shell/app/update.ts";
+import { fieldsOf, isText } from "../../../dashboard/shell/storage/stored-record.ts";
 import { addressOf } from "../model/hosted-files.ts";
 import { COURSE_FOLDER, SITE_RECORD_FILE } from "../model/published-site.ts";
 

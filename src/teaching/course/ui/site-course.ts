@@ -2,11 +2,11 @@
 
 import { decodeBytes, decodeText, ok } from "../../../beam/base/index.ts";
 import { publishedVersion } from "../../../worker/published.ts";
-import { uiStore } from "../../../web/state/hooks.ts";
-import { addNotice } from "../../../web/state/ui-store.ts";
-import { isText, storedRecord, validEntries } from "../../../web/storage/stored-record.ts";
+import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
+import { addNotice } from "../../../dashboard/shell/state/ui-store.ts";
+import { isText, storedRecord, validEntries } from "../../../dashboard/shell/storage/stored-record.ts";
 import { withCodeFiles } from "../host/code-files.ts";
-import { LIST_FILE } from "../model/chapter-file.ts";
+import { LIST_FILE } from "../../../analysis/chapter-file.ts";
 import { filesInList } from "../model/own-course.ts";
 import { STORAGE_KEYS } from "./course-chapters.ts";
 import { addressInCourse } from "./published-course.ts";

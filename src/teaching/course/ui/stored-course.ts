@@ -2,8 +2,8 @@
 
 import { useEffect } from "react";
 import { prefetchCode } from "../../../worker/load-code.ts";
-import type { CoursePlace } from "../../../web/state/course-place.ts";
-import { readText } from "../../../web/storage/stored-text.ts";
+import type { CoursePlace } from "../../../dashboard/shell/state/course-place.ts";
+import { readText } from "../../../dashboard/shell/storage/stored-text.ts";
 import { type CourseChapter, STORAGE_KEYS, useChapters } from "./course-chapters.ts";
 
 export function useStoredChapters(): readonly CourseChapter[] {

@@ -3,12 +3,12 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { publishedVersion } from "../../../worker/published.ts";
-import { loadRenderer } from "../../../web/figure-export/renderer-loader.ts";
-import { figureSpec } from "../../../web/figures/spec.ts";
-import { useCode } from "../../../web/loading/use-code.ts";
-import type { PageId } from "../../../web/navigation/index.ts";
-import { loadTopic } from "../../../web/navigation/use-page.tsx";
-import { useMedia } from "../../../web/widgets/use-media.ts";
+import { loadRenderer } from "../../../dashboard/tools/figure-export/renderer-loader.ts";
+import { figureSpec } from "../../../dashboard/parts/figures/spec.ts";
+import { useCode } from "../../../dashboard/shell/loading/use-code.ts";
+import type { PageId } from "../../../dashboard/shell/navigation/index.ts";
+import { loadTopic } from "../../../dashboard/shell/navigation/use-page.tsx";
+import { useMedia } from "../../../dashboard/parts/widgets/use-media.ts";
 import type { Chapter, FigureBlock } from "../model/chapter.ts";
 import { figuresOf } from "../model/contents.ts";
 import { COLUMN_PX, runKeyOf, type Still, type Stills } from "../model/still.ts";

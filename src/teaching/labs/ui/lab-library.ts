@@ -6,11 +6,11 @@ import { RESERVED_LABS } from "../../../catalog/reserved-names.ts";
 import { err, ok, type Result } from "../../../beam/base/index.ts";
 import { tryLoadCode } from "../../../worker/load-code.ts";
 import type { UserCode } from "../../../worker/user-code.ts";
-import { noteDeliberateSave } from "../../../web/storage/persistence.ts";
+import { noteDeliberateSave } from "../../../dashboard/shell/storage/persistence.ts";
 import { describeLab } from "../../../worker/labs/lab-client.ts";
 import { labFileName } from "../../../worker/labs/lab-files.ts";
 import type { LabInfo, LabLanguage } from "../../../worker/labs/model/results.ts";
-import { type Kept, keep, keptStore, recordOf } from "./storage.ts";
+import { type Kept, keep, keptStore, recordOf } from "../../../dashboard/shell/saved/lab-storage.ts";
 
 export interface OpenLab {
   readonly file: UserCode;

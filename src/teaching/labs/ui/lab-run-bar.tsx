@@ -4,18 +4,18 @@ import { type ReactNode, useMemo, useState } from "react";
 import { decodeBytes } from "../../../beam/base/index.ts";
 import type { RunAssigns } from "../../../worker/assigns/views.ts";
 import { storedBytes } from "../../../worker/attachments/store.ts";
-import { useSession } from "../../../web/shell/session-context.tsx";
-import { useRunState } from "../../../web/state/hooks.ts";
-import { placeOfLabFile } from "../../../web/state/lab-file.ts";
-import { openLabs } from "../../../web/state/open-labs.ts";
-import { Button } from "../../../web/widgets/button.tsx";
-import { formatTime } from "../../../web/widgets/format.ts";
-import { Icon } from "../../../web/widgets/icon.tsx";
+import { useSession } from "../../../dashboard/shell/session-context.tsx";
+import { useRunState } from "../../../dashboard/shell/state/hooks.ts";
+import { placeOfLabFile } from "../../../dashboard/shell/state/lab-file.ts";
+import { openLabs } from "../../../dashboard/shell/state/open-labs.ts";
+import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import { formatTime } from "../../../dashboard/parts/widgets/format.ts";
+import { Icon } from "../../../dashboard/parts/widgets/icon.tsx";
 import { LAB_PARAMETER } from "../../../worker/labs/lab-files.ts";
 import { mergeLinkFaults } from "./fault-lines.ts";
 import { labIdOf } from "./known-labs.ts";
 import { labFileOf } from "./lab-library.ts";
-import { changeProgress, findOwnSolution } from "./storage.ts";
+import { changeProgress, findOwnSolution } from "../../../dashboard/shell/saved/lab-storage.ts";
 import "./lab-run-bar.css";
 
 interface Violation {

@@ -3,17 +3,17 @@
 import { type ReactNode, useRef } from "react";
 import { isElixirFile } from "../../../elixir/project/files.ts";
 import { decodeFile } from "../../../beam/base/index.ts";
-import { uiStore } from "../../../web/state/hooks.ts";
-import { definesLab, placeOfLabFile } from "../../../web/state/lab-file.ts";
-import { FILE_BYTES_MAX } from "../../../web/state/link-files.ts";
-import { openLabs } from "../../../web/state/open-labs.ts";
-import { addNotice } from "../../../web/state/ui-store.ts";
-import { Button } from "../../../web/widgets/button.tsx";
+import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
+import { definesLab, placeOfLabFile } from "../../../dashboard/shell/state/lab-file.ts";
+import { FILE_BYTES_MAX } from "../../../dashboard/shell/state/link-files.ts";
+import { openLabs } from "../../../dashboard/shell/state/open-labs.ts";
+import { addNotice } from "../../../dashboard/shell/state/ui-store.ts";
+import { Button } from "../../../dashboard/parts/widgets/button.tsx";
 import { loadProgress } from "../../course/ui/progress-actions.tsx";
 import { labIdIn } from "../../../worker/labs/lab-files.ts";
 import type { LabInfo, LabLanguage } from "../../../worker/labs/model/results.ts";
 import { LANGUAGES, openLab, solutionName } from "./lab-library.ts";
-import { keep, keepDraft, keptStore, recordOf } from "./storage.ts";
+import { keep, keepDraft, keptStore, recordOf } from "../../../dashboard/shell/saved/lab-storage.ts";
 
 const EXTENSIONS = [".ts", ".mts", ".js", ".mjs", ".ex", ".exs"];
 

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from "react";
 import { pluralize } from "../../../beam/base/index.ts";
-import { type PlainColumn, PlainTable } from "../../../web/parts/plain-table.tsx";
-import { Icon } from "../../../web/widgets/icon.tsx";
+import { type PlainColumn, PlainTable } from "../../../dashboard/parts/plain-table.tsx";
+import { Icon } from "../../../dashboard/parts/widgets/icon.tsx";
 import type { LabFailure, LabInfo, LabProgress, StageResult } from "../../../worker/labs/model/results.ts";
 
 /** Beyond so many seeds, a square stands for several. */

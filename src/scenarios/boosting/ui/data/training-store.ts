@@ -13,7 +13,7 @@ import { createExperimentPool } from "../../../../worker/experiment-pool.ts";
 import { startExperimentWorker } from "../../../../worker/start-experiment-worker.ts";
 import { CANCELLED } from "../../../../worker/worker-pool.ts";
 import type { PlatformParameters } from "../../../../mabeam/platform/index.ts";
-import { DEFAULT_SEED } from "../../../../web/state/session-address.ts";
+import { DEFAULT_SEED } from "../../../../dashboard/shell/state/session-address.ts";
 import type { Trained } from "../../jobs.ts";
 import type { TrainingResult } from "../../model-file/of-run.ts";
 import { TRAIN_SETTINGS } from "../../train-settings.ts";

@@ -10,17 +10,17 @@ import {
   type StoryJob,
 } from "../../index.ts";
 import { EXAMPLE_PROJECTS } from "../../../../worker/user-code.ts";
-import type { PageProps } from "../../../../web/page.ts";
-import { Card, Page } from "../../../../web/parts/page.tsx";
-import { PageIntro } from "../../../../web/parts/story-cards.tsx";
-import type { TopicInput, TopicParts } from "../../../../web/picture/contract.ts";
-import { showDetails } from "../../../../web/picture/page-topic.tsx";
-import { Details } from "../../../../web/picture/topic.tsx";
-import { DEBT_PROGRAMS, ROADMAP_SNIPPETS, runSnippet } from "../../../../web/playground/roadmap-code.ts";
-import { useSession } from "../../../../web/shell/session-context.tsx";
-import { useCompare } from "../../../../web/state/compare-store.ts";
-import { Button } from "../../../../web/widgets/button.tsx";
-import { Icon } from "../../../../web/widgets/icon.tsx";
+import type { PageProps } from "../../../../dashboard/page.ts";
+import { Card, Page } from "../../../../dashboard/parts/page.tsx";
+import { PageIntro } from "../../../../dashboard/parts/story-cards.tsx";
+import type { TopicInput, TopicParts } from "../../../../dashboard/parts/picture/contract.ts";
+import { showDetails } from "../../../../dashboard/parts/picture/page-topic.tsx";
+import { Details } from "../../../../dashboard/parts/picture/topic.tsx";
+import { DEBT_PROGRAMS, ROADMAP_SNIPPETS, runSnippet } from "../../../../dashboard/tools/playground/roadmap-code.ts";
+import { useSession } from "../../../../dashboard/shell/session-context.tsx";
+import { useCompare } from "../../../../dashboard/shell/state/compare-store.ts";
+import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { Icon } from "../../../../dashboard/parts/widgets/icon.tsx";
 import { findStep, type RoadmapPageId, STEP_IDS, type StepId } from "../view/steps.ts";
 import { jobStore, retryJobs, useJobs } from "./background-jobs.ts";
 import { choices } from "./choices.ts";

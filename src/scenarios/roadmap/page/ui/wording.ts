@@ -13,7 +13,7 @@ import {
   type Story,
   type SupervisionFacts,
 } from "../../index.ts";
-import { counted, secondsText } from "../../../../web/widgets/words.ts";
+import { counted, secondsText } from "../../../../dashboard/parts/widgets/words.ts";
 import type { StepId } from "../view/steps.ts";
 
 export interface Verdict {

@@ -3,10 +3,10 @@
  * question, until the run gets there.
  */
 import { isSameAction } from "../../../../beam/world/faults/action.ts";
-import { useSession } from "../../../../web/shell/session-context.tsx";
-import { uiStore, useAssigns, useRun } from "../../../../web/state/hooks.ts";
-import { Button } from "../../../../web/widgets/button.tsx";
-import { formatTime } from "../../../../web/widgets/format.ts";
+import { useSession } from "../../../../dashboard/shell/session-context.tsx";
+import { uiStore, useAssigns, useRun } from "../../../../dashboard/shell/state/hooks.ts";
+import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { formatTime } from "../../../../dashboard/parts/widgets/format.ts";
 import { CopyRows } from "../teach/copy-rows.tsx";
 import { HistogramBars } from "../teach/histogram.tsx";
 import { barsOfTally, rowsOfTallies, type Tally } from "./tally.ts";

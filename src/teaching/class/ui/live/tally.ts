@@ -4,8 +4,8 @@
  */
 
 import type { ActionOf } from "../../../../beam/world/faults/action.ts";
-import { type Bar, barsOf } from "../../../../web/state/teach/class-list.ts";
-import type { SheetQuestion } from "../../../../web/state/teach/sheet.ts";
+import { type Bar, barsOf } from "../../results/class-list.ts";
+import type { SheetQuestion } from "../../results/sheet.ts";
 import type { Answer } from "../../../questions/model/question.ts";
 
 export type Tally = ActionOf<"class_tally">;

@@ -2,9 +2,9 @@
 import { useMemo } from "react";
 import { useStore } from "zustand";
 import { pluralize } from "../../../../beam/base/index.ts";
-import { PlainTable } from "../../../../web/parts/plain-table.tsx";
-import { type ClassList, readClass, type Student } from "../../../../web/state/teach/class-list.ts";
-import { readSheet, type Sheet, wholeSheet } from "../../../../web/state/teach/sheet.ts";
+import { PlainTable } from "../../../../dashboard/parts/plain-table.tsx";
+import { type ClassList, readClass, type Student } from "../../results/class-list.ts";
+import { readSheet, type Sheet, wholeSheet } from "../../results/sheet.ts";
 import { describeAnswer } from "../../../questions/model/question.ts";
 import { type Bench, benchStore } from "./bench-store.ts";
 import { CopyRows } from "./copy-rows.tsx";

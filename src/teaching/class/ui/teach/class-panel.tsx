@@ -6,23 +6,23 @@
  */
 import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { useSession } from "../../../../web/shell/session-context.tsx";
-import { NOTHING_CARRIED } from "../../../../web/state/carried.ts";
-import { runStore, uiStore, useRun, useUi } from "../../../../web/state/hooks.ts";
-import { exactNowUs } from "../../../../web/state/scrubbing.ts";
-import { writeCode } from "../../../../web/state/teach/result-code.ts";
+import { useSession } from "../../../../dashboard/shell/session-context.tsx";
+import { NOTHING_CARRIED } from "../../../../dashboard/shell/state/carried.ts";
+import { runStore, uiStore, useRun, useUi } from "../../../../dashboard/shell/state/hooks.ts";
+import { exactNowUs } from "../../../../dashboard/shell/state/scrubbing.ts";
+import { writeCode } from "../../results/result-code.ts";
 import {
   readSheet,
   type Sheet,
   type SheetQuestion,
   sheetSeal,
   wholeSheet,
-} from "../../../../web/state/teach/sheet.ts";
-import { addNotice } from "../../../../web/state/ui-store.ts";
-import { useLinkRefusal } from "../../../../web/state/use-link-refusal.ts";
-import { Button, IconButton } from "../../../../web/widgets/button.tsx";
-import { formatTime } from "../../../../web/widgets/format.ts";
-import { Icon } from "../../../../web/widgets/icon.tsx";
+} from "../../results/sheet.ts";
+import { addNotice } from "../../../../dashboard/shell/state/ui-store.ts";
+import { useLinkRefusal } from "../../../../dashboard/shell/state/use-link-refusal.ts";
+import { Button, IconButton } from "../../../../dashboard/parts/widgets/button.tsx";
+import { formatTime } from "../../../../dashboard/parts/widgets/format.ts";
+import { Icon } from "../../../../dashboard/parts/widgets/icon.tsx";
 import { readGuess } from "../../../questions/model/guess.ts";
 import { QuestionField } from "../../../questions/ui/question-field.tsx";
 import { CLASS_WORDS } from "./class-messages.ts";

@@ -1,6 +1,6 @@
 /** Converts between a question and its form fields. An incomplete form gives a message that says what is missing. */
 
-import { isRange, OPTIONS_MAX, type Sheet, type SheetQuestion } from "../../../../web/state/teach/sheet.ts";
+import { isRange, OPTIONS_MAX, type Sheet, type SheetQuestion } from "../../results/sheet.ts";
 import {
   type ChoiceQuestion,
   listOptions,

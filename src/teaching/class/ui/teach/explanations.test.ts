@@ -1,7 +1,7 @@
 // A teacher's explanations: in the link, in the order of a student's steps, and beside codes that were made without them.
 import { expect, test } from "vitest";
-import { readCode, writeCode } from "../../../../web/state/teach/result-code.ts";
-import { readSheet, writeSheet } from "../../../../web/state/teach/sheet.ts";
+import { readCode, writeCode } from "../../results/result-code.ts";
+import { readSheet, writeSheet } from "../../results/sheet.ts";
 import { nextStep } from "./class-panel.tsx";
 import { draftOf, NEW_QUESTION, sheetOf } from "./draft.ts";
 

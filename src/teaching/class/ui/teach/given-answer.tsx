@@ -1,6 +1,6 @@
 /** A student's answer to one question, with the verdict and the teacher's explanation. It belongs in a `dl`. */
 
-import type { SheetQuestion } from "../../../../web/state/teach/sheet.ts";
+import type { SheetQuestion } from "../../results/sheet.ts";
 import { isRightAnswer } from "../../../questions/model/grade.ts";
 import type { Answer } from "../../../questions/model/question.ts";
 import { describeAnswer, describeRightAnswer } from "../../../questions/model/question.ts";

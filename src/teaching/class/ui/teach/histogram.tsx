@@ -2,10 +2,10 @@
 
 import { useId, useState } from "react";
 import { percentText } from "../../../../beam/base/index.ts";
-import { PlainTable } from "../../../../web/parts/plain-table.tsx";
-import { type Bar, barsOf } from "../../../../web/state/teach/class-list.ts";
-import type { SheetQuestion } from "../../../../web/state/teach/sheet.ts";
-import { Button } from "../../../../web/widgets/button.tsx";
+import { PlainTable } from "../../../../dashboard/parts/plain-table.tsx";
+import { type Bar, barsOf } from "../../results/class-list.ts";
+import type { SheetQuestion } from "../../results/sheet.ts";
+import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
 import { isRightAnswer } from "../../../questions/model/grade.ts";
 import type { Answer } from "../../../questions/model/question.ts";
 

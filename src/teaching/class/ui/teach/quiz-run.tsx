@@ -6,13 +6,13 @@ import { migrateParameters } from "../../../../beam/world/migration.ts";
 import { overridesIn } from "../../../../beam/world/parameter-defaults.ts";
 
 import type { InputRecord, RunSettings } from "../../../../worker/protocol.ts";
-import { useSession } from "../../../../web/shell/session-context.tsx";
-import { runStore, useAssigns, useRun } from "../../../../web/state/hooks.ts";
-import { writeInputs } from "../../../../web/state/input-codec.ts";
-import { addressOfHash, changedHash } from "../../../../web/state/run-spec.ts";
-import type { Session } from "../../../../web/state/session.ts";
-import { readParameters, writeSetting } from "../../../../web/state/settings-codec.ts";
-import { Button } from "../../../../web/widgets/button.tsx";
+import { useSession } from "../../../../dashboard/shell/session-context.tsx";
+import { runStore, useAssigns, useRun } from "../../../../dashboard/shell/state/hooks.ts";
+import { writeInputs } from "../../../../dashboard/shell/state/input-codec.ts";
+import { addressOfHash, changedHash } from "../../../../dashboard/shell/state/run-spec.ts";
+import type { Session } from "../../../../dashboard/shell/state/session.ts";
+import { readParameters, writeSetting } from "../../../../dashboard/shell/state/settings-codec.ts";
+import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
 import { benchStore } from "./bench-store.ts";
 import { withoutTallies } from "./class-link.ts";
 

@@ -6,11 +6,11 @@ import { SCENARIO_OUTLINES } from "../../../../catalog/outlines.ts";
 import { runFixture } from "../../../../dev/testkit/assigns/run.ts";
 import { fakeStorage, unreadableTexts } from "../../../../dev/testkit/local-storage.ts";
 import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
-import { SessionProvider } from "../../../../web/shell/session-context.tsx";
-import { runStore, uiStore } from "../../../../web/state/hooks.ts";
-import { addressOfHash } from "../../../../web/state/run-spec.ts";
-import { INITIAL_UI } from "../../../../web/state/ui-store.ts";
-import { persistenceStore } from "../../../../web/storage/persistence.ts";
+import { SessionProvider } from "../../../../dashboard/shell/session-context.tsx";
+import { runStore, uiStore } from "../../../../dashboard/shell/state/hooks.ts";
+import { addressOfHash } from "../../../../dashboard/shell/state/run-spec.ts";
+import { INITIAL_UI } from "../../../../dashboard/shell/state/ui-store.ts";
+import { persistenceStore } from "../../../../dashboard/shell/storage/persistence.ts";
 import { useTeachOnCourseHome } from "../../../course/ui/teach-figure.ts";
 import { AskForm, playOn } from "../live/activities/ask-form.tsx";
 import { PREDICTION_RULES } from "../live/activities/prediction-rules.ts";
@@ -155,7 +155,7 @@ test.each([
 
 test("sharing the quiz link asks for persistent storage, and showing its QR code does not", async () => {
   persistenceStore.setState(persistenceStore.getInitialState());
-  await import("./qr-code.tsx");
+  await import("../../../../dashboard/parts/widgets/qr-code.tsx");
   mount(() => <LinkTab />);
   await waitFor(() => expect(benchStore.getState().sent).toHaveLength(1));
   expect(persistenceStore.getState().hasAsked).toBe(false);

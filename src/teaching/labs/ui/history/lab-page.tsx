@@ -2,13 +2,13 @@
 
 import { type ReactNode, useState } from "react";
 import type { LabAssigns, LabFault, LabLane, SolutionMessage } from "../../../../worker/assigns/lab.ts";
-import { useWidth } from "../../../../web/charts/use-width.ts";
-import type { PageProps } from "../../../../web/page.ts";
-import { type PlainColumn, PlainTable } from "../../../../web/parts/plain-table.tsx";
-import { MESSAGE_LEGEND, MessageArrow } from "../../../../web/parts/sequence-arrow.tsx";
-import { Button, IconButton } from "../../../../web/widgets/button.tsx";
-import { EmptyState } from "../../../../web/widgets/empty-state.tsx";
-import { Icon } from "../../../../web/widgets/icon.tsx";
+import { useWidth } from "../../../../dashboard/parts/charts/use-width.ts";
+import type { PageProps } from "../../../../dashboard/page.ts";
+import { type PlainColumn, PlainTable } from "../../../../dashboard/parts/plain-table.tsx";
+import { MESSAGE_LEGEND, MessageArrow } from "../../../../dashboard/parts/sequence-arrow.tsx";
+import { Button, IconButton } from "../../../../dashboard/parts/widgets/button.tsx";
+import { EmptyState } from "../../../../dashboard/parts/widgets/empty-state.tsx";
+import { Icon } from "../../../../dashboard/parts/widgets/icon.tsx";
 import { type Entry, entriesOf, serviceTagsOf, tagsOf } from "./entries.ts";
 import {
   centred,
@@ -22,7 +22,7 @@ import {
   ticksOf,
   zoomed,
 } from "./layout.ts";
-import "../../../../web/picture/picture.css";
+import "../../../../dashboard/parts/picture/picture.css";
 import "./lab.css";
 
 const ROWS_MAX = 100;

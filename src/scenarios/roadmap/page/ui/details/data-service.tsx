@@ -3,13 +3,13 @@
 import type { ReactNode } from "react";
 import type { Action } from "../../../../../worker/protocol.ts";
 import type { CallsReading, HotCallReading } from "../../../../../mabeam/platform/index.ts";
-import { Form } from "../../../../../web/parts/form.tsx";
-import type { Field } from "../../../../../web/parts/form-fields.ts";
-import { Card, Grid } from "../../../../../web/parts/page.tsx";
-import { type Stat, StatCards } from "../../../../../web/parts/stat-cards.tsx";
-import { type Column, Table } from "../../../../../web/parts/table.tsx";
-import { formatCount, formatDuration } from "../../../../../web/widgets/format.ts";
-import { counted, spelled } from "../../../../../web/widgets/words.ts";
+import { Form } from "../../../../../dashboard/parts/form.tsx";
+import type { Field } from "../../../../../dashboard/parts/form-fields.ts";
+import { Card, Grid } from "../../../../../dashboard/parts/page.tsx";
+import { type Stat, StatCards } from "../../../../../dashboard/parts/stat-cards.tsx";
+import { type Column, Table } from "../../../../../dashboard/parts/table.tsx";
+import { formatCount, formatDuration } from "../../../../../dashboard/parts/widgets/format.ts";
+import { counted, spelled } from "../../../../../dashboard/parts/widgets/words.ts";
 
 const formatMs = (ms: number | null): string => formatDuration(ms === null ? null : Math.round(1_000 * ms));
 

@@ -3,9 +3,9 @@ import { type ReactNode, useState } from "react";
 import { formatValue } from "../../../index.ts";
 import type { Action } from "../../../../../worker/protocol.ts";
 import type { Suite } from "../../../../../mabeam/platform/index.ts";
-import { Card } from "../../../../../web/parts/page.tsx";
-import { type Column, Table } from "../../../../../web/parts/table.tsx";
-import { Button } from "../../../../../web/widgets/button.tsx";
+import { Card } from "../../../../../dashboard/parts/page.tsx";
+import { type Column, Table } from "../../../../../dashboard/parts/table.tsx";
+import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
 import type { TestsData } from "../../view/assigns.ts";
 import { Choice } from "./choice.tsx";
 

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from "react";
 import type { CallsFacts } from "../../../index.ts";
-import { Lifeline } from "../../../../../web/picture/lifeline.tsx";
-import { Link } from "../../../../../web/picture/links.tsx";
-import { AgentShape, Box, Label } from "../../../../../web/picture/shapes.tsx";
-import { timeScale } from "../../../../../web/picture/time-lanes.tsx";
+import { Lifeline } from "../../../../../dashboard/parts/picture/lifeline.tsx";
+import { Link } from "../../../../../dashboard/parts/picture/links.tsx";
+import { AgentShape, Box, Label } from "../../../../../dashboard/parts/picture/shapes.tsx";
+import { timeScale } from "../../../../../dashboard/parts/picture/time-lanes.tsx";
 import { isBlockedByHang } from "../wording.ts";
 import { Axis, type DrawingProps, Hang, Life, NARROW_WIDTH, Note, numberAgent, Tag } from "./parts.tsx";
 

@@ -4,9 +4,9 @@ import type { ReactNode } from "react";
 import { listed } from "../../../../../beam/base/index.ts";
 import { sum } from "../../../../../beam/numeric/index.ts";
 import type { FailoverFacts } from "../../../index.ts";
-import { Branches } from "../../../../../web/picture/lifeline.tsx";
-import { Link } from "../../../../../web/picture/links.tsx";
-import { AgentShape, Badge, Box, Label } from "../../../../../web/picture/shapes.tsx";
+import { Branches } from "../../../../../dashboard/parts/picture/lifeline.tsx";
+import { Link } from "../../../../../dashboard/parts/picture/links.tsx";
+import { AgentShape, Badge, Box, Label } from "../../../../../dashboard/parts/picture/shapes.tsx";
 import { type DrawingProps, NARROW_WIDTH, Note, numberAgent, Tag } from "./parts.tsx";
 
 const GAP = 10;

@@ -2,10 +2,10 @@
 
 import type { ReactNode } from "react";
 import type { RegistryFacts } from "../../../index.ts";
-import type { Point } from "../../../../../web/picture/geometry.ts";
-import { Link } from "../../../../../web/picture/links.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../../../web/picture/shapes.tsx";
-import { counted } from "../../../../../web/widgets/words.ts";
+import type { Point } from "../../../../../dashboard/parts/picture/geometry.ts";
+import { Link } from "../../../../../dashboard/parts/picture/links.tsx";
+import { Badge, Box, Label, NodeShape } from "../../../../../dashboard/parts/picture/shapes.tsx";
+import { counted } from "../../../../../dashboard/parts/widgets/words.ts";
 import { type DrawingProps, NARROW_WIDTH, Note, type Size, Tag } from "./parts.tsx";
 
 const CELLS_PER_ROW = 12;

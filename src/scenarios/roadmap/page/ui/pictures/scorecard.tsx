@@ -2,7 +2,7 @@
 
 import type { ReactNode } from "react";
 import type { MetricId, Story } from "../../../index.ts";
-import { Label } from "../../../../../web/picture/shapes.tsx";
+import { Label } from "../../../../../dashboard/parts/picture/shapes.tsx";
 import { countMet, describeTarget, formatMetric, METRIC_TITLES, SCORECARD } from "../wording.ts";
 import type { Size } from "./parts.tsx";
 

@@ -2,9 +2,9 @@
 
 import type { ReactNode } from "react";
 import type { FaultStep, Story } from "../../../index.ts";
-import { Control } from "../../../../../web/picture/control.tsx";
-import { Picture } from "../../../../../web/picture/picture.tsx";
-import { Badge, Label } from "../../../../../web/picture/shapes.tsx";
+import { Control } from "../../../../../dashboard/parts/picture/control.tsx";
+import { Picture } from "../../../../../dashboard/parts/picture/picture.tsx";
+import { Badge, Label } from "../../../../../dashboard/parts/picture/shapes.tsx";
 import type { StepId } from "../../view/steps.ts";
 import { describeSide, judgeStep, STEP_TITLES, type Verdict } from "../wording.ts";
 import { CallsDrawing } from "./calls.tsx";

@@ -2,11 +2,11 @@
 
 import type { ReactNode } from "react";
 import type { SupervisionFacts } from "../../../index.ts";
-import { Lifeline } from "../../../../../web/picture/lifeline.tsx";
-import { Link, Polyline } from "../../../../../web/picture/links.tsx";
-import { Badge } from "../../../../../web/picture/shapes.tsx";
-import { timeScale } from "../../../../../web/picture/time-lanes.tsx";
-import { formatDuration } from "../../../../../web/widgets/format.ts";
+import { Lifeline } from "../../../../../dashboard/parts/picture/lifeline.tsx";
+import { Link, Polyline } from "../../../../../dashboard/parts/picture/links.tsx";
+import { Badge } from "../../../../../dashboard/parts/picture/shapes.tsx";
+import { timeScale } from "../../../../../dashboard/parts/picture/time-lanes.tsx";
+import { formatDuration } from "../../../../../dashboard/parts/widgets/format.ts";
 import { Axis, type DrawingProps, Hang, Life, NARROW_WIDTH, Note, Tag } from "./parts.tsx";
 
 export function SupervisionDrawing({ facts, width, height }: DrawingProps<SupervisionFacts>): ReactNode {

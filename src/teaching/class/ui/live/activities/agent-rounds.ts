@@ -25,7 +25,7 @@
 
 import type { BallotAssigns, ClassroomAssigns } from "../../../../../worker/assigns/classroom.ts";
 import type { Action } from "../../../../../worker/protocol.ts";
-import { runStore } from "../../../../../web/state/hooks.ts";
+import { runStore } from "../../../../../dashboard/shell/state/hooks.ts";
 import type { Choice } from "../../../model/activities/agent.ts";
 import type { ActivityContext } from "../activity.ts";
 import { type AgentsState, agentOf, type Round, seatOf } from "./agent-state.ts";

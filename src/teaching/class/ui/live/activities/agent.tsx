@@ -2,9 +2,9 @@
 
 import type { ReactNode } from "react";
 import type { BallotAssigns, SeatAssigns } from "../../../../../worker/assigns/classroom.ts";
-import { PlainTable } from "../../../../../web/parts/plain-table.tsx";
-import { runStore, useAssigns } from "../../../../../web/state/hooks.ts";
-import { Button } from "../../../../../web/widgets/button.tsx";
+import { PlainTable } from "../../../../../dashboard/parts/plain-table.tsx";
+import { runStore, useAssigns } from "../../../../../dashboard/shell/state/hooks.ts";
+import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
 import { type Choice, changesText } from "../../../model/activities/agent.ts";
 import { type ActivityContext, defineActivity } from "../activity.ts";
 import { endCountdown, runRounds, stopRounds } from "./agent-rounds.ts";

@@ -2,7 +2,7 @@
 
 import { memo, type ReactNode } from "react";
 import { SIDE } from "../../../../../ml/drawing.ts";
-import { Button } from "../../../../../web/widgets/button.tsx";
+import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
 import { answerText, inksOf } from "../../../model/activities/digit.ts";
 import { type ActivityContext, defineActivity } from "../activity.ts";
 import {

@@ -4,8 +4,8 @@
  * Invariant: until the reveal, nothing that a phone gets depends on the right answer.
  */
 
-import type { Part } from "../../../../../web/state/display.ts";
-import { OPTIONS_MAX, type SheetQuestion, valuesOf } from "../../../../../web/state/teach/sheet.ts";
+import type { Part } from "../../../../../dashboard/shell/state/display.ts";
+import { OPTIONS_MAX, type SheetQuestion, valuesOf } from "../../../results/sheet.ts";
 import { isRightAnswer } from "../../../../questions/model/grade.ts";
 import {
   type Asked,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { packInputs, unpackInputs } from "../../../../../web/state/packed-inputs.ts";
-import type { SheetQuestion } from "../../../../../web/state/teach/sheet.ts";
+import { packInputs, unpackInputs } from "../../../../../dashboard/shell/state/packed-inputs.ts";
+import type { SheetQuestion } from "../../../results/sheet.ts";
 import { describeAnswer } from "../../../../questions/model/question.ts";
 import { guessText } from "../../../model/activities/prediction.ts";
 import { joinAddresses } from "../join-dialog.tsx";

@@ -3,10 +3,10 @@
 import type { ReactNode } from "react";
 import { DEFAULT_SCENARIO } from "../../../../../catalog/provided.ts";
 import type { PlatformParameters } from "../../../../../mabeam/platform/index.ts";
-import { addedFeatures } from "../../../../../web/state/feature-choices.ts";
-import { runStore, useAssigns, useRun } from "../../../../../web/state/hooks.ts";
-import type { Session } from "../../../../../web/state/session.ts";
-import { Button } from "../../../../../web/widgets/button.tsx";
+import { addedFeatures } from "../../../../../dashboard/shell/state/feature-choices.ts";
+import { runStore, useAssigns, useRun } from "../../../../../dashboard/shell/state/hooks.ts";
+import type { Session } from "../../../../../dashboard/shell/state/session.ts";
+import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
 
 const FEATURE = "classroom";
 

@@ -1,0 +1,7 @@
+/** The demo, loaded on demand. */
+
+import type { FeaturePages } from "../../../page.ts";
+
+export const PAGES: FeaturePages = {
+  demo: () => import("./demo.tsx"),
+};

@@ -1,0 +1,38 @@
+/** The parts of "Tune it yourself" that the Overview holds. Everything else is fetched on first use. */
+
+import { type ReactNode, useEffect, useEffectEvent } from "react";
+import { tryLoadCode } from "../../../../../worker/load-code.ts";
+import { lazyComponent } from "../../../../shell/loading/lazy-component.tsx";
+import { noticeLoadFailure } from "../../../../shell/loading/retry.ts";
+import { useSession } from "../../../../shell/session-context.tsx";
+import { uiStore } from "../../../../shell/state/hooks.ts";
+import { Button } from "../../../../parts/widgets/button.tsx";
+import type { Rules } from "../../view/challenge/rules.ts";
+
+export const RoundScreen = lazyComponent(async () => (await import("./round-screen.tsx")).RoundScreen, {
+  subject: "This page",
+});
+
+interface ChallengeButtonProps {
+  readonly rules: Rules;
+  /** It acts without a press, for another page that offers the round. */
+  readonly isPressed: boolean;
+  readonly onEnter: () => void;
+}
+
+export function ChallengeButton({ rules, isPressed, onEnter }: ChallengeButtonProps): ReactNode {
+  const session = useSession();
+  const enter = async (): Promise<void> => {
+    onEnter();
+    const code = await tryLoadCode(() => import("./round-screen.tsx"));
+    if (code.ok) await code.value.enterRound(session, rules);
+    else noticeLoadFailure(uiStore, code.error, enter);
+  };
+  const press = useEffectEvent(enter);
+  useEffect(() => void (isPressed && press()), [isPressed]);
+  return (
+    <Button onPress={() => void enter()} hint="Play against the agents. Your run is kept.">
+      Tune it yourself
+    </Button>
+  );
+}

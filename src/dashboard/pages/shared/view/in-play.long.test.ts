@@ -1,0 +1,27 @@
+// The incident and the search's picture on the landing run.
+
+import { expect, test } from "vitest";
+import { findResponse } from "../../../../analysis/incident/incident.ts";
+import { readIncident } from "../../../../analysis/incident/read-incident.ts";
+import { Run } from "../../../../analysis/run/run.ts";
+import { readInPlay } from "../../../../analysis/trials/in-play.ts";
+import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
+import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { readProposals, readTeam } from "../../../../mabeam/platform/index.ts";
+
+test("after a drift the picture shows the change on probation, not the proposal that it has overtaken", () => {
+  const run = new Run({ ...optionsFor("platform", 5, DEFAULT_SCENARIO.preset), checks: false });
+  run.world.schedule({ atUs: 6_000_001, action: { kind: "change_handwriting", target: "network" } });
+  const shown = [];
+  for (let us = 6_500_000; us <= 14_000_000; us += 250_000) {
+    run.advance(us, Number.POSITIVE_INFINITY);
+    const decision = findResponse(readIncident(run), "decision");
+    if (decision?.outcome !== "accepted")
+      expect(shown, "a later proposal has replaced the accepted one").toEqual([]);
+    const told = readProposals(run.world.nodes).find(({ number }) => number === decision?.proposal);
+    if (told?.isOnProbation) shown.push([told.changes[0].variable, readInPlay(run).variable]);
+  }
+  expect(readTeam(run.world.nodes).proposals.map(({ state }) => state)).toContain("stale");
+  expect(shown.length).toBeGreaterThan(0);
+  expect(shown.filter(([told, drawn]) => told !== drawn)).toEqual([]);
+});

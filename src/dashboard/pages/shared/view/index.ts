@@ -1,0 +1,10 @@
+/** What every page gets in a run of the platform, loaded on demand. */
+
+import type { FeatureViews } from "../../../../worker/live-view.ts";
+
+export const VIEWS: FeatureViews = {
+  extensions: {
+    run: async () => (await import("./run-extension.ts")).createRunExtension,
+  },
+  telemetry: async () => (await import("./service-telemetry.ts")).declareTelemetry,
+};

@@ -1,0 +1,43 @@
+/** How the Tuning page names a variable, its values and the steps of its path. */
+
+import type { VariableWords } from "../../../../analysis/narration/variable-wording.ts";
+import type { VariableValue } from "../../../../mabeam/variables/index.ts";
+import { placeText } from "../../../parts/picture/search/scales.ts";
+import type { Step, TuningData } from "../view/assigns.ts";
+
+/** "batch size". A variable whose title is no noun, as a user's often is not, is called "value". */
+export function nameSubject({ title, isLabel }: VariableWords): string {
+  return title === undefined || isLabel ? "value" : title;
+}
+
+/** The one word for a value of the variable. */
+export function nameValue(words: VariableWords): "size" | "value" {
+  return nameSubject(words).endsWith(" size") ? "size" : "value";
+}
+
+/** "250 ms". */
+export function formatValue({ unit }: VariableWords, value: VariableValue): string {
+  return `${placeText([value])}${unit === undefined ? "" : `\u00a0${unit}`}`;
+}
+
+export const TUNER_TITLES: Readonly<Record<TuningData["tuner"], string>> = {
+  "built-in": "The agents",
+  "own team": "Your agents",
+  off: "This run",
+};
+
+/** What led to a step, as a label beside it. */
+export function describeStep(words: VariableWords, { cause, value, triedCount }: Step): string {
+  const text = placeText([value]);
+  if (triedCount > 1 && (cause === "agents" || cause === "return"))
+    return `tried ${triedCount} ${nameValue(words)}s, chose ${text}`;
+  return {
+    start: `began at ${text}`,
+    agents: `chose ${text}`,
+    return: `went back to ${text}`,
+    user: `you proposed ${text}`,
+    script: `the script proposed ${text}`,
+    forced: `forced to ${text}`,
+    rollback: `rolled back to ${text}`,
+  }[cause];
+}

@@ -1,0 +1,107 @@
+/** The assigns of the Tuning page. They describe the open run; what other runs gave is in `Band`. */
+
+import type { SearchData } from "../../../../analysis/trials/search-data.ts";
+import type { TuningAdditions } from "../../../../worker/assigns/tuning.ts";
+import type { GoalLevel } from "../../../../mabeam/platform/index.ts";
+import type { VariableValue } from "../../../../mabeam/variables/index.ts";
+import type { VariableRange } from "../../../../mabeam/tuning/model/index.ts";
+import type { Offer } from "../../shared/view/offers.ts";
+import type { SearchReading } from "../../shared/view/search-reading.ts";
+import type { SearchStatus } from "../../shared/view/search-status.ts";
+
+export type Variable = SearchReading["variables"][number];
+
+/** One version of the variable, from the moment at which it came into force. */
+export interface Step {
+  readonly version: number;
+  readonly atS: number;
+  readonly value: VariableValue;
+  /** `return` is the agents' choice of a value that the variable had before. */
+  readonly cause: "start" | "agents" | "return" | "user" | "script" | "forced" | "rollback";
+  /** How many values the agents tried since the step before, under the conditions of this one. */
+  readonly triedCount: number;
+  readonly proposal: string | null;
+}
+
+export interface TrialMark {
+  readonly atS: number;
+  readonly value: VariableValue;
+  /** Its end; null while it runs. */
+  readonly toS: number | null;
+}
+
+/** When some nodes served requests with a value on trial, of any variable. */
+export interface LiveTrials {
+  /** The run has forgotten the trials, or the losses of each second, before this time. */
+  readonly sinceS: number;
+  /** They can overlap. `toS` is null while a trial runs. */
+  readonly spans: readonly { readonly fromS: number; readonly toS: number | null }[];
+}
+
+/** A fault, or several that began together. `toS` is null while it lasts. */
+export interface Condition {
+  readonly fromS: number;
+  readonly toS: number | null;
+  readonly text: string;
+}
+
+/** The requests that were sent in the second that ends at `atS`, and those that were late or failed. */
+export interface RunSecond {
+  readonly atS: number;
+  readonly sent: number;
+  readonly lost: number;
+}
+
+/** What the decision in view rests on. Without a decision, it is the search so far. */
+export interface DecisionEvidence {
+  /** The version that it made; null if it has made none. */
+  readonly version: number | null;
+  readonly proposal: string | null;
+  readonly search: SearchData;
+  readonly status: SearchStatus;
+  /** It is about a request that the user has just made. */
+  readonly isUsersRequest: boolean;
+}
+
+export interface TuningData {
+  /** The time that the page has data for. The end is the present. */
+  readonly spanS: readonly [from: number, to: number];
+  readonly variables: readonly Variable[];
+  readonly variable: Variable;
+  readonly range: VariableRange | undefined;
+  readonly isFrozen: boolean;
+  /** Who changes the variables. */
+  readonly tuner: "built-in" | "own team" | "off";
+  /** Oldest first. The first is the initial value. */
+  readonly path: readonly Step[];
+  readonly trials: readonly TrialMark[];
+  readonly liveTrials: LiveTrials;
+  readonly conditions: readonly Condition[];
+  /** Empty in a run that counts nothing, and for a variable that is not live. */
+  readonly seconds: readonly RunSecond[];
+  /** The tuned metrics and their constraints, over the whole run. */
+  readonly goals: readonly GoalLevel[];
+  /** Null for a variable that nothing measures. */
+  readonly evidence: DecisionEvidence | null;
+  readonly suggestion: SearchReading["suggestion"];
+  /** The buttons that change the conditions. */
+  readonly offers: readonly Offer[];
+  /** Whether it has had an input beside those of its scenario's script. */
+  readonly hasOwnInputs: boolean;
+  readonly isOwnService: boolean;
+  /** The titles of the service's objectives. */
+  readonly objectives: readonly string[];
+  /** Whether it offers "Tune it yourself". */
+  readonly offersRound: boolean;
+}
+
+export interface TuningAssigns extends TuningAdditions {
+  /** Null until the run has a variable. */
+  readonly data: TuningData | null;
+}
+
+declare module "../../../../worker/assigns/views.ts" {
+  interface AssignsByView {
+    readonly tuning: TuningAssigns;
+  }
+}

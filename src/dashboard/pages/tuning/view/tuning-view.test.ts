@@ -1,0 +1,47 @@
+// The path has each version with its cause, and the evidence follows the selected decision.
+
+import { expect, test } from "vitest";
+import { openTuned, workFeature } from "../../../../dev/testkit/sim/tuned-platform.ts";
+import { createTuningView } from "./tuning-view.ts";
+
+test("a forced value and its rollback each have their cause and their evidence", async () => {
+  const tuned = await openTuned([workFeature()], {
+    faults: "at 3 s: force size = 90",
+    parameters: { nodes: 3 },
+  });
+  const read = (params = {}) => createTuningView().render(tuned.run, { playing: false }, params).data;
+  tuned.at(9);
+  const { variable, path, evidence } = read();
+  expect(variable.name).toBe("size");
+  expect(path.map(({ cause, value }) => [cause, value])).toEqual([
+    ["start", 20],
+    ["forced", 90],
+    ["rollback", 20],
+  ]);
+  expect(path[1].atS).toBeCloseTo(3, 0);
+  expect(evidence).toMatchObject({ isUsersRequest: true, status: { isTrouble: true } });
+  expect(read({ decision: "2" }).evidence).toMatchObject({
+    version: 2,
+    search: { candidate: { place: [90] } },
+  });
+  expect(read({ variable: "no such variable", decision: "x" }).variable.name).toBe("size");
+  expect(read({ variable: "momentum" })).toMatchObject({
+    variable: { name: "momentum" },
+    path: [{ cause: "start" }],
+  });
+});
+
+test("the times of live trials are the same on every variable's plot, and leave out probations", async () => {
+  const tuned = await openTuned([workFeature()], {
+    faults: "at 3 s: force size = 90\nat 9 s: propose size = 30",
+    parameters: { nodes: 3 },
+    isSampled: true,
+  });
+  const read = (variable: string) =>
+    createTuningView().render(tuned.run, { playing: false }, { variable }).data;
+  expect(tuned.at(12).results.join()).toMatch(/probation.*vote/);
+  const { trials, liveTrials } = read("size");
+  expect(trials.length).toBeGreaterThan(0);
+  expect(liveTrials).toEqual({ sinceS: 0, spans: trials.map(({ atS, toS }) => ({ fromS: atS, toS })) });
+  expect(read("momentum").liveTrials).toEqual(liveTrials);
+});

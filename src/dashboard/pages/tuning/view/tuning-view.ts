@@ -1,0 +1,161 @@
+/** The Tuning page: one variable over time, the conditions around it, and the evidence of one decision. */
+
+import { readLosses, readLossSeconds } from "../../../../analysis/cluster/losses.ts";
+import { readSurge } from "../../../../analysis/cluster/surge.ts";
+import { joinFaults, listRecent } from "../../../../analysis/faults/fault.ts";
+import { observedSpec } from "../../../../analysis/run/action-role.ts";
+import { isScripted } from "../../../../analysis/run/input-note.ts";
+import type { Run } from "../../../../analysis/run/run.ts";
+import { isTrainingBesideService, readSearchedVariables } from "../../../../analysis/trials/in-play.ts";
+import { readSearch } from "../../../../analysis/trials/read-search.ts";
+import { variableWords } from "../../../../analysis/narration/variable-wording.ts";
+import { SECOND_US } from "../../../../beam/base/index.ts";
+import { type LiveView, textParam, type ViewParams } from "../../../../worker/live-view.ts";
+import {
+  listServiceObjectives,
+  listTeamVariables,
+  ownTeamOf,
+  type PlatformParameters,
+  readClientFigures,
+  readFeatureVariable,
+  readGoalLevels,
+  readTeam,
+  readTrialsOf,
+  readVariableValues,
+} from "../../../../mabeam/platform/index.ts";
+import { findProposal, variableOf } from "../../../../mabeam/variables/index.ts";
+import { hasPlatform } from "../../shared/view/has-platform.ts";
+import { readOffers } from "../../shared/view/offers.ts";
+import { createSearchReading, type SearchReading } from "../../shared/view/search-reading.ts";
+import { readSearchStatus } from "../../shared/view/search-status.ts";
+import type { Condition, DecisionEvidence, Step, TuningData, Variable } from "./assigns.ts";
+import { readLiveTrials, readPath } from "./path.ts";
+
+/** The present is rounded down to this, so that a playing run sends no more differences than it has to. */
+const AXIS_STEP_US = 100_000;
+const FAULTS_MAX = 40;
+
+/**
+ * Parameters: `variable`; `decision`, the version whose evidence is shown; and `suggest`, as `createSearchReading` reads it.
+ * The page itself reads `fixed`, the visitor's value.
+ */
+export function createTuningView(): LiveView<"tuning"> {
+  const readSearchOf = createSearchReading();
+  return {
+    name: "tuning",
+    render: (run, _driving, params) => ({
+      data: hasPlatform(run) ? readTuningData(run, params, readSearchOf) : null,
+    }),
+  };
+}
+
+/** The variable that the page opens on. It stays the same throughout a run, because other runs are computed for it. */
+function findLeadingVariable(run: Run, variables: readonly Variable[]): Variable | undefined {
+  const { subject } = readSearchedVariables(run);
+  const names = [readClientFigures(run.world.nodes)?.tradeOff?.variable, ...subject];
+  return names.flatMap((name) => variables.filter((one) => one.name === name))[0] ?? variables[0];
+}
+
+/** The faults. A change of the traffic is left out where the run measures the traffic itself. */
+function readConditions({ faults, world }: Run, hasTraffic: boolean): readonly Condition[] {
+  const drawn = faults.filter(({ action }) => !hasTraffic || observedSpec(world, action)?.retunes !== "live");
+  return joinFaults(listRecent(drawn, FAULTS_MAX)).map(({ label, fromUs, toUs }) => ({
+    text: label,
+    fromS: fromUs / SECOND_US,
+    toS: toUs && toUs / SECOND_US,
+  }));
+}
+
+function readTuningData(
+  run: Run,
+  params: ViewParams,
+  readSearchOf: ReturnType<typeof createSearchReading>,
+): TuningData | null {
+  const { nodes, scenario, nowUs, parameters } = run.world;
+  const agreed = readVariableValues(nodes)
+    .filter(({ name }) => !isTrainingBesideService(nodes, name))
+    .map(({ name, spec, value, isLive }) => ({
+      ...variableWords(scenario, name),
+      spec,
+      value,
+      ...(isLive && { isLive }),
+    }));
+  const leading = findLeadingVariable(run, agreed);
+  const wanted = textParam(params, "variable");
+  const reading = readSearchOf(run, { ...params, variable: wanted || leading?.name });
+  // The search also offers the settings that have no variable yet, but not the variables that nothing measures.
+  const offered = [
+    ...new Map([...agreed, ...(reading?.variables ?? [])].map((one) => [one.name, one])).values(),
+  ];
+  // Nothing measures the variable of a user's own team, but it acts on the running service.
+  const ofTeam = listTeamVariables(scenario);
+  const variables = offered.map((one) =>
+    ofTeam.includes(one.name) ? { ...one, isLive: true as const } : one,
+  );
+  const variable = [wanted, leading?.name].flatMap((name) => variables.filter((one) => one.name === name))[0];
+  if (variable === undefined) return null;
+  const { name } = variable;
+  const { path, trials } = readPath(run, variable);
+  const hasTraffic = readLosses(run.world) !== undefined;
+  // The traffic has no bearing on a variable that is judged on copies or by a function.
+  const seconds = hasTraffic && variable.isLive ? readLossSeconds(run) : [];
+  const { traffic, handwriting, slow } = readOffers(run);
+  const clients = readClientFigures(nodes);
+  const team = ownTeamOf(nodes[0]) ? "own team" : "built-in";
+  return {
+    ...{ variables, variable, path, trials, seconds },
+    liveTrials: readLiveTrials(run),
+    spanS: [
+      (run.samples[0]?.atUs ?? 0) / SECOND_US,
+      (Math.floor(nowUs / AXIS_STEP_US) * AXIS_STEP_US) / SECOND_US,
+    ],
+    range: readFeatureVariable(nodes, name)?.range,
+    isFrozen: variableOf(readTeam(nodes), name)?.isFrozen === true,
+    tuner: (parameters as PlatformParameters).tuning === "off" ? "off" : team,
+    conditions: readConditions(run, hasTraffic),
+    goals: readGoalLevels(nodes),
+    evidence: reading?.search.specs[0].name === name ? readDecision(run, reading, path, params) : null,
+    suggestion: reading?.suggestion ?? null,
+    offers: (variable.isLive ? [traffic, slow] : [handwriting ?? traffic]).filter((offer) => offer !== null),
+    hasOwnInputs: run.notes.some((note) => !isScripted(run.world, note)),
+    // A service that has named no requests shows only in its live variables.
+    isOwnService: team === "own team" || (clients ? clients.service !== undefined : leading?.isLive === true),
+    objectives: listServiceObjectives(nodes).map(({ title }) => title),
+    offersRound: clients?.tradeOff !== undefined && readSurge(nodes) !== undefined,
+  };
+}
+
+/**
+ * The selected decision. Without one, it is the user's own request while that is in play, and otherwise the newest choice
+ * among several values.
+ */
+function readDecision(
+  run: Run,
+  { search, status, proposal, inPlay }: SearchReading,
+  path: readonly Step[],
+  params: ViewParams,
+): DecisionEvidence {
+  const { nodes } = run.world;
+  const variable = search.specs[0].name;
+  const decisions = path.filter((one) => one.proposal !== null);
+  const selected = decisions.find(({ version }) => version === Number(params["decision"]));
+  const proposer = findProposal(readTeam(nodes), proposal ?? "")?.proposer;
+  const isUsersRequest =
+    status.isObstacle === true ||
+    (inPlay.cueUs !== null && inPlay.variable === variable && proposer === "person");
+  const step =
+    selected ??
+    (isUsersRequest ? undefined : (decisions.findLast((one) => one.triedCount > 1) ?? decisions.at(-1)));
+  const decided = findProposal(readTeam(nodes), step?.proposal ?? "");
+  const focus = decided && { variable, proposal: decided, trial: readTrialsOf(nodes, decided.id).at(-1) };
+  const past = focus && readSearch(run, focus);
+  if (step === undefined || !focus || !past)
+    return { version: null, proposal, search, status, isUsersRequest };
+  return {
+    version: step.version,
+    proposal: step.proposal,
+    search: past,
+    status: readSearchStatus(run, focus),
+    isUsersRequest: false,
+  };
+}

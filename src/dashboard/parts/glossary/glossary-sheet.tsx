@@ -1,0 +1,16 @@
+/** Loads the glossary dialog when a term is first opened. */
+
+import { lazyComponent } from "../../shell/loading/lazy-component.tsx";
+import { uiStore, useUi } from "../../shell/state/hooks.ts";
+
+const Dialog = lazyComponent(async () => (await import("./glossary-dialog.tsx")).GlossaryDialog, {
+  subject: "The glossary",
+  place: "floating",
+  close: () => uiStore.setState({ explained: null }),
+});
+
+export function GlossarySheet() {
+  const explained = useUi((state) => state.explained);
+  if (explained === null) return null;
+  return <Dialog term={explained} />;
+}

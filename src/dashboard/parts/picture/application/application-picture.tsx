@@ -1,0 +1,240 @@
+/** A user's application on the platform: its supervision tree once, and each process's state in a column for each node. */
+
+import { memo, type ReactNode, useState } from "react";
+import type { ApplicationPictureData } from "../../../../analysis/application/states.ts";
+import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
+import { Agents } from "../cluster/agents.tsx";
+import { describePlatform } from "../cluster/cluster-picture.tsx";
+import type { TuningMarks } from "../cluster/marks.ts";
+import { noteTrials } from "../cluster/node-row.tsx";
+import { measureNote, NOTE_HEIGHT, Notes } from "../cluster/notes.tsx";
+import { type Note, noteState } from "../cluster/wording.ts";
+import { Control } from "../control.tsx";
+import { type LegendEntry, Picture } from "../picture.tsx";
+import { Box, type Fill, Label } from "../shapes.tsx";
+import type { Tone } from "../tone.ts";
+import { type Column, LABEL_PADDING, type Layout, layOut, type PlacedRow, type Wanted } from "./layout.ts";
+import { type ColumnProps, NodeColumn, OtherNodes, Slab } from "./node-column.tsx";
+import { chooseText, describeApplication, listShortNames, measureText } from "./wording.ts";
+import "../cluster/cluster.css";
+import "./application.css";
+
+interface ApplicationPictureProps extends Omit<ColumnProps, "layout" | "column"> {
+  readonly application: ApplicationPictureData;
+  readonly marks?: TuningMarks | undefined;
+  readonly onPlatform?: (() => void) | undefined;
+  readonly playing: boolean;
+  readonly drawTimeUs: () => number;
+}
+
+const CHANGED: LegendEntry = {
+  mark: <Box at={{ x: -10, y: -7 }} width={20} height={14} radius={4} tone="warning" fill="tint" />,
+  text: "new state since the fault",
+};
+
+/** A lower picture shrinks as a whole. */
+const HEIGHT_MIN = 230;
+
+export const ApplicationPicture = memo(function ApplicationPicture(
+  props: ApplicationPictureProps,
+): ReactNode {
+  const { application, cluster, requests, marks, selection, onSelect, onPlatform, playing, drawTimeUs } =
+    props;
+  const { name, rows } = application;
+  const [wanted, setWanted] = useState<Wanted>({ rows: [], nodes: [] });
+  const hasChanges = rows.some(({ cells }) => cells.some((cell) => cell?.isChanged));
+  return (
+    <Picture
+      label={`${name} on each node`}
+      description={`${describeApplication(rows, cluster)} ${describePlatform({ data: cluster, marks, requests })}`}
+      legend={hasChanges ? [CHANGED] : []}
+      isFluid
+      wide={{ width: 700, height: 340 }}
+      narrow={{ width: 360, height: 480 }}
+      {...{ playing, drawTimeUs }}
+    >
+      {(canvas) => {
+        const scale = Math.min(1, canvas.height / HEIGHT_MIN);
+        const size = { width: canvas.width / scale, height: canvas.height / scale };
+        const layout = layOut(size, rows, cluster, wanted);
+        const shared = { cluster, requests, layout, selection, onSelect };
+        const lastShown = layout.columns.at(-2)?.nodes[0] ?? 0;
+        const showNext = (nodes: readonly number[]): void =>
+          setWanted({ ...wanted, nodes: [...nodes.filter((node) => node > lastShown), ...nodes] });
+        return (
+          <g className="application" transform={`scale(${scale})`}>
+            {layout.columns.map((column) => (
+              <Slab key={column.x} {...shared} column={column} />
+            ))}
+            <Tree layout={layout} onUnfold={(folded) => setWanted({ ...wanted, rows: folded })} />
+            {layout.columns.map((column) => {
+              const [node = 0, other] = column.nodes;
+              return other === undefined ? (
+                <NodeColumn
+                  key={node}
+                  {...shared}
+                  column={column}
+                  trialTone={noteTrials(marks, node)[0]?.tone}
+                />
+              ) : (
+                <OtherNodes key="others" {...shared} column={column} onNext={() => showNext(column.nodes)} />
+              );
+            })}
+            <PlatformRow {...{ cluster, marks, layout, onPlatform }} />
+          </g>
+        );
+      }}
+    </Picture>
+  );
+});
+
+// The application's supervision tree as an outline, at the left of its cells or above them.
+
+interface TreeProps {
+  readonly layout: Layout;
+  readonly onUnfold: (rows: readonly string[]) => void;
+}
+
+const NOTE_GAP = 8;
+
+function Tree({ layout, onUnfold }: TreeProps): ReactNode {
+  const { rows } = layout;
+  const edges = rows.flatMap(({ parent, x, y }) => {
+    const above = rows.find(({ id }) => id === parent);
+    return above ? `M${(above.x + x) / 2} ${above.y}V${y}H${x}` : [];
+  });
+  return (
+    <>
+      <path className="application-edges" d={edges.join("")} />
+      {rows.map((row) => (
+        <RowLabel key={row.id} {...{ row, layout, onUnfold }} />
+      ))}
+    </>
+  );
+}
+
+function lookOf(row: PlacedRow): readonly [Tone, Fill] {
+  if (row.hasTrouble) return ["warning", "plain"];
+  if (row.kind === "worker" || row.kind === "store") return ["neutral", "pale"];
+  return ["accent", row.depth === 0 && row.kind === "supervisor" ? "solid" : "tint"];
+}
+
+function RowLabel({ row, layout, onUnfold }: TreeProps & { readonly row: PlacedRow }): ReactNode {
+  const { label, note, kind, x, y, room, folded } = row;
+  const { labelHeight: height, columns, isStacked } = layout;
+  const [tone, fill] = lookOf(row);
+  const isBold = tone !== "neutral";
+  const count = folded.length > 0 ? ` +${folded.length}` : "";
+  const text =
+    chooseText(listShortNames(label), room - LABEL_PADDING - measureText(count, true), isBold) + count;
+  const width = measureText(text, isBold) + LABEL_PADDING;
+  // Above the cells, a note would cross the borders of the nodes' columns.
+  const notes = isStacked ? [] : listShortNames(note);
+  const shortNote = notes.find((one) => width + NOTE_GAP + measureText(one) <= room) ?? "";
+  const end = x + width + (shortNote === "" ? 0 : NOTE_GAP + measureText(shortNote)) + NOTE_GAP;
+  const box = (
+    <Box
+      at={{ x, y: y - height / 2 }}
+      radius={kind === "worker" ? height / 2 : 5}
+      {...{ width, height, tone, fill }}
+    >
+      <Label at={{ x: width / 2, y: height / 2 }} isBold={isBold}>
+        {text}
+      </Label>
+    </Box>
+  );
+  return (
+    <g data-row={label}>
+      {kind !== "supervisor" && !isStacked && (
+        <path className="application-leader" d={`M${end} ${y}H${Math.max(end, columns[0]?.x ?? 0)}`} />
+      )}
+      {folded.length === 0 ? (
+        <g>
+          <title>{label}</title>
+          {box}
+        </g>
+      ) : (
+        <Control label={`Show ${folded.length} more below ${label}`} onPress={() => onUnfold(folded)}>
+          {box}
+        </Control>
+      )}
+      {shortNote !== "" && (
+        <Label at={{ x: x + width + NOTE_GAP, y }} anchor="start" tone="neutral">
+          {shortNote}
+        </Label>
+      )}
+    </g>
+  );
+}
+
+// The platform as one folded row below the application: each node's agents, and whether it leads or runs a trial.
+
+interface PlatformRowProps {
+  readonly cluster: ClusterPictureData;
+  readonly marks?: TuningMarks | undefined;
+  readonly layout: Layout;
+  /** Unfolds it. */
+  readonly onPlatform?: (() => void) | undefined;
+}
+
+const PARTS = ["agents, Raft, telemetry", "agents, Raft"];
+const AGENT_RADIUS = { min: 5, max: 13 } as const;
+
+function PlatformRow({ cluster, marks, layout, onPlatform }: PlatformRowProps): ReactNode {
+  const { platform, columns, isStacked, width } = layout;
+  const { top, height } = platform;
+  const [x, y] = [onPlatform ? 28 : 12, isStacked ? 14 : height / 2];
+  const partsX = x + measureText("Platform", true) + 10;
+  const parts = PARTS.find((text) => isStacked || partsX + measureText(text) < (columns[0]?.x ?? 0));
+  const row = (
+    <>
+      <Box at={{ x: 1, y: top }} width={width - 2} height={height} radius={10} tone="quiet">
+        {onPlatform && <path className="cluster-next" d={`M12 ${y - 5}l5 5-5 5`} />}
+        <Label at={{ x, y }} anchor="start" isBold>
+          Platform
+        </Label>
+        {parts && (
+          <Label at={{ x: partsX, y }} anchor="start" tone="neutral">
+            {parts}
+          </Label>
+        )}
+      </Box>
+      {columns.map((column) => (
+        <OnNode key={column.x} {...{ cluster, marks, column }} y={top + height - 19} />
+      ))}
+    </>
+  );
+  if (onPlatform === undefined) return row;
+  return (
+    <Control label="Show the platform" onPress={onPlatform}>
+      {row}
+    </Control>
+  );
+}
+
+function OnNode(
+  props: Omit<PlatformRowProps, "layout"> & { readonly column: Column; readonly y: number },
+): ReactNode {
+  const { cluster, marks, column, y } = props;
+  const { nodes, x, width } = column;
+  const [index = 0] = nodes;
+  const isLeader = ({ text }: Note): boolean => text === "leader";
+  const [note] = [
+    ...nodes.flatMap((node) => noteTrials(marks, node)),
+    ...nodes.flatMap((node) => noteState(cluster, node).filter(isLeader)),
+  ];
+  const text = note && [note.text, note.short, "trial"].find((one) => measureNote(one) <= width - 8);
+  const noteWidth = text === undefined ? 0 : measureNote(text);
+  const place = (count: number) => {
+    const radius = Math.min(AGENT_RADIUS.max, (width - noteWidth - 12) / (1.9 * count));
+    const points = Array.from({ length: count }, (_, at) => ({ x: x + 6 + (1.9 * at + 1) * radius, y }));
+    return { radius: radius < AGENT_RADIUS.min ? 0 : radius, points };
+  };
+  const at = { x: x + width - noteWidth - 4, y: y - NOTE_HEIGHT / 2 };
+  return (
+    <>
+      {nodes.length === 1 && <Agents data={cluster} {...{ index, place }} />}
+      {note && text && <Notes notes={[{ key: "0", text, tone: note.tone, width: noteWidth, at }]} />}
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+/** The command palette, fetched when it is first opened. */
+
+import { lazyComponent } from "./loading/lazy-component.tsx";
+import { closePalette, firstText } from "./palette/open-palette.ts";
+import { usePaletteFrame } from "./palette/palette-frame.ts";
+import { useUi } from "./state/hooks.ts";
+import { useCloseOnBack } from "../parts/widgets/use-close-on-back.ts";
+
+const Palette = lazyComponent(async () => (await import("./palette/palette-dialog.tsx")).PaletteDialog, {
+  subject: "The command palette",
+  place: "floating",
+  close: closePalette,
+  placeholder: () => <WaitingField />,
+});
+
+/** The palette takes over what is typed here. */
+function WaitingField() {
+  return (
+    <dialog {...usePaletteFrame()} aria-label="Search">
+      <input
+        className="palette-field"
+        aria-label="Search"
+        placeholder="Loading…"
+        defaultValue={firstText.getState()}
+        onChange={({ target }) => firstText.setState(target.value, true)}
+      />
+    </dialog>
+  );
+}
+
+export function PaletteSheet() {
+  const isOpen = useUi((state) => state.paletteOpen);
+  // Here and not in the dialog, so that Back also closes the waiting field.
+  useCloseOnBack(closePalette, isOpen);
+  return isOpen ? <Palette /> : null;
+}

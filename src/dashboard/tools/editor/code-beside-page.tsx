@@ -1,0 +1,116 @@
+/**
+ * The editor for a user's own agents, beside their page. It stays mounted while Run opens the next run, to keep the cursor and the
+ * undo history.
+ *
+ * Invariant: the code of a run that a link or a journal opens never overwrites a draft (a file that the user is editing).
+ */
+
+import { type ReactNode, useEffect, useLayoutEffect, useState } from "react";
+import { useStore } from "zustand";
+import { decodeBytes } from "../../../beam/base/index.ts";
+import { fileNameOf } from "../../../beam/world/attachments.ts";
+import { storedBytes } from "../../../worker/attachments/store.ts";
+import { keepParts } from "../../../worker/keep-offline.ts";
+import type { MenuGroup } from "../../parts/aria/menu.tsx";
+import { MenuButton } from "../../parts/aria/menu-button.tsx";
+import { AGENT_TEMPLATES } from "../../shell/menus/templates.ts";
+import { recall, remember } from "../../shell/saved/tab.ts";
+import { onFileDrag } from "../../shell/file-drop.ts";
+import { useSession } from "../../shell/session-context.tsx";
+import { uiStore, useRunState } from "../../shell/state/hooks.ts";
+import { Draft } from "./draft-editor.tsx";
+import { discardDraft, downloadDraft } from "./draft-toolbar.tsx";
+import { draftStore, importDraft, openDraft, requestRun, templateOf } from "./drafts.ts";
+import { LabDraft, useOwnSolution } from "./lab-draft.tsx";
+import "./editor.css";
+import "./code-beside-page.css";
+
+/**
+ * The key under which a tab remembers which draft belongs to the running code, so that edits outlast a reload and a visit to
+ * another page.
+ */
+const TAB_RUN = "agents.code";
+
+function openDraftOfRun(code: string): void {
+  const { open, files, isRunRequested, lastRun } = draftStore.getState();
+  if (isRunRequested) return;
+  const [fileName, text] = [fileNameOf(code), decodeBytes(storedBytes(code) ?? new Uint8Array())];
+  const names = [open, ...Object.keys(files)];
+  const known =
+    names.find((name) => [lastRun, recall(TAB_RUN)].includes(`${name} ${code}`)) ??
+    names.find((name) => files[name] === text);
+  if (known !== undefined) openDraft(known);
+  remember(TAB_RUN, `${known ?? importDraft(fileName, text)} ${code}`);
+}
+
+function exampleGroups(): readonly MenuGroup[] {
+  const entries = AGENT_TEMPLATES.map(({ id, text, description }) => ({
+    title: text,
+    description,
+    run: () => requestRun(id),
+  }));
+  return [{ title: "Examples", entries }];
+}
+
+function fileGroups(): readonly MenuGroup[] {
+  const { open, files } = draftStore.getState();
+  const template = templateOf(open);
+  const reset = {
+    title: "Reset",
+    description: "Go back to the example's code",
+    isDisabled: template === files[open],
+    run: () => discardDraft(open),
+  };
+  const entries = [
+    { title: "Download", description: "Save it on this computer", run: () => downloadDraft(open) },
+    ...(template === undefined ? [] : [reset]),
+    {
+      title: "Other files…",
+      description: "Your drafts and all templates, in the editor",
+      run: () => uiStore.setState({ editorOpen: true }),
+    },
+  ];
+  return [{ title: open, entries }];
+}
+
+/** Scrolls to the top when a run starts, because in a narrow window the editor is below the page. */
+function showPage(): void {
+  document.getElementById("page")?.scrollTo(0, 0);
+}
+
+function DraftOfRun(): ReactNode {
+  const code = useRunState((state) => state.code);
+  const { open, files } = useStore(draftStore);
+  const [hasDraft, setHasDraft] = useState(false);
+  useLayoutEffect(() => {
+    if (code !== undefined) openDraftOfRun(code);
+    setHasDraft(true);
+  }, [code]);
+  const menus = (
+    <>
+      <MenuButton label="Examples" groups={exampleGroups} />
+      <MenuButton label={open} groups={fileGroups} />
+    </>
+  );
+  return (
+    hasDraft && (
+      <Draft key={open} fileName={open} text={files[open] ?? ""} onStarted={showPage} menus={menus} />
+    )
+  );
+}
+
+export function CodeBesidePage(): ReactNode {
+  const session = useSession();
+  const solution = useOwnSolution();
+  useEffect(() => keepParts("editor", "types", "sandbox"), []);
+  return (
+    <section
+      className="card code-beside-page"
+      aria-label="Code"
+      // The capture phase handles a drop before CodeMirror does, which would insert the files as text.
+      onDropCapture={(event) => onFileDrag(session, event.nativeEvent)}
+    >
+      {solution === undefined ? <DraftOfRun /> : <LabDraft solution={solution} onStarted={showPage} />}
+    </section>
+  );
+}

@@ -1,0 +1,29 @@
+/** What a video's frames are written to, and the choice of a format that this browser can write. */
+
+import { keepParts } from "../../../worker/keep-offline.ts";
+import { loadCode } from "../../../worker/load-code.ts";
+
+export interface FrameEncoder {
+  readonly ending: "mp4" | "webm" | "gif";
+  readonly framesPerSecond: number;
+  /** Each frame is drawn here. */
+  readonly context: CanvasRenderingContext2D;
+  /** Adds what the canvas shows, for the time of this many frames. */
+  add(frames: number): Promise<void>;
+  finish(): Promise<Blob>;
+  /** Releases the encoder of a video that will not be finished. */
+  cancel(): Promise<void>;
+}
+
+/** MP4 or WebM with WebCodecs, which needs HTTPS or localhost. Otherwise, or without a codec, a GIF. */
+export async function openEncoder(): Promise<FrameEncoder> {
+  if (typeof VideoEncoder !== "undefined") {
+    const { openWebCodecs } = await loadCode(() => import("./encode-webcodecs.ts"));
+    keepParts("video");
+    const encoder = await openWebCodecs();
+    if (encoder !== undefined) return encoder;
+  }
+  const { openGif } = await loadCode(() => import("./encode-gif.ts"));
+  keepParts("gif");
+  return openGif();
+}

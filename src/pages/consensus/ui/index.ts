@@ -1,9 +1,0 @@
-/** The Consensus page, loaded on demand. */
-
-import type { FeaturePages } from "../../../web/page.ts";
-
-export const PAGES: FeaturePages = {
-  pages: {
-    "decision-log": () => import("./consensus-page.tsx"),
-  },
-};

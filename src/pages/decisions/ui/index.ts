@@ -1,9 +1,0 @@
-/** The Decisions page, loaded on demand. */
-
-import type { FeaturePages } from "../../../web/page.ts";
-
-export const PAGES: FeaturePages = {
-  pages: {
-    coordination: () => import("./proposals/proposals-page.tsx"),
-  },
-};

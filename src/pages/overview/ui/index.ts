@@ -1,9 +1,0 @@
-/** The Overview page, loaded on demand. */
-
-import type { FeaturePages } from "../../../web/page.ts";
-
-export const PAGES: FeaturePages = {
-  pages: {
-    overview: () => import("./overview-page.tsx"),
-  },
-};

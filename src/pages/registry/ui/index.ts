@@ -1,9 +1,0 @@
-/** The Registry page, loaded on demand. */
-
-import type { FeaturePages } from "../../../web/page.ts";
-
-export const PAGES: FeaturePages = {
-  pages: {
-    ownership: () => import("./registry-page.tsx"),
-  },
-};

@@ -1,5 +1,0 @@
-/** The Tuning page, loaded on demand. */
-
-import type { FeaturePages } from "../../../web/page.ts";
-
-export const PAGES: FeaturePages = { pages: { tuning: () => import("./tuning-page.tsx") } };
