@@ -4,8 +4,8 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, type Locator, type Page, test } from "playwright/test";
-import { withholdAnswers } from "../src/teaching/course/model/contents.ts";
-import { wordsOf } from "../src/teaching/course/model/prose.ts";
+import { withholdAnswers } from "../src/course/chapters/model/contents.ts";
+import { wordsOf } from "../src/course/chapters/model/prose.ts";
 import { readChapters } from "../tools/generate/chapters.mjs";
 import { axeFindings } from "./axe.ts";
 import { DIST, StaticHost } from "./static-host.ts";

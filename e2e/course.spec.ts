@@ -9,7 +9,7 @@ import { openPage, readRun, waitForRun } from "./page.ts";
 import { StaticHost } from "./static-host.ts";
 import { test } from "./test.ts";
 
-const CHAPTERS_FOLDER = new URL("../src/teaching/course/chapters/", import.meta.url);
+const CHAPTERS_FOLDER = new URL("../src/course/chapters/content/", import.meta.url);
 const CHAPTER = "#/course/finding-bugs";
 
 const button = (place: Page | Locator, name: string): Locator =>

@@ -134,7 +134,7 @@ test("a teacher's model is printed only once the chapter's code is allowed", asy
     window.print = () => document.body.setAttribute("data-printed", "");
   });
   await page.goto("./#/course");
-  await page.getByLabel("Chapter file").setInputFiles("src/teaching/course/testkit/own-model.md");
+  await page.getByLabel("Chapter file").setInputFiles("src/course/chapters/testkit/own-model.md");
   const stillsOnPaper = async (): Promise<number> => {
     await page.getByRole("button", { name: /^Print/ }).click();
     await expect(page.locator("body[data-printed]")).toBeAttached({ timeout: 60_000 });

@@ -9,7 +9,7 @@ import { chooseFromMenu } from "./frame.ts";
 import { DIST, StaticHost } from "./static-host.ts";
 import { test } from "./test.ts";
 
-const TEXT = readFileSync("src/teaching/course/testkit/11-limits.md", "utf8");
+const TEXT = readFileSync("src/course/chapters/testkit/11-limits.md", "utf8");
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const title = (page: Page) => page.locator(".chapter h1");
 
@@ -71,7 +71,7 @@ test("a teacher's model runs after approval, shows its mistakes, and meets its g
   await page.goto("./#/course");
   await expect(title(page)).toHaveText("Course");
   await expect(page.locator("#still")).toHaveCount(0);
-  await dropPath(page, resolve("src/teaching/course/testkit/own-model.md"), { x: 600, y: 300 });
+  await dropPath(page, resolve("src/course/chapters/testkit/own-model.md"), { x: 600, y: 300 });
   const figure = page.locator("[data-figure=count]");
   const editor = figure.getByRole("textbox");
   const code = await editor.inputValue();
@@ -120,7 +120,7 @@ test("a list beside the page chooses and numbers the chapters, and the others st
     await expect(page.locator(".chapter-header")).toContainText("Not part of this course");
     const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download").click()]);
     expect(readFileSync(await download.path(), "utf8")).toBe(
-      readFileSync(`src/teaching/course/chapters/${download.suggestedFilename()}`, "utf8"),
+      readFileSync(`src/course/chapters/content/${download.suggestedFilename()}`, "utf8"),
     );
   } finally {
     host.stop();
@@ -138,7 +138,7 @@ test("hosted lecture notes have maths, images and footnotes, but no comment and 
   const files = {
     "course.txt": "prices.md\nweek/notes.md",
     "prices.md": "It costs $5 or $10. [Read on](week/notes.md).",
-    "week/notes.md": readFileSync("src/teaching/course/testkit/lecture-notes.md"),
+    "week/notes.md": readFileSync("src/course/chapters/testkit/lecture-notes.md"),
     "week/images/a queue.svg":
       '<svg xmlns="http://www.w3.org/2000/svg" width="90" height="30"><path d="M0 5h80v20H0"/></svg>',
   };

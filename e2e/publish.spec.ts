@@ -8,7 +8,7 @@ import { expect, type Page, test } from "playwright/test";
 import { runBinary } from "../src/dev/testkit/binary.ts";
 import { StaticHost } from "./static-host.ts";
 
-const TALK = `${readFileSync("src/teaching/course/testkit/jobs-talk.md", "utf8")}\n![The queue](<assets/a queue.svg>)\n`;
+const TALK = `${readFileSync("src/course/chapters/testkit/jobs-talk.md", "utf8")}\n![The queue](<assets/a queue.svg>)\n`;
 const CODE = readFileSync("examples/job-queue.ex", "utf8");
 const TITLE = "A job queue <b>that</b> survives";
 

@@ -10,7 +10,7 @@ import { test } from "./test.ts";
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-const CHAPTERS = new URL("../src/teaching/course/chapters/", import.meta.url);
+const CHAPTERS = new URL("../src/course/chapters/content/", import.meta.url);
 
 const slide = (page: Page): Locator => page.locator(".slide:not([inert])");
 const counter = (page: Page): Locator => page.getByRole("status", { name: "Slide" });

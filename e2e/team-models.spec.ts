@@ -69,7 +69,7 @@ test("other code still waits for approval, and a silent mistake in it gets a not
 });
 
 test("a chapter's goal reads a result of an example", async ({ page }, info) => {
-  const figure = readFileSync("src/teaching/course/testkit/example-goal.md", "utf8");
+  const figure = readFileSync("src/course/chapters/testkit/example-goal.md", "utf8");
   await page.goto("./#/course");
   await expect(page.locator(".chapter h1")).toHaveText("Course");
   await expect(page.locator("#still")).toHaveCount(0);

@@ -59,12 +59,12 @@ const TEACHING: readonly Subcommand[] = [
   {
     name: "lab",
     summary: "list the labs, check a solution, or grade a class",
-    load: async () => (await import("../teaching/labs/commands/lab-command.ts")).labCommand,
+    load: async () => (await import("./labs/lab-command.ts")).labCommand,
   },
   {
     name: "chapter",
     summary: "print a chapter of the course to edit, or check and publish your own",
-    load: async () => (await import("../teaching/course/commands/chapter-command.ts")).chapterCommand,
+    load: async () => (await import("./chapter/chapter-command.ts")).chapterCommand,
   },
 ];
 

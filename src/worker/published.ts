@@ -1,4 +1,4 @@
-/** What the page of a published folder says about itself (src/teaching/course/model/published-site.ts). */
+/** What the page of a published folder says about itself (src/course/chapters/model/published-site.ts). */
 
 /** Undefined on any other site. */
 export function publishedVersion(): string | undefined {

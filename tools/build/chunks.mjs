@@ -141,7 +141,7 @@ export const optionalParts = [
   // The screens, and the texts of the built-in labs. The course shows the stored scores, also offline.
   {
     id: "labs",
-    test: /^src\/teaching\/labs\/ui\/(?!history\/|storage\.)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
+    test: /^src\/course\/labs\/ui\/(?!history\/|storage\.)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
   },
   // The page, the table worker and the prediction worker each have a copy, and a visitor fetches those in use.
   { id: "workbook", test: /^node_modules\/read-excel-file\// },

@@ -20,7 +20,7 @@ async function buildJoinPage() {
       target: ["es2020", "safari15"],
       reportCompressedSize: false,
       lib: {
-        entry: join(root, "src/teaching/class/phone/main.ts"),
+        entry: join(root, "src/course/class/phone/main.ts"),
         formats: ["iife"],
         name: "join",
         cssFileName: "join",
@@ -31,7 +31,7 @@ async function buildJoinPage() {
   const outputs = [built].flat().flatMap((result) => ("output" in result ? result.output : []));
   const script = outputs.map((output) => (output.type === "chunk" ? output.code : "")).join("");
   const style = outputs.map((output) => (output.type === "asset" ? String(output.source) : "")).join("");
-  const html = readFileSync(join(root, "src/teaching/class/phone/index.html"), "utf8")
+  const html = readFileSync(join(root, "src/course/class/phone/index.html"), "utf8")
     .replace("<!-- style -->", () => `<style>${style.trim()}</style>`)
     .replace("<!-- script -->", () => `<script>${script.trim()}</script>`);
   return withPolicy(withTrailingSlash(html), relayOfBuild());

@@ -165,7 +165,7 @@ describe.each(["tarball", "git"])("installed from %s", (name) => {
     });
 
     it("prints a built-in chapter, and checks a teacher's", async () => {
-      const course = join(root, "src/teaching/course");
+      const course = join(root, "src/course/chapters");
       expect(await mabeam("chapter", "show", "raft")).toBe(
         readFileSync(join(course, "chapters/06-raft.md"), "utf8"),
       );
@@ -176,7 +176,7 @@ describe.each(["tarball", "git"])("installed from %s", (name) => {
 
     it("publishes a chapter without a build", async () => {
       const out = join(app, "site");
-      const chapter = join(root, "src/teaching/course/testkit/11-limits.md");
+      const chapter = join(root, "src/course/chapters/testkit/11-limits.md");
       expect(await mabeam("chapter", "publish", chapter, "--out", out)).toContain("published 1 chapter");
       expect(readFileSync(join(out, "index.html"), "utf8")).toContain("<title>Café limits</title>");
     });

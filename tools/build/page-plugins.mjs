@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { fillServiceWorker } from "../../src/teaching/course/model/published-site.ts";
+import { fillServiceWorker } from "../../src/course/chapters/model/published-site.ts";
 import { projectPath } from "../project.mjs";
 import { workerStartFiles } from "./chunks.mjs";
 

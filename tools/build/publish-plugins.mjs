@@ -4,8 +4,8 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { decodeText } from "../../src/beam/base/index.ts";
 import { CHAPTER_ENDING, LIST_FILE } from "../../src/analysis/chapter-file.ts";
-import { TEMPLATE_FILE } from "../../src/teaching/course/model/published-site.ts";
-import { publicText } from "../../src/teaching/course/model/read-chapter.ts";
+import { TEMPLATE_FILE } from "../../src/course/chapters/model/published-site.ts";
+import { publicText } from "../../src/course/chapters/model/read-chapter.ts";
 import { projectPath } from "../project.mjs";
 import { relayOfBuild, serviceWorkerSource, withPolicy } from "./page-plugins.mjs";
 
@@ -82,7 +82,7 @@ export function siteTemplate() {
           .filter((file) => /^(assets\/|licenses\/|join\/|relay\.json$)/.test(file))
           .sort();
         const partOf = (/** @type {string} */ file) => /^assets\/optional\.(\w+)\./.exec(file)?.[1] ?? "";
-        /** @type {import("../../src/teaching/course/model/published-site.ts").SiteTemplate} */
+        /** @type {import("../../src/course/chapters/model/published-site.ts").SiteTemplate} */
         const template = {
           page: pageTemplate(readFileSync(join(dir, "index.html"), "utf8")),
           worker: serviceWorkerSource(),

@@ -19,7 +19,7 @@ const folder = join(root, "tools/course-pages");
 /** A small heap spends a fifth of the prerendering on collecting garbage. */
 const HEAP_FLAGS = ["--min-semi-space-size=64", "--max-semi-space-size=64", "--initial-old-space-size=400"];
 const PREVIEW = "manual/images/writing-chapters.png";
-/** The app's “Copy link” gives a static page's address only if the document has this element (src/teaching/course/ui/chapter-link.ts). */
+/** The app's “Copy link” gives a static page's address only if the document has this element (src/course/chapters/ui/chapter-link.ts). */
 const CONTENTS_LINK = `<link rel="contents" href="./${staticAddressOf({})}" />`;
 
 /** @type {Page} */

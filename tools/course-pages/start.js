@@ -1,5 +1,5 @@
 // The script of a static page of the course. It starts the app behind the page, which then takes over
-// (src/teaching/course/ui/static-page.ts). The build replaces the constant `page` (plugin.mjs).
+// (src/course/chapters/ui/static-page.ts). The build replaces the constant `page` (plugin.mjs).
 //
 // Invariants
 // - The text stays if the app does not start.

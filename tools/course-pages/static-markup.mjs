@@ -3,7 +3,7 @@
 // Invariants
 // - The markup has no answer to a chapter's question, not even a hidden one, and no control that does nothing.
 // - Each paragraph, heading and figure keeps its data-section, data-figure, aria-label and opening text. The app finds the
-//   reader's place by those when it takes over (src/teaching/course/ui/reading-position.ts).
+//   reader's place by those when it takes over (src/course/chapters/ui/reading-position.ts).
 
 /** @typedef {import("happy-dom").Element} Element */
 

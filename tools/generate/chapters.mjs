@@ -3,17 +3,17 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { decodeText, err } from "../../src/beam/base/index.ts";
-import { entryOf } from "../../src/teaching/course/model/contents.ts";
-import { readChapter } from "../../src/teaching/course/model/read-chapter.ts";
+import { entryOf } from "../../src/course/chapters/model/contents.ts";
+import { readChapter } from "../../src/course/chapters/model/read-chapter.ts";
 import { projectPath, root } from "../project.mjs";
 
-const FOLDER = "src/teaching/course/chapters";
+const FOLDER = "src/course/chapters/content";
 
 /**
  * The chapters that can be read, in the order of their numbers, and the mistakes in the others.
  *
  * @param {string} [top] the folder that holds src/
- * @returns {{ chapters: import("../../src/teaching/course/model/chapter.ts").Chapter[], mistakes: string[] }}
+ * @returns {{ chapters: import("../../src/course/chapters/model/chapter.ts").Chapter[], mistakes: string[] }}
  */
 export function readChapters(top = root) {
   const results = readdirSync(join(top, FOLDER))

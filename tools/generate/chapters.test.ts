@@ -10,7 +10,7 @@ const TEXT = "---\ntitle: Größe\nsummary: Mine.\nminutes: 5\n---\n\n## One\n\n
 function listOf(files: Record<string, string | Buffer>): string {
   const top = mkdtempSync(join(tmpdir(), "chapters-"));
   onTestFinished(() => rmSync(top, { recursive: true }));
-  const folder = join(top, "src/teaching/course/chapters");
+  const folder = join(top, "src/course/chapters/content");
   mkdirSync(folder, { recursive: true });
   for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
   return renderChapters(top);

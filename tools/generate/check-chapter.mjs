@@ -29,7 +29,7 @@ async function main(args) {
     CHAPTER_STILLS: "1",
     CHAPTER_FACTS: args.includes("--facts") ? "1" : "",
   };
-  return run(installed("vitest", ["run", "--no-file-parallelism", "src/teaching/course/course."]), { env });
+  return run(installed("vitest", ["run", "--no-file-parallelism", "src/course/chapters/course."]), { env });
 }
 
 process.exitCode = await main(process.argv.slice(2));

@@ -3,7 +3,7 @@
 import { CHAPTERS } from "../../src/catalog/chapters.ts";
 import { LABS } from "../../src/catalog/labs.ts";
 import { SUMMARIES } from "../../src/catalog/summaries.ts";
-import { sectionTextsOf } from "../../src/teaching/course/model/search-text.ts";
+import { sectionTextsOf } from "../../src/course/chapters/model/search-text.ts";
 import type { SearchDocument } from "../../src/dashboard/shell/search/text-index.ts";
 import { writeSetting } from "../../src/dashboard/shell/state/settings-codec.ts";
 

@@ -83,7 +83,7 @@ beforeAll(async () => {
   cpSync(typescript, join(folder, "counter.ts"));
   cpSync(elixir, join(folder, "counter.ex"));
   cpSync(typescript, join(folder, "hand-ins/counter.ts"));
-  cpSync("src/teaching/course/testkit/11-limits.md", join(folder, "my-chapter.md"));
+  cpSync("src/course/chapters/testkit/11-limits.md", join(folder, "my-chapter.md"));
   writeFileSync(join(folder, "cache.ex"), blocksOf("docs/your-service.md", "elixir")[0] ?? "");
   await followProtocolTutorial();
 });

@@ -49,7 +49,7 @@ test("the word is found in a label, a sentence and JSX, but not in code or a com
 });
 
 test("the manual and the course do not say topic", () => {
-  const pages = [...filesIn("docs", /\.md$/), ...filesIn("src/teaching/course/chapters", /\.md$/)];
+  const pages = [...filesIn("docs", /\.md$/), ...filesIn("src/course/chapters/content", /\.md$/)];
   expect(findWord(["README.md", "CONTRIBUTING.md", "CHANGELOG.md", ...pages], proseOf)).toEqual([]);
 });
 

@@ -67,16 +67,16 @@ export const MUTATIONS = [
   {
     id: "repeated-message",
     what: "a student's repeated message counts twice",
-    file: "src/teaching/class/model/presenter.ts",
+    file: "src/course/class/model/presenter.ts",
     replace: ["<= member.ack", "< member.ack"],
-    tests: ["src/teaching/class/relay/delivery.test.ts"],
+    tests: ["src/course/class/relay/delivery.test.ts"],
   },
   {
     id: "replaced-tab",
     what: "a replaced tab disconnects its successor",
-    file: "src/teaching/class/relay/rooms.ts",
+    file: "src/course/class/relay/rooms.ts",
     replace: ["if (!isCurrent()) return;\n        room.phones.delete", "room.phones.delete"],
-    tests: ["src/teaching/class/relay/rooms.test.ts"],
+    tests: ["src/course/class/relay/rooms.test.ts"],
   },
   {
     id: "strict-equality",

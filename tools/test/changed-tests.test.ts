@@ -10,7 +10,7 @@ const TESTS = {
   edgeSpec: "e2e/edge.spec.ts",
   scenarioSpec: "e2e/tune-digits.spec.ts",
   pageSpec: "e2e/keys.spec.ts",
-  course: "src/teaching/course/course.long.test.ts",
+  course: "src/course/chapters/course.long.test.ts",
   catalog: "src/catalog/seeded-bugs.long.test.ts",
   manual: "tools/manual/manual.long.test.ts",
 };
@@ -18,7 +18,7 @@ const TESTS = {
 it.each([
   ["src/scenarios/edge/ui/page.tsx", [TESTS.edge, TESTS.edgeSpec]],
   ["src/scenarios/studies/manifest.ts", [TESTS.scenarioSpec]],
-  ["src/teaching/course/chapters/06-raft.md", [TESTS.course]],
+  ["src/course/chapters/content/06-raft.md", [TESTS.course]],
   ["docs/plans.md", [TESTS.manual]],
   [TESTS.pageSpec, [TESTS.pageSpec]],
   ["src/catalog/golden.test.ts", []],

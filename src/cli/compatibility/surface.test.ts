@@ -12,7 +12,7 @@ import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
 import { RELEASES, readReleased, runCli } from "../../dev/testkit/released.ts";
 import { migrateSeededBugs } from "../../beam/world/migration.ts";
 import { resolveParameters } from "../../beam/world/scenario.ts";
-import { FORMER_LESSONS } from "../../teaching/course/model/former-lessons.ts";
+import { FORMER_LESSONS } from "../../course/chapters/model/former-lessons.ts";
 import { PAGE_IDS } from "../../dashboard/shell/navigation/index.ts";
 import { VERBS } from "../../dashboard/shell/state/input-codec.ts";
 import { type Address, parseAddress } from "../../dashboard/shell/state/url-state.ts";

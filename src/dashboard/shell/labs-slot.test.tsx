@@ -4,7 +4,7 @@ import { afterEach, expect, test } from "vitest";
 import { runFixture } from "../../dev/testkit/assigns/run.ts";
 import { recordingSession } from "../../dev/testkit/session-fixture.ts";
 import { isLabRun } from "../../worker/user-code.ts";
-import { closeLabs } from "../../teaching/labs/ui/close-labs.ts";
+import { closeLabs } from "../../course/labs/ui/close-labs.ts";
 import { runStore, uiStore } from "./state/hooks.ts";
 import { openLabs } from "./state/open-labs.ts";
 import { EMPTY_RUN } from "./state/run-store.ts";

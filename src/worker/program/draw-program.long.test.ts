@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { openIexSession } from "../../dev/testkit/iex-session.ts";
 import { createSupervisionView } from "../../dashboard/pages/supervisors/view/supervision-view.ts";
 import { labelText } from "../../dashboard/parts/sequence-layout.ts";
-import { blocksOf } from "../../teaching/course/model/contents.ts";
-import { BUILT_IN } from "../../teaching/course/testkit/chapters.ts";
+import { blocksOf } from "../../course/chapters/model/contents.ts";
+import { BUILT_IN } from "../../course/chapters/testkit/chapters.ts";
 import { runAndDraw } from "./run-program.ts";
 
 const PROGRAMS = BUILT_IN.flatMap((chapter) =>

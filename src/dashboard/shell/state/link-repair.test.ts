@@ -5,8 +5,8 @@ import type { TimedAction } from "./input-codec.ts";
 import { withEndCheck } from "./link-fields.ts";
 import { linkIn } from "./link-repair.ts";
 import { defaultAddress } from "./session-address.ts";
-import { readDeck } from "../../../teaching/class/results/deck.ts";
-import { readSheet, writeSheet } from "../../../teaching/class/results/sheet.ts";
+import { readDeck } from "../../../course/class/results/deck.ts";
+import { readSheet, writeSheet } from "../../../course/class/results/sheet.ts";
 import { parseAddress, withPlainSeparators, writeAddress } from "./url-state.ts";
 
 const SCENARIOS = ["learning-cluster", "partition-3-2", "two-halves"];

@@ -10,11 +10,11 @@ import { actionText } from "../../../../analysis/narration/action-descriptions.t
 import type { Run } from "../../../../analysis/run/run.ts";
 import { incidentLines } from "../../../../cli/summary-brief.ts";
 import { isAboutOwnSystem } from "../../../../mabeam/platform/index.ts";
-import { openFigure } from "../../../../teaching/course/checker/figure-run.ts";
-import type { FigureBlock } from "../../../../teaching/course/model/chapter.ts";
-import { figuresOf } from "../../../../teaching/course/model/contents.ts";
-import { readChapter } from "../../../../teaching/course/model/read-chapter.ts";
-import { approvedOptions } from "../../../../teaching/course/ui/figure-options.ts";
+import { openFigure } from "../../../../course/chapters/checker/figure-run.ts";
+import type { FigureBlock } from "../../../../course/chapters/model/chapter.ts";
+import { figuresOf } from "../../../../course/chapters/model/contents.ts";
+import { readChapter } from "../../../../course/chapters/model/read-chapter.ts";
+import { approvedOptions } from "../../../../course/chapters/ui/figure-options.ts";
 import { playTeam } from "../../../../api/user-code/elixir/testkit/play-team.ts";
 import { ApplicationPicture } from "../../../parts/picture/application/application-picture.tsx";
 import { PictureWidth } from "../../../parts/picture/picture.tsx";
