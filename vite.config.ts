@@ -49,7 +49,7 @@ const testOptions = {
   // Generous timeouts, so that a slow machine does not fail a test.
   testTimeout: 120_000,
   hookTimeout: 120_000,
-  setupFiles: ["./src/dev/testkit/setup.ts"],
+  setupFiles: ["./src/testing/testkit/setup.ts"],
   // The default leaves one core unused, which is half of a small machine.
   maxWorkers: "100%",
 };

@@ -5,7 +5,7 @@ import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from "node
 import { join } from "node:path";
 import { deflateSync, strToU8, unzipSync } from "fflate";
 import { expect, type Page, test } from "playwright/test";
-import { runBinary } from "../src/dev/testkit/binary.ts";
+import { runBinary } from "../src/testing/testkit/binary.ts";
 import { StaticHost } from "./static-host.ts";
 
 const TALK = `${readFileSync("src/course/chapters/testkit/jobs-talk.md", "utf8")}\n![The queue](<assets/a queue.svg>)\n`;

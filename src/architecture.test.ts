@@ -7,10 +7,10 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { listPageFolders, topicFolders } from "../tools/generate/topic-folders.mjs";
 import { MANIFESTS } from "./catalog/generated/manifests.ts";
-import { checkTree, renderViolation } from "./dev/testkit/architecture/check-tree.ts";
-import { drawLayers, drawThreads, LAYER_ROWS, PROGRAMS } from "./dev/testkit/architecture/diagrams.ts";
-import type { Architecture, Layer } from "./dev/testkit/architecture/layers.ts";
-import { readSource } from "./dev/testkit/architecture/syntax.ts";
+import { checkTree, renderViolation } from "./testing/testkit/architecture/check-tree.ts";
+import { drawLayers, drawThreads, LAYER_ROWS, PROGRAMS } from "./testing/testkit/architecture/diagrams.ts";
+import type { Architecture, Layer } from "./testing/testkit/architecture/layers.ts";
+import { readSource } from "./testing/testkit/architecture/syntax.ts";
 
 function layer(folder: string, imports: readonly string[], npm?: readonly string[]): Layer {
   return { files: new RegExp(`^src/${folder}`), imports, npm: npm ?? [], isPure: npm === undefined };
@@ -217,7 +217,7 @@ const architecture: Architecture = {
     "src/index.ts",
     "src/api/otp.ts",
     "src/api/platform.ts",
-    "src/dev/testkit/setup.ts",
+    "src/testing/testkit/setup.ts",
   ],
   // src/catalog/messages.test.ts searches the sources for event catalogues.
   discoveredExports: /_EVENTS$/,
@@ -360,7 +360,7 @@ describe("the diagrams of docs/ARCHITECTURE.md", () => {
   });
 
   it("show every worker of the product, and none that is gone", () => {
-    // Benchmarks start workers of their own: those in dev/, and the one that times the check of a history.
+    // Benchmarks start workers of their own: those in testing/, and the one that times the check of a history.
     const workers = pathsIn("src").filter(
       (path) => /\.(node-)?worker\.ts$/.test(path) && !/^src\/(dev\/|cli\/history\.)/.test(path),
     );
@@ -387,7 +387,7 @@ const cleanTree: Readonly<Record<string, string>> = {
   "src/scenarios/market/index.ts": `// Index.\nexport { a } from "./auction.ts";`,
   "src/scenarios/market/auction.ts": "// Auction.\nexport const a = 1;",
   "src/scenarios/serving/index.ts": `// Index.\nimport { a } from "../market/index.ts";\nexport const b = a;`,
-  "src/dev/testkit/setup.ts": "// Setup.\nexport {};",
+  "src/testing/testkit/setup.ts": "// Setup.\nexport {};",
 };
 
 function violationsWith(changes: Readonly<Record<string, string>>): string[] {

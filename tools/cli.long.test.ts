@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { spawnBinary } from "../src/dev/testkit/binary.ts";
+import { spawnBinary } from "../src/testing/testkit/binary.ts";
 
 /** The exit code when nobody reads either output. */
 async function intoClosedPipe(command: string, input?: string): Promise<number> {

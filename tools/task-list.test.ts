@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { BENCHMARKS } from "../src/dev/bench/main.mjs";
+import { BENCHMARKS } from "../src/testing/bench/main.mjs";
 import { GENERATORS } from "./generate/main.mjs";
 
 const { scripts } = JSON.parse(readFileSync("package.json", "utf8")) as { scripts: Record<string, string> };

@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
-import { textsOf } from "../dev/testkit/picture-texts.tsx";
+import { textsOf } from "../testing/testkit/picture-texts.tsx";
 import { topicOf } from "../dashboard/pages/decisions/ui/proposals/proposals-page.tsx";
 import { createProposalsView } from "../dashboard/pages/decisions/view/proposals/proposals-view.ts";
 import { createTuningView } from "../dashboard/pages/tuning/view/tuning-view.ts";

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { findResponse } from "../analysis/incident/incident.ts";
 import { readIncident } from "../analysis/incident/read-incident.ts";
 import { Run } from "../analysis/run/run.ts";
-import { textsOf } from "../dev/testkit/picture-texts.tsx";
+import { textsOf } from "../testing/testkit/picture-texts.tsx";
 import { runComparisonJob } from "../scenarios/protocols/compare.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
 import { topicOf } from "../dashboard/pages/decisions/ui/proposals/proposals-page.tsx";

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../analysis/run/run.ts";
-import { optionsFor } from "../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../testing/testkit/sim/open-run.ts";
 import type { Parameters } from "../beam/world/scenario.ts";
 import { readEntries } from "../scenarios/agent-memory/readings.ts";
 import { readDevices } from "../scenarios/edge/readings.ts";

@@ -7,8 +7,8 @@ import { readIncident, readIncidents } from "../analysis/incident/read-incident.
 import { tellEvent } from "../analysis/narration/narrate.ts";
 import { Run } from "../analysis/run/run.ts";
 import { briefLines, incidentLines } from "../cli/summary-brief.ts";
-import { describeIncident } from "../dev/testkit/incident-words.ts";
-import { runCommand } from "../dev/testkit/released.ts";
+import { describeIncident } from "../testing/testkit/incident-words.ts";
+import { runCommand } from "../testing/testkit/released.ts";
 import { inputRow } from "../worker/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../worker/views/index.ts";
 import { notableEvents } from "../worker/views/why-subject.ts";

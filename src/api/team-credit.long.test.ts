@@ -11,7 +11,7 @@ import { tellEvent } from "../analysis/narration/narrate.ts";
 import { eventsOfNames } from "../analysis/run/event-index.ts";
 import { Run } from "../analysis/run/run.ts";
 import { describeVerdict } from "../analysis/variants/team-verdict.ts";
-import { runCommand } from "../dev/testkit/released.ts";
+import { runCommand } from "../testing/testkit/released.ts";
 import { voteSteps } from "../worker/views/why-vote.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
 import { describeIncident } from "../dashboard/pages/overview/ui/overview-topic.tsx";

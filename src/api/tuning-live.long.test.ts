@@ -1,7 +1,7 @@
 // Live variables and settings: trials on running nodes, and probation.
 
 import { expect, test } from "vitest";
-import { featureWith, openTuned, workFeature } from "../dev/testkit/sim/tuned-platform.ts";
+import { featureWith, openTuned, workFeature } from "../testing/testkit/sim/tuned-platform.ts";
 import { readLeader } from "../foundation/consensus/index.ts";
 
 const parameters = { nodes: 3 };

@@ -1,7 +1,7 @@
 // Pooled evidence under liars and every protocol, and the probation of measured and training variables.
 
 import { expect, test } from "vitest";
-import { featureWith, liars, openTuned, workFeature } from "../dev/testkit/sim/tuned-platform.ts";
+import { featureWith, liars, openTuned, workFeature } from "../testing/testkit/sim/tuned-platform.ts";
 import { AGENT_BEHAVIOURS, PROTOCOLS } from "../mabeam/protocols/index.ts";
 
 const TEN_AGENTS = { nodes: 2, agentsPerNode: 5 };

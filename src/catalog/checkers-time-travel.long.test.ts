@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { Run, type RunOptions } from "../analysis/run/run.ts";
-import { CheckedWorld } from "../dev/testkit/sim/checked-world.ts";
-import { optionsFor, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
-import { drawFaults } from "../dev/testkit/sim/random-faults.ts";
+import { CheckedWorld } from "../testing/testkit/sim/checked-world.ts";
+import { optionsFor, scenarioNamed } from "../testing/testkit/sim/open-run.ts";
+import { drawFaults } from "../testing/testkit/sim/random-faults.ts";
 import { SECOND_US } from "../beam/base/index.ts";
 import { createChecks } from "../beam/world/checks.ts";
 import { scriptOf } from "../beam/world/fault-script.ts";

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { BOOT } from "../dev/testkit/boot.ts";
+import { BOOT } from "../testing/testkit/boot.ts";
 import { type Context, createCode, Node, receive } from "../beam/kernel/index.ts";
 import { defineSupervisor, OTP_MODULES } from "../beam/otp/index.ts";
 import { CLIENT_EVENTS } from "../beam/world/client-events.ts";

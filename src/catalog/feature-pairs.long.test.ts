@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { Run } from "../analysis/run/run.ts";
-import { optionsFor } from "../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../testing/testkit/sim/open-run.ts";
 import { installTableReader } from "../worker/table-reader.ts";
 import { whyInConflict } from "../mabeam/platform/index.ts";
 import { FEATURE_SUMMARIES } from "./summaries.ts";

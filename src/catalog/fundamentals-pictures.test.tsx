@@ -4,7 +4,7 @@
 
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { type FigureReading, openFigure } from "../dev/testkit/figure-run.ts";
+import { type FigureReading, openFigure } from "../testing/testkit/figure-run.ts";
 import { SECOND_US } from "../beam/base/index.ts";
 import { scriptOf } from "../beam/world/fault-script.ts";
 import type { AssignsByView } from "../worker/assigns/views.ts";

@@ -4,9 +4,9 @@
 import { expect, test } from "vitest";
 import { topicFolders } from "../../tools/generate/topic-folders.mjs";
 import { Run } from "../analysis/run/run.ts";
-import { goldenTrace } from "../dev/testkit/sim/golden-trace.ts";
-import { optionsFor } from "../dev/testkit/sim/open-run.ts";
-import { SCENARIO_IDS } from "../dev/testkit/sim/under-test.ts";
+import { goldenTrace } from "../testing/testkit/sim/golden-trace.ts";
+import { optionsFor } from "../testing/testkit/sim/open-run.ts";
+import { SCENARIO_IDS } from "../testing/testkit/sim/under-test.ts";
 import { featureOf } from "./folders.ts";
 import { SUMMARIES } from "./summaries.ts";
 

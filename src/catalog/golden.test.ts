@@ -3,9 +3,9 @@
 
 import { expect, test } from "vitest";
 import { topicFolders } from "../../tools/generate/topic-folders.mjs";
-import { goldenTrace } from "../dev/testkit/sim/golden-trace.ts";
-import { openRun } from "../dev/testkit/sim/open-run.ts";
-import { SCENARIO_IDS } from "../dev/testkit/sim/under-test.ts";
+import { goldenTrace } from "../testing/testkit/sim/golden-trace.ts";
+import { openRun } from "../testing/testkit/sim/open-run.ts";
+import { SCENARIO_IDS } from "../testing/testkit/sim/under-test.ts";
 import { featureOf } from "./folders.ts";
 
 test.each(SCENARIO_IDS)("golden trace of %s, seed 42", async (id) => {

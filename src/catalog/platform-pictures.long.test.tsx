@@ -3,7 +3,7 @@
 
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { type FigureReading, openFigure } from "../dev/testkit/figure-run.ts";
+import { type FigureReading, openFigure } from "../testing/testkit/figure-run.ts";
 import { SECOND_US } from "../beam/base/index.ts";
 import { PictureWidth } from "../dashboard/parts/picture/picture.tsx";
 

@@ -2,8 +2,8 @@
 
 import { expect, it } from "vitest";
 import { runSeed } from "../analysis/campaign/seed-run.ts";
-import { optionsFor } from "../dev/testkit/sim/open-run.ts";
-import { SCENARIO_IDS } from "../dev/testkit/sim/under-test.ts";
+import { optionsFor } from "../testing/testkit/sim/open-run.ts";
+import { SCENARIO_IDS } from "../testing/testkit/sim/under-test.ts";
 
 const PHASES = { faultsUs: 3_000_000, healthyUs: 3_000_000, meanGapUs: 250_000 };
 

@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import { testSeeds } from "../dev/testkit/seeds.ts";
-import { openRun, scenarioNamed } from "../dev/testkit/sim/open-run.ts";
+import { testSeeds } from "../testing/testkit/seeds.ts";
+import { openRun, scenarioNamed } from "../testing/testkit/sim/open-run.ts";
 import { createPrng } from "../beam/base/index.ts";
 import { scriptOf } from "../beam/world/fault-script.ts";
 

@@ -3,9 +3,9 @@
 
 import { describe, expect, test } from "vitest";
 import { runSeed, type SeedOutcome } from "../analysis/campaign/seed-run.ts";
-import { type FoundBug, runThatFinds } from "../dev/testkit/sim/bug-seeds.ts";
-import { CheckedWorld } from "../dev/testkit/sim/checked-world.ts";
-import { scenarioNamed } from "../dev/testkit/sim/open-run.ts";
+import { type FoundBug, runThatFinds } from "../testing/testkit/sim/bug-seeds.ts";
+import { CheckedWorld } from "../testing/testkit/sim/checked-world.ts";
+import { scenarioNamed } from "../testing/testkit/sim/open-run.ts";
 import { DirtyProcesses } from "../beam/kernel/dirty-processes.ts";
 import { type Checks, createChecks } from "../beam/world/checks.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";

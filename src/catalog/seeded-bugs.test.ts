@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { CONVERGENCE_CHECKS } from "../analysis/campaign/convergence.ts";
-import { scenarioNamed } from "../dev/testkit/sim/open-run.ts";
+import { scenarioNamed } from "../testing/testkit/sim/open-run.ts";
 import { resolveParameters } from "../beam/world/scenario.ts";
 import { SCENARIO_LISTS } from "./generated/scenarios.ts";
 import { campaignSetup } from "./seeded-bug-setup.ts";

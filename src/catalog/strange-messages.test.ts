@@ -2,8 +2,8 @@
 
 import { expect, it } from "vitest";
 import { Run } from "../analysis/run/run.ts";
-import { openRun, optionsFor } from "../dev/testkit/sim/open-run.ts";
-import { SCENARIO_IDS } from "../dev/testkit/sim/under-test.ts";
+import { openRun, optionsFor } from "../testing/testkit/sim/open-run.ts";
+import { SCENARIO_IDS } from "../testing/testkit/sim/under-test.ts";
 import { SECOND_US } from "../beam/base/index.ts";
 import { giveInput } from "../beam/world/give-input.ts";
 import { SUMMARIES } from "./summaries.ts";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { provideScenario } from "../catalog/load-scenario.ts";
-import { runCli } from "../dev/testkit/released.ts";
+import { runCli } from "../testing/testkit/released.ts";
 import { readProject } from "./elixir-project.ts";
 
 const top = mkdtempSync(join(tmpdir(), "mabeam-project-"));

@@ -7,9 +7,9 @@ import { afterAll, expect, test } from "vitest";
 import { exportRun } from "../analysis/exports/exports.ts";
 import { RunArchive } from "../analysis/exports/run-archive.ts";
 import { Run } from "../analysis/run/run.ts";
-import type { CliResult } from "../dev/testkit/binary.ts";
-import { runCommand } from "../dev/testkit/released.ts";
-import { optionsFor } from "../dev/testkit/sim/open-run.ts";
+import type { CliResult } from "../testing/testkit/binary.ts";
+import { runCommand } from "../testing/testkit/released.ts";
+import { optionsFor } from "../testing/testkit/sim/open-run.ts";
 import { loadExporter } from "../worker/run-export.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-export-"));

@@ -6,7 +6,7 @@ import { text } from "node:stream/consumers";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { provideScenario } from "../catalog/load-scenario.ts";
-import { runCli } from "../dev/testkit/released.ts";
+import { runCli } from "../testing/testkit/released.ts";
 import { contentHashOf, referencesIn } from "../beam/world/attachments.ts";
 import { runIex } from "./iex/iex.ts";
 

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { runCommand } from "../dev/testkit/released.ts";
+import { runCommand } from "../testing/testkit/released.ts";
 import type { summarizePlatform } from "../mabeam/platform/index.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-tutorial-"));

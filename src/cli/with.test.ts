@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { COMMAND_LISTS } from "../catalog/generated/commands.ts";
-import { runCli } from "../dev/testkit/released.ts";
+import { runCli } from "../testing/testkit/released.ts";
 import { findFailingSeed, measureScenario, runScenario } from "../index.ts";
 import { SUBCOMMANDS } from "./subcommands.ts";
 

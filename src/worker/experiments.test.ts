@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { summarise } from "../analysis/experiments/summary.ts";
 import { planSeeds } from "../analysis/experiments/sweep.ts";
-import { fakeWorker } from "../dev/testkit/fake-worker.ts";
+import { fakeWorker } from "../testing/testkit/fake-worker.ts";
 import { SECOND_US } from "../beam/base/index.ts";
 import { attachmentOf } from "./attachments/reference.ts";
 import { createExperimentHost } from "./experiment-host.ts";

@@ -1,8 +1,8 @@
 // Branches survive the loss of the worker: the page knows enough to rebuild them in another host.
 
 import { describe, expect, test } from "vitest";
-import { timelineFixture } from "../dev/testkit/assigns/timeline.ts";
-import { openHost } from "../dev/testkit/host-fixture.ts";
+import { timelineFixture } from "../testing/testkit/assigns/timeline.ts";
+import { openHost } from "../testing/testkit/host-fixture.ts";
 import { SECOND_US } from "../beam/base/index.ts";
 import type { TimelineAssigns } from "./assigns/views.ts";
 import { applyPatch } from "./diff.ts";

@@ -6,7 +6,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { runCommand, runPythonInProcess } from "../../src/dev/testkit/released.ts";
+import { runCommand, runPythonInProcess } from "../../src/testing/testkit/released.ts";
 import { docsPages } from "./site.mjs";
 
 const PAGES = [

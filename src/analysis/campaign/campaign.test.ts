@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { findScenario, withFeaturesOf } from "../../catalog/scenarios.ts";
 import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
-import { runThatFinds } from "../../dev/testkit/sim/bug-seeds.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { runThatFinds } from "../../testing/testkit/sim/bug-seeds.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import * as alertBugs from "../../foundation/alerts/bugs.ts";
 import { RAFT_BUGS } from "../../foundation/consensus/index.ts";

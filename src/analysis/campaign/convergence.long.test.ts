@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { SUMMARIES } from "../../catalog/summaries.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { readPlan } from "../../beam/world/faults/plan-text.ts";
 import { giveInput } from "../../beam/world/give-input.ts";

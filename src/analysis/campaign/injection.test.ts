@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
 import { atOnce, carryOut, type Step } from "./injection.ts";

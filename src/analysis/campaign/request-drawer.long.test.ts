@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { PHASES } from "../../dev/testkit/sim/bug-seeds.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { PHASES } from "../../testing/testkit/sim/bug-seeds.ts";
+import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { readVariables } from "../../mabeam/variables/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";

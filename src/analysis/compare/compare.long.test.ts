@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import type { InputRecord } from "../../beam/world/input.ts";
 import { Run } from "../run/run.ts";
 import { differenceOf, rowOf } from "./difference.ts";

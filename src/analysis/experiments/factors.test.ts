@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { defineFeature } from "../../api/define-feature.ts";
 import { definePlatform } from "../../api/define-platform.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { readFactors } from "./factors.ts";
 
 function suggest({ scenario, parameters = {}, resources = {} }, name: string) {

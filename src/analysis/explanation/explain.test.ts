@@ -1,6 +1,6 @@
 // Why? as pages get it: a few plain steps that lead back to the fault that is to blame, and to no other.
 import { describe, expect, test } from "vitest";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import type { DomainEvent } from "../../beam/world/domain-log.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import type { Action } from "../../beam/world/input.ts";

@@ -1,7 +1,7 @@
 // Names, units and bucket bounds in the Prometheus and OTLP exports.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { METRICS_TABLE, SERIES_ROW } from "../../foundation/telemetry/metric-table.ts";
 import { fedSeries } from "../../foundation/telemetry/series.ts";
 import { EXPORT_FORMATS } from "./formats.ts";

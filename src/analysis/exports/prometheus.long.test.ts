@@ -3,7 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import type { Run } from "../run/run.ts";
 import { exportRun } from "./exports.ts";
 

@@ -1,7 +1,7 @@
 // ShiViz reads one event per line, whatever text the user put into the run.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { SHIVIZ_LINE, writeShiviz } from "./shiviz.ts";
 

@@ -1,7 +1,7 @@
 // A fault stands for as long as the state has it, and its declared cure ends it.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { slowDown } from "../../beam/kernel/index.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import type { Action } from "../../beam/world/input.ts";

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { type Action, describeAction } from "../../beam/world/input.ts";
 import { readTree } from "../../beam/world/read-tree.ts";

@@ -1,13 +1,13 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createAppendListsModel } from "../../dev/testkit/linearizability/append-lists.ts";
-import { isLinearizable } from "../../dev/testkit/linearizability/brute-force.ts";
+import { createAppendListsModel } from "../../testing/testkit/linearizability/append-lists.ts";
+import { isLinearizable } from "../../testing/testkit/linearizability/brute-force.ts";
 import {
   generateHistory,
   prepareHistoryBench,
   type Service,
-} from "../../dev/testkit/linearizability/history-bench.ts";
-import { createVersionedModel } from "../../dev/testkit/linearizability/versioned-variable.ts";
+} from "../../testing/testkit/linearizability/history-bench.ts";
+import { createVersionedModel } from "../../testing/testkit/linearizability/versioned-variable.ts";
 import { createPrng, type Prng } from "../../beam/base/index.ts";
 import type { Json } from "../../beam/world/client-events.ts";
 import { decide } from "./decide.ts";

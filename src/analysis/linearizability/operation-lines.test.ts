@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readHistory } from "../../dev/testkit/linearizability/read-history.ts";
+import { readHistory } from "../../testing/testkit/linearizability/read-history.ts";
 import type { Json } from "../../beam/world/client-events.ts";
 import type { Operation } from "./operation.ts";
 import { writeHistory, writeOperation } from "./operation-lines.ts";

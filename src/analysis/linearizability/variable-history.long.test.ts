@@ -1,8 +1,8 @@
 // The proposals, rollbacks and reads of a variable's clients are linearizable.
 
 import { expect, it } from "vitest";
-import { createVersionedModel } from "../../dev/testkit/linearizability/versioned-variable.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { createVersionedModel } from "../../testing/testkit/linearizability/versioned-variable.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import type { InputRecord } from "../../beam/world/input.ts";
 import { rolloutPreset } from "../../scenarios/distributed-training/index.ts";

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import type { Action } from "../../beam/world/input.ts";
 import { readLeader } from "../../foundation/consensus/readings/cluster.ts";

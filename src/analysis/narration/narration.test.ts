@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { EVENT_KIND, Pid, type TraceRecord } from "../../beam/kernel/index.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { readLeader } from "../../foundation/consensus/readings/cluster.ts";

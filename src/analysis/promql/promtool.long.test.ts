@@ -9,8 +9,8 @@ import {
   promtoolAnswers,
   promtoolVersion,
   testRules,
-} from "../../dev/testkit/promql/answers.ts";
-import { CHOSEN, generated } from "../../dev/testkit/promql/cases.ts";
+} from "../../testing/testkit/promql/answers.ts";
+import { CHOSEN, generated } from "../../testing/testkit/promql/cases.ts";
 import { packNumbers } from "../exports/packed-numbers.ts";
 import { RuleEvaluator } from "./evaluator.ts";
 import { readRules } from "./rules-file.ts";

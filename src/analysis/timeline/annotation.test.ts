@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { Timeline } from "./timeline.ts";
 

@@ -2,7 +2,7 @@
 // matches what an unbounded trace gives.
 
 import { describe, expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { type EventId, INPUT_NODE, type TraceRecord } from "../../beam/kernel/index.ts";
 import type { Action } from "../../beam/world/input.ts";

@@ -1,7 +1,7 @@
 // Branches rebuilt in a fresh timeline have the same moments and hashes, and undo works as before.
 
 import { describe, expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import type { Branch } from "./branch.ts";
 import { joinInputs } from "./joined-inputs.ts";

@@ -1,7 +1,7 @@
 /** What a timeline keeps alive, and what a replay reuses. */
 
 import { expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { formatTerm, type Term } from "../../beam/kernel/index.ts";
 import type { Run } from "../run/run.ts";
 import { historyBytes, reachableBytes } from "./recorder.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import type { RemoteSignal } from "../../beam/kernel/index.ts";
 import { TraceTrimmer } from "./trace-trimmer.ts";
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { readIncident } from "../incident/read-incident.ts";
 import { Run } from "../run/run.ts";
 import { momentOf } from "./checkpoint.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from "vitest";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
 import { SECOND_US } from "../base/index.ts";
 import { giveInput } from "./give-input.ts";

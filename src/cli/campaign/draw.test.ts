@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
-import { runCli } from "../../dev/testkit/released.ts";
+import { runCli } from "../../testing/testkit/released.ts";
 import { parseOptions } from "../../worker/node/subcommand.ts";
 import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
 import { carryOut, setupOf } from "./block.ts";

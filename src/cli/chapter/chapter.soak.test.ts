@@ -2,7 +2,7 @@
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
 import { CHAPTERS } from "../../catalog/chapters.ts";
-import { runBinary } from "../../dev/testkit/binary.ts";
+import { runBinary } from "../../testing/testkit/binary.ts";
 
 test.each(CHAPTERS)("a copy of $id passes mabeam chapter check", { timeout: 480_000 }, async ({ file }) => {
   const { exitCode, stdout } = await runBinary(`chapter check ${file}`, { cwd: resolve(".") });

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { migratePageId } from "../../analysis/retired-pages.ts";
 import { CHAPTERS } from "../../catalog/chapters.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { RELEASES, readReleased, releasedPath } from "../../dev/testkit/released.ts";
+import { RELEASES, readReleased, releasedPath } from "../../testing/testkit/released.ts";
 import { contentHashOf, referencesIn } from "../../beam/world/attachments.ts";
 import { attachmentOf } from "../../worker/attachments/reference.ts";
 import { storedBytes } from "../../worker/attachments/store.ts";

@@ -16,7 +16,7 @@ import { foldersOf } from "../../catalog/folders.ts";
 import { PLATFORM_FEATURES } from "../../catalog/generated/features.ts";
 import { SCENARIO_FOLDERS } from "../../catalog/generated/folders.ts";
 import * as reserved from "../../catalog/reserved-names.ts";
-import { RELEASES, readReleased, runCommand } from "../../dev/testkit/released.ts";
+import { RELEASES, readReleased, runCommand } from "../../testing/testkit/released.ts";
 import { loadElixir } from "../../elixir/index.ts";
 import { compileForPlatform } from "../../elixir/platform/index.ts";
 import { writePhrase } from "../../beam/world/faults/phrases.ts";

@@ -9,7 +9,7 @@ import { PLATFORM_FEATURES } from "../../catalog/generated/features.ts";
 import { LABS } from "../../catalog/labs.ts";
 import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
 import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
-import { RELEASES, readReleased, runCli } from "../../dev/testkit/released.ts";
+import { RELEASES, readReleased, runCli } from "../../testing/testkit/released.ts";
 import { migrateSeededBugs } from "../../beam/world/migration.ts";
 import { resolveParameters } from "../../beam/world/scenario.ts";
 import { FORMER_LESSONS } from "../../course/chapters/model/former-lessons.ts";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
 import { provideScenario } from "../../catalog/load-scenario.ts";
-import { captureOutput } from "../../dev/testkit/capture-output.ts";
+import { captureOutput } from "../../testing/testkit/capture-output.ts";
 import { main } from "../main.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-ex-unit-"));

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { strToU8, zipSync } from "fflate";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { canMakeSymlinks } from "../../dev/testkit/symlinks.ts";
+import { canMakeSymlinks } from "../../testing/testkit/symlinks.ts";
 import { journalOfFailure } from "../../worker/labs/lab-files.ts";
 import type { LabFailure, LabInfo } from "../../worker/labs/model/results.ts";
 import { entryAt } from "./entry.ts";

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { LABS } from "../../catalog/labs.ts";
 import { main } from "../main.ts";
-import { captureOutput } from "../../dev/testkit/capture-output.ts";
+import { captureOutput } from "../../testing/testkit/capture-output.ts";
 
 const ID = "supervised-counter";
 const STARTER = `${LABS.find(({ id }) => id === ID)?.folder}/starter.ex`;

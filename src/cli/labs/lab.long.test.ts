@@ -9,7 +9,7 @@ import { strToU8, zipSync } from "fflate";
 import Papa from "papaparse";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { LABS } from "../../catalog/labs.ts";
-import { runBinary } from "../../dev/testkit/binary.ts";
+import { runBinary } from "../../testing/testkit/binary.ts";
 
 const ID = "supervised-counter";
 const source = resolve(LABS.find(({ id }) => id === ID)?.folder ?? "");

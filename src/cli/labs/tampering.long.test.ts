@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Papa from "papaparse";
 import { expect, it, onTestFinished } from "vitest";
-import { runBinary } from "../../dev/testkit/binary.ts";
+import { runBinary } from "../../testing/testkit/binary.ts";
 import { idleCounter, VANDALISE } from "../../api/user-code/labs/testkit/tampering.ts";
 
 const REFERENCE = readFileSync(

@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect, nkeys } from "@nats-io/transport-node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { bundleFolder, runBinary, spawnBinary } from "../../dev/testkit/binary.ts";
-import { runCommand } from "../../dev/testkit/released.ts";
+import { bundleFolder, runBinary, spawnBinary } from "../../testing/testkit/binary.ts";
+import { runCommand } from "../../testing/testkit/released.ts";
 
 let folder: string;
 let running = [];

@@ -41,7 +41,7 @@ export const workerCommand: CommandBody = {
     if (!numbers.ok) return fail(numbers.error);
     const { threads } = numbers.value;
     if (flags.has("benchmark"))
-      return (await import("../../dev/commands/nats-benchmark.ts")).benchmark(
+      return (await import("../../testing/commands/nats-benchmark.ts")).benchmark(
         server.value,
         threads,
         flags.has("json"),

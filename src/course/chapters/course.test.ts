@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { CHAPTERS } from "../../catalog/chapters.ts";
 import { LABS } from "../../catalog/labs.ts";
 import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
-import { releasedPath } from "../../dev/testkit/released.ts";
+import { releasedPath } from "../../testing/testkit/released.ts";
 import { writeGuess } from "../questions/model/guess.ts";
 import { listOptions } from "../questions/model/question.ts";
 import { blocksOf, figuresOf, partsOf, passagesOf, withholdAnswers } from "./model/contents.ts";

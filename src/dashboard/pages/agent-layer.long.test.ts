@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { LANDING_RUN } from "../shell/state/session-address.ts";
 import { restartToDraw } from "./supervisors/ui/last-restart.tsx";

@@ -3,7 +3,7 @@
 
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { openLivePage } from "../../dev/testkit/live-page.tsx";
+import { openLivePage } from "../../testing/testkit/live-page.tsx";
 import { createNews } from "../../worker/views/run-view.ts";
 import { storyOf as whyOf } from "../../worker/views/why-rows.ts";
 import { readProposals } from "../../mabeam/platform/index.ts";

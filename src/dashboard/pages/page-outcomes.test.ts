@@ -2,7 +2,7 @@
 
 import { beforeAll, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { inspectNode } from "../../worker/views/inspect-node.ts";
 import { LANDING_RUN } from "../shell/state/session-address.ts";

@@ -5,8 +5,8 @@ import { describeOutcome } from "../../analysis/faults/outcome.ts";
 import { describeRequest } from "../../analysis/incident/request-outcome.ts";
 import { isYourProposal, withAuthor } from "../../analysis/run/proposers.ts";
 import { Run } from "../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { comparePages } from "../../dev/testkit/sim/page-agreement.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { comparePages } from "../../testing/testkit/sim/page-agreement.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import {
   readAgents,

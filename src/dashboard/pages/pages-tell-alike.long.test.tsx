@@ -4,7 +4,7 @@
 import { act, fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
 import { tellEvent } from "../../analysis/narration/narrate.ts";
-import { openLivePage } from "../../dev/testkit/live-page.tsx";
+import { openLivePage } from "../../testing/testkit/live-page.tsx";
 import { createDomainRows } from "../../worker/views/domain-log-rows.ts";
 import { uiStore } from "../shell/state/hooks.ts";
 

@@ -2,7 +2,7 @@
 
 import { beforeAll, describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import type { Parameters } from "../../beam/world/scenario.ts";
 import type { LiveView, ViewParams } from "../../worker/live-view.ts";

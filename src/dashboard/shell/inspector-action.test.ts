@@ -1,9 +1,9 @@
 // Keys that are pressed while the inspector is still being fetched.
 
 import { expect, test, vi } from "vitest";
-import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
-import { runFixture } from "../../dev/testkit/assigns/run.ts";
-import { recordingClient, recordingSession } from "../../dev/testkit/session-fixture.ts";
+import { inspectorFixture } from "../../testing/testkit/assigns/inspector.ts";
+import { runFixture } from "../../testing/testkit/assigns/run.ts";
+import { recordingClient, recordingSession } from "../../testing/testkit/session-fixture.ts";
 import { NOT_LOADED } from "../../worker/load-code.ts";
 import { countOpenRequest, createRunStore } from "./state/run-store.ts";
 import { createSession } from "./state/session.ts";

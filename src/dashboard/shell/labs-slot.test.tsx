@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { act, render, screen } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
-import { runFixture } from "../../dev/testkit/assigns/run.ts";
-import { recordingSession } from "../../dev/testkit/session-fixture.ts";
+import { runFixture } from "../../testing/testkit/assigns/run.ts";
+import { recordingSession } from "../../testing/testkit/session-fixture.ts";
 import { isLabRun } from "../../worker/user-code.ts";
 import { closeLabs } from "../../course/labs/ui/close-labs.ts";
 import { runStore, uiStore } from "./state/hooks.ts";

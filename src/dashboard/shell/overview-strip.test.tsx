@@ -3,9 +3,9 @@
 
 import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { runFixture } from "../../dev/testkit/assigns/run.ts";
-import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
-import { recordingSession } from "../../dev/testkit/session-fixture.ts";
+import { runFixture } from "../../testing/testkit/assigns/run.ts";
+import { timelineFixture } from "../../testing/testkit/assigns/timeline.ts";
+import { recordingSession } from "../../testing/testkit/session-fixture.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import type { TimelineAssigns } from "../../worker/assigns/views.ts";
 import { runStore, uiStore } from "./state/hooks.ts";

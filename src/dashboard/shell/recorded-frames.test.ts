@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
+import { timelineFixture } from "../../testing/testkit/assigns/timeline.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { type Frame, nearestFrame, ownerOf, RecordedFrames } from "./recorded-frames.ts";
 

@@ -3,7 +3,7 @@
 
 import { act, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { openLivePage } from "../../dev/testkit/live-page.tsx";
+import { openLivePage } from "../../testing/testkit/live-page.tsx";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { runStore, uiStore } from "./state/hooks.ts";
 import { select, setPage } from "./state/ui-store.ts";

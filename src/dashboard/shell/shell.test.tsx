@@ -3,10 +3,10 @@
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, test } from "vitest";
 import { GALLERY } from "../../catalog/gallery.ts";
-import { FIXTURE_SCENARIOS } from "../../dev/testkit/assigns/facts.ts";
-import { inspectorFixture } from "../../dev/testkit/assigns/inspector.ts";
-import { runFixture } from "../../dev/testkit/assigns/run.ts";
-import { recordingSession } from "../../dev/testkit/session-fixture.ts";
+import { FIXTURE_SCENARIOS } from "../../testing/testkit/assigns/facts.ts";
+import { inspectorFixture } from "../../testing/testkit/assigns/inspector.ts";
+import { runFixture } from "../../testing/testkit/assigns/run.ts";
+import { recordingSession } from "../../testing/testkit/session-fixture.ts";
 import type { RunAssigns } from "../../worker/assigns/views.ts";
 import { runStore, uiStore } from "./state/hooks.ts";
 import { EMPTY_RUN } from "./state/run-store.ts";

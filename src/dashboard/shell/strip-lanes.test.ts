@@ -1,6 +1,6 @@
 // Tests where other branches diverge from the open one, and which branches get a lane.
 import { describe, expect, test } from "vitest";
-import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
+import { timelineFixture } from "../../testing/testkit/assigns/timeline.ts";
 import type { TimelineAssigns } from "../../worker/assigns/views.ts";
 import { layLanes, partingUs } from "./strip-lanes.ts";
 

@@ -2,8 +2,8 @@
 // @vitest-environment happy-dom
 import { act, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test } from "vitest";
-import { timelineFixture } from "../../dev/testkit/assigns/timeline.ts";
-import { recordingSession } from "../../dev/testkit/session-fixture.ts";
+import { timelineFixture } from "../../testing/testkit/assigns/timeline.ts";
+import { recordingSession } from "../../testing/testkit/session-fixture.ts";
 import type { TimelineAssigns } from "../../worker/assigns/views.ts";
 import { recordingWords } from "./menus/branch-panel.tsx";
 import { runStore } from "./state/hooks.ts";

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { isYourProposal } from "../../analysis/run/proposers.ts";
 import { defineFeature } from "../../api/define-feature.ts";
-import { scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
 import { readProposals, readStoredEvents, readStoredHistory } from "../../mabeam/platform/index.ts";
 import { Session, SMALL } from "./testkit/session.ts";
 

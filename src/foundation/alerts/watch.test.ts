@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { histogramOf } from "../../dev/testkit/histogram-of.ts";
+import { histogramOf } from "../../testing/testkit/histogram-of.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { meanOfHistogram, quantileOfHistogram } from "../../beam/numeric/index.ts";
 import type { AlertRule, Measure } from "./rule.ts";

@@ -1,7 +1,7 @@
 // Calls through a breaker inside a running node.
 
 import { expect, test } from "vitest";
-import { otpWorld } from "../../dev/testkit/otp-world.ts";
+import { otpWorld } from "../../testing/testkit/otp-world.ts";
 import { ok } from "../../beam/base/index.ts";
 import { call, startLink } from "../../beam/otp/index.ts";
 import type { BreakerConfig } from "./breaker.ts";

@@ -2,8 +2,8 @@
 
 import { expect, it } from "vitest";
 import type { Run } from "../../analysis/run/run.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
-import { readConsensus } from "../../dev/testkit/sim/read-consensus.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
+import { readConsensus } from "../../testing/testkit/sim/read-consensus.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { checkAction } from "../../beam/world/check-action.ts";
 import { giveInput } from "../../beam/world/give-input.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Cluster, type ClusterOptions, LIST_MACHINE } from "../../dev/testkit/raft/cluster.ts";
+import { Cluster, type ClusterOptions, LIST_MACHINE } from "../../testing/testkit/raft/cluster.ts";
 import { ensure } from "../../beam/base/index.ts";
 import {
   type Context,

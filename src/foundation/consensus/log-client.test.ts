@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { CALM_NETWORK, Cluster, type ClusterOptions } from "../../dev/testkit/raft/cluster.ts";
+import { CALM_NETWORK, Cluster, type ClusterOptions } from "../../testing/testkit/raft/cluster.ts";
 import {
   type Context,
   exitFromOutside,

@@ -1,7 +1,7 @@
 /** However a change of membership is interrupted, the cluster finds a leader again (dissertation §4.2.2). */
 
 import { describe, expect, it } from "vitest";
-import { among, Servers } from "../../dev/testkit/raft/servers.ts";
+import { among, Servers } from "../../testing/testkit/raft/servers.ts";
 import { createPrng, type Prng } from "../../beam/base/index.ts";
 import { lastIndexOf } from "./log.ts";
 import type { MembershipChange } from "./membership.ts";

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { BOOT } from "../../dev/testkit/boot.ts";
-import { nodeLanes } from "../../dev/testkit/node-lanes.ts";
+import { BOOT } from "../../testing/testkit/boot.ts";
+import { nodeLanes } from "../../testing/testkit/node-lanes.ts";
 import { lanesToHex } from "../../beam/base/index.ts";
 import {
   type Blocking,

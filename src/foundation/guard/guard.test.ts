@@ -1,7 +1,7 @@
 // The order of the guard's three steps, and the breaker's error rate.
 
 import { expect, test } from "vitest";
-import { otpWorld } from "../../dev/testkit/otp-world.ts";
+import { otpWorld } from "../../testing/testkit/otp-world.ts";
 import { err, ok } from "../../beam/base/index.ts";
 import { receiveWithin } from "../../beam/kernel/index.ts";
 import { defineSupervisor, supervisor } from "../../beam/otp/index.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type OtpWorld, otpWorld } from "../../dev/testkit/otp-world.ts";
+import { type OtpWorld, otpWorld } from "../../testing/testkit/otp-world.ts";
 import { ok } from "../../beam/base/index.ts";
 import { type Context, error, type Process, Ref, receiveWithin } from "../../beam/kernel/index.ts";
 import { call, serverStateOf, startLink } from "../../beam/otp/index.ts";

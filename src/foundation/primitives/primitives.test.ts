@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { CALM_NETWORK, type NetworkProfile } from "../../dev/testkit/raft/cluster.ts";
-import { ServiceCluster } from "../../dev/testkit/raft/service-cluster.ts";
+import { CALM_NETWORK, type NetworkProfile } from "../../testing/testkit/raft/cluster.ts";
+import { ServiceCluster } from "../../testing/testkit/raft/service-cluster.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import {
   type Context,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { BOOT } from "../../dev/testkit/boot.ts";
-import { nodeLanes } from "../../dev/testkit/node-lanes.ts";
+import { BOOT } from "../../testing/testkit/boot.ts";
+import { nodeLanes } from "../../testing/testkit/node-lanes.ts";
 import { lanesToHex } from "../../beam/base/index.ts";
 import {
   type Blocking,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type OtpWorld, otpWorld } from "../../dev/testkit/otp-world.ts";
+import { type OtpWorld, otpWorld } from "../../testing/testkit/otp-world.ts";
 import {
   type Context,
   error,

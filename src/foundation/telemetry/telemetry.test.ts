@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { histogramOf } from "../../dev/testkit/histogram-of.ts";
-import { nodeLanes } from "../../dev/testkit/node-lanes.ts";
+import { histogramOf } from "../../testing/testkit/histogram-of.ts";
+import { nodeLanes } from "../../testing/testkit/node-lanes.ts";
 import { lanesToHex } from "../../beam/base/index.ts";
 import {
   type Context,

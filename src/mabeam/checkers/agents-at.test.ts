@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { Team } from "../../dev/testkit/agents/team.ts";
+import { Team } from "../../testing/testkit/agents/team.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { exitFromOutside } from "../../beam/kernel/index.ts";
 import { createChecks } from "../../beam/world/checks.ts";

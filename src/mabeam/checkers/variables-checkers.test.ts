@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Team, type TeamOptions } from "../../dev/testkit/agents/team.ts";
+import { Team, type TeamOptions } from "../../testing/testkit/agents/team.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import { DAMAGED } from "../../beam/kernel/damaged.ts";
 import { type Module, type Node, sendFromOutside, type Term } from "../../beam/kernel/index.ts";

@@ -1,7 +1,7 @@
 // Comms on one node: typed outcomes, de-duplication, backpressure, topics, and what each flag cures.
 
 import { expect, test } from "vitest";
-import { otpWorld } from "../../dev/testkit/otp-world.ts";
+import { otpWorld } from "../../testing/testkit/otp-world.ts";
 import { type Context, error, receive, receiveWithin, type Term } from "../../beam/kernel/index.ts";
 import {
   defineServer,

@@ -1,7 +1,7 @@
 // All agents switch at the same tick, and an agent that may have missed the switch stops.
 
 import { expect, it } from "vitest";
-import { Team } from "../../dev/testkit/agents/team.ts";
+import { Team } from "../../testing/testkit/agents/team.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Team } from "../../dev/testkit/agents/team.ts";
+import { Team } from "../../testing/testkit/agents/team.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import type { Module, Term } from "../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../beam/otp/index.ts";

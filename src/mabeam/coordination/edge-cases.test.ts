@@ -1,8 +1,8 @@
 // What may happen while agents vote: one test for each case, named after it.
 
 import { expect, it } from "vitest";
-import { Team, type TeamOptions } from "../../dev/testkit/agents/team.ts";
-import { VariablesLog } from "../../dev/testkit/variables/variables-log.ts";
+import { Team, type TeamOptions } from "../../testing/testkit/agents/team.ts";
+import { VariablesLog } from "../../testing/testkit/variables/variables-log.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import type { Node } from "../../beam/kernel/index.ts";
 

@@ -1,7 +1,7 @@
 // The guarantees of the three read levels, on both sides of a partition.
 
 import { expect, it } from "vitest";
-import { Team } from "../../dev/testkit/agents/team.ts";
+import { Team } from "../../testing/testkit/agents/team.ts";
 import { SECOND_US } from "../../beam/base/index.ts";
 import type { Module, Term } from "../../beam/kernel/index.ts";
 import { defineServer, noreply, started } from "../../beam/otp/index.ts";

@@ -1,7 +1,7 @@
 // After a crash, a delayed save with old tokens reaches the store before the agent has saved again.
 
 import { expect, test } from "vitest";
-import { openTuned } from "../../dev/testkit/sim/tuned-platform.ts";
+import { openTuned } from "../../testing/testkit/sim/tuned-platform.ts";
 import { DAMAGED } from "../../beam/kernel/damaged.ts";
 import { sendFromOutside } from "../../beam/kernel/index.ts";
 import { AGENT_STATES, savedAgentKey } from "../agents/core/index.ts";

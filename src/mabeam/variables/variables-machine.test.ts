@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { VariablesLog } from "../../dev/testkit/variables/variables-log.ts";
+import { VariablesLog } from "../../testing/testkit/variables/variables-log.ts";
 import type { Term } from "../../beam/kernel/index.ts";
 import { changeOf, isTerminal } from "./proposal.ts";
 import { findProposal, PROPOSALS_KEPT } from "./replicated-state.ts";

@@ -8,7 +8,7 @@ import {
   numberColumn,
   rowsFrom,
   unsampled,
-} from "../../dev/testkit/boosting/frames.ts";
+} from "../../testing/testkit/boosting/frames.ts";
 import { createPrng } from "../../beam/base/index.ts";
 import type { Frame } from "../learning/index.ts";
 import { binEdges } from "./binning.ts";

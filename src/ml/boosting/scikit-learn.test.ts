@@ -1,8 +1,8 @@
-/** With the same settings and one bin for each value, the trees are scikit-learn's. `src/dev/bench/boosting/record.py` recorded its predictions. */
+/** With the same settings and one bin for each value, the trees are scikit-learn's. `src/testing/bench/boosting/record.py` recorded its predictions. */
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { frameOf, NO_ROWS, numberColumn, rowsFrom, unsampled } from "../../dev/testkit/boosting/frames.ts";
+import { frameOf, NO_ROWS, numberColumn, rowsFrom, unsampled } from "../../testing/testkit/boosting/frames.ts";
 import { fitBoosting } from "./fit.ts";
 import { predictBoostedRows } from "./predict.ts";
 

@@ -10,7 +10,7 @@ import {
   numberColumn,
   rowsFrom,
   unsampled,
-} from "../../dev/testkit/boosting/frames.ts";
+} from "../../testing/testkit/boosting/frames.ts";
 import { createPrng, type Prng } from "../../beam/base/index.ts";
 import { shuffledIndices } from "../../beam/numeric/index.ts";
 import { chooseSplits, type Level } from "./choose-splits.ts";

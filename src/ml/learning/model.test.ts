@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { lossesOf } from "../../dev/testkit/learning/losses.ts";
+import { lossesOf } from "../../testing/testkit/learning/losses.ts";
 import { createPrng } from "../../beam/base/index.ts";
 import type { Dataset, Model, PackedModel } from "./index.ts";
 import {

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { lossesOf } from "../../dev/testkit/learning/losses.ts";
+import { lossesOf } from "../../testing/testkit/learning/losses.ts";
 import { createLanes, createPrng, lanesToHex, mixNumber } from "../../beam/base/index.ts";
 import type { Dataset, Model } from "./index.ts";
 import {

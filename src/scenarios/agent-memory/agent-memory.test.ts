@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { exportRun } from "../../analysis/exports/exports.ts";
 import { loadFeatureFormat } from "../../catalog/load-format.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
-import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
+import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
+import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { readAgents } from "../../mabeam/platform/index.ts";
 import { readEntries, readMemories, summarizeMemory } from "./readings.ts";

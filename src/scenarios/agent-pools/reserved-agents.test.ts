@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { platformAfter } from "../../dev/testkit/sim/run-with-features.ts";
+import { platformAfter } from "../../testing/testkit/sim/run-with-features.ts";
 import { RESERVED_AGENTS, readTeam } from "../../mabeam/platform/index.ts";
 
 test("scaling the pools down leaves the agents that another feature has reserved", () => {

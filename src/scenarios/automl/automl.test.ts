@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
 import { ok } from "../../beam/base/index.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";

@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import { writeOnnx } from "../../analysis/exports/onnx.ts";
-import { columnFeeds, expectClose, PENGUINS, pixelFeeds, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { columnFeeds, expectClose, PENGUINS, pixelFeeds, runOnnx } from "../../testing/testkit/onnx-oracle.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { exportOf } from "../../worker/run-export.ts";
 import { applyLayers, takeRows } from "../../ml/learning/index.ts";
 import { readTableTask } from "../../ml/tables/index.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { exportRun } from "../../analysis/exports/exports.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { loadFeatureFormat } from "../../catalog/load-format.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { checkSpace, pointAt, SAMPLERS, search } from "../../ml/samplers/index.ts";
 import { studyOf } from "./index.ts";
 

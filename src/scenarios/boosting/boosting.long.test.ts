@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { testSeeds } from "../../dev/testkit/seeds.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
-import { drawFaults, sparingLastAgent } from "../../dev/testkit/sim/random-faults.ts";
+import { testSeeds } from "../../testing/testkit/seeds.ts";
+import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
+import { drawFaults, sparingLastAgent } from "../../testing/testkit/sim/random-faults.ts";
 import { fitBoosting } from "../../ml/boosting/index.ts";
 import { readBoosting, readPhase } from "./readings.ts";
 

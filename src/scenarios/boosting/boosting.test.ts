@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
 import { createPrng, ok } from "../../beam/base/index.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";

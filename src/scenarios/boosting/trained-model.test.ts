@@ -3,9 +3,9 @@
 import { Tensor } from "onnxruntime-web";
 import Papa from "papaparse";
 import { expect, test } from "vitest";
-import { pixelFeeds, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
+import { pixelFeeds, runOnnx } from "../../testing/testkit/onnx-oracle.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
 import { createPrng } from "../../beam/base/index.ts";
 import { nextIndex } from "../../beam/numeric/index.ts";
 import { giveInput } from "../../beam/world/give-input.ts";

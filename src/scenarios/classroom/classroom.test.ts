@@ -3,7 +3,7 @@ import { describeInput } from "../../analysis/narration/action-descriptions.ts";
 import { narrate } from "../../analysis/narration/narrate.ts";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { parseAction } from "../../beam/world/input.ts";
 import { readProposals, taskOf } from "../../mabeam/platform/index.ts";

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { listCures } from "../../analysis/faults/fault.ts";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { readAgents, readProposals, readServerState } from "../../mabeam/platform/index.ts";

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { Convergence, LOOK_EVERY_US } from "../../analysis/campaign/convergence.ts";
 import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { AGENT_REPLICAS } from "../../mabeam/platform/index.ts";
 
 function play(parameters, seconds: number) {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
-import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
+import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
+import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { readAgents, readHealth } from "../../mabeam/platform/index.ts";

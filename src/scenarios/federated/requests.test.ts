@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { ACTIONS } from "./actions.ts";
 import { summarizeFederation } from "./readings.ts";

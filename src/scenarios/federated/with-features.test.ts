@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
-import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { readAgentStates, readProposals } from "../../mabeam/platform/index.ts";
 import { platformPreset } from "../platform/index.ts";

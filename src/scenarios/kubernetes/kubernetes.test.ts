@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { describeOutcome } from "../../analysis/faults/outcome.ts";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
 import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { readAgents } from "../../mabeam/platform/index.ts";
 import { readLeader, readQuorum } from "../../foundation/consensus/index.ts";

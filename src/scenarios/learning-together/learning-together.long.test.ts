@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { describeIncident } from "../../dev/testkit/incident-words.ts";
-import { testSeeds } from "../../dev/testkit/seeds.ts";
+import { describeIncident } from "../../testing/testkit/incident-words.ts";
+import { testSeeds } from "../../testing/testkit/seeds.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { readAgentStates, readAgents, readPredictions } from "../../mabeam/platform/index.ts";
 import { getDataset } from "../../mabeam/agents/core/index.ts";

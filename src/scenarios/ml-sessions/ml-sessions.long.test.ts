@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { provideTableReader } from "../../ml/learning/index.ts";
 import { readTableTask } from "../../ml/tables/index.ts";
 import { readSessions } from "./readings.ts";

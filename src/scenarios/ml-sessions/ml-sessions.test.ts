@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { readLeader } from "../../foundation/consensus/index.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { BEHAVIOURS } from "../../mabeam/pbft/index.ts";
 import { ACTIONS } from "./actions.ts";

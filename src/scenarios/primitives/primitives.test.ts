@@ -3,7 +3,7 @@ import { describeOutcome } from "../../analysis/faults/outcome.ts";
 import { incidentCards, incidentText } from "../../analysis/incident/cards.ts";
 import { readIncident, readIncidents } from "../../analysis/incident/read-incident.ts";
 import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { readOffers } from "../../dashboard/pages/shared/view/offers.ts";

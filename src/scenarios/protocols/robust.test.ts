@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { defineFeature } from "../../api/define-feature.ts";
-import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { readProposals } from "../../mabeam/platform/index.ts";
 

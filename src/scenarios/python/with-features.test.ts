@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
-import { playFeatures } from "../../dev/testkit/sim/run-with-features.ts";
+import { scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
+import { playFeatures } from "../../testing/testkit/sim/run-with-features.ts";
 import { readTeam } from "../../mabeam/platform/index.ts";
 import { PYTHON } from "./model/contract.ts";
 import { policyScenario } from "./scenarios/policy.ts";

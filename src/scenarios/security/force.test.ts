@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { playFeatures } from "../../dev/testkit/sim/run-with-features.ts";
+import { playFeatures } from "../../testing/testkit/sim/run-with-features.ts";
 import { readTeam } from "../../mabeam/platform/index.ts";
 import { isPermitted, PERMISSIONS } from "./model/policy.ts";
 

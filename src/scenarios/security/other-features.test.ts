@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { platformAfter } from "../../dev/testkit/sim/run-with-features.ts";
+import { platformAfter } from "../../testing/testkit/sim/run-with-features.ts";
 import { proposeAsync } from "../../mabeam/coordination/index.ts";
 import { readSecured } from "./model/state.ts";
 

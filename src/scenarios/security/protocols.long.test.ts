@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { platformAfter } from "../../dev/testkit/sim/run-with-features.ts";
+import { platformAfter } from "../../testing/testkit/sim/run-with-features.ts";
 import { COMMAND_RULES } from "../../foundation/consensus/index.ts";
 import { BALLOT_RULES, PROTOCOLS } from "../../mabeam/protocols/index.ts";
 import { signed } from "./model/requests.ts";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { findResponse } from "../../analysis/incident/incident.ts";
 import { readIncident } from "../../analysis/incident/read-incident.ts";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { createVariablesMachine } from "../../mabeam/variables/index.ts";
 import { verifyAuditFile, writeAuditFile } from "../../foundation/security/audit/index.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import { platformAfter } from "../../dev/testkit/sim/run-with-features.ts";
+import { platformAfter } from "../../testing/testkit/sim/run-with-features.ts";
 import { ANSWER_RULES } from "../../mabeam/rounds/index.ts";
 import { verifyAuditFile, writeAuditFile } from "../../foundation/security/audit/index.ts";
 import { BUGS } from "./model/names.ts";

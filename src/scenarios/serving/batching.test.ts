@@ -1,7 +1,7 @@
 // The serving path: its cost model, live settings, metrics and fallbacks.
 
 import { expect, test } from "vitest";
-import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/run-with-features.ts";
+import { playFeatures, SMALL_SERVICE } from "../../testing/testkit/sim/run-with-features.ts";
 import { readServerState } from "../../mabeam/platform/index.ts";
 import { breakerOn } from "../../foundation/circuit-breaker/index.ts";
 import { readMetrics } from "../../foundation/telemetry/index.ts";

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { readNewestSecond } from "../../analysis/cluster/traffic.ts";
 import { Run } from "../../analysis/run/run.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { GATEWAY } from "./model/names.ts";
 

@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { readClusterPicture } from "../../analysis/cluster/read-picture.ts";
 import { describeOutcome } from "../../analysis/faults/outcome.ts";
-import { describeIncident } from "../../dev/testkit/incident-words.ts";
-import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/run-with-features.ts";
+import { describeIncident } from "../../testing/testkit/incident-words.ts";
+import { playFeatures, SMALL_SERVICE } from "../../testing/testkit/sim/run-with-features.ts";
 import { readAlertHistory, readServerState, readStatus } from "../../mabeam/platform/index.ts";
 import { GATEWAY } from "./model/names.ts";
 import { countFailure, countSuccess, NO_COUNTS } from "./model/traffic.ts";

@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
 import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { scriptedDigits } from "../../dev/testkit/scripted-digits.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { scriptedDigits } from "../../testing/testkit/scripted-digits.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { readAccuracy, taskOf } from "../../mabeam/platform/index.ts";
 import { pixelsOf } from "../../ml/drawing.ts";
 import { applyLayers, slanted } from "../../ml/learning/index.ts";

@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { columnFeeds, expectClose, runOnnx } from "../../dev/testkit/onnx-oracle.ts";
-import { optionsFor, scenarioNamed } from "../../dev/testkit/sim/open-run.ts";
-import { openOnTable } from "../../dev/testkit/sim/run-on-table.ts";
+import { columnFeeds, expectClose, runOnnx } from "../../testing/testkit/onnx-oracle.ts";
+import { optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
+import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { exportOf } from "../../worker/run-export.ts";
 import { taskOf } from "../../mabeam/platform/index.ts";

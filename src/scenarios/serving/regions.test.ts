@@ -1,7 +1,7 @@
 // Requests from the client's region while a region is down.
 
 import { expect, test } from "vitest";
-import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/run-with-features.ts";
+import { playFeatures, SMALL_SERVICE } from "../../testing/testkit/sim/run-with-features.ts";
 import { featureSample } from "../../mabeam/platform/index.ts";
 import { createServingView } from "./view/serving-view.ts";
 

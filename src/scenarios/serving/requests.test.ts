@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../beam/world/fault-script.ts";
 import { ACTIONS } from "./actions.ts";
 import { readRegistry } from "./readings.ts";

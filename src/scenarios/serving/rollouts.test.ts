@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { describeOutcome } from "../../analysis/faults/outcome.ts";
-import { playFeatures, SMALL_SERVICE } from "../../dev/testkit/sim/run-with-features.ts";
+import { playFeatures, SMALL_SERVICE } from "../../testing/testkit/sim/run-with-features.ts";
 
 /** Requests wait long for their batch, so that a pod always has some in flight. */
 const PODS = {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { INPUT_LIMITS } from "../../beam/base/index.ts";
 import { journalOf, parseJournal } from "../../beam/world/journal.ts";
 import { World } from "../../beam/world/world.ts";

@@ -8,7 +8,7 @@ import { CauseFinder } from "../../analysis/timeline/cause-finder.ts";
 import { markPlace } from "../../analysis/timeline/checkpoint.ts";
 import { Timeline } from "../../analysis/timeline/timeline.ts";
 import { wander } from "../../analysis/timeline/wander.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { MARK_SETS, SECOND_US } from "../../beam/base/index.ts";
 import { consensusStateOf, readServer } from "../../foundation/consensus/index.ts";
 import { openTemporaryFile } from "../node/temporary-file.ts";

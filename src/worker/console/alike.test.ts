@@ -3,8 +3,8 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readTranscript } from "../../analysis/console/transcript.ts";
-import { openIexSession } from "../../dev/testkit/iex-session.ts";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openIexSession } from "../../testing/testkit/iex-session.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { CONSOLE_TABLE } from "../../beam/world/console.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import type { World } from "../../beam/world/world.ts";

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { parseEventId } from "../../analysis/narration/why.ts";
 import { Run } from "../../analysis/run/run.ts";
 import type { Target } from "../../analysis/timeline/target.ts";
-import { openIexSession } from "../../dev/testkit/iex-session.ts";
+import { openIexSession } from "../../testing/testkit/iex-session.ts";
 import { callbackStateOf } from "../../beam/otp/index.ts";
 import { labelText } from "../../dashboard/parts/sequence-layout.ts";
 import { groupByEntry } from "../../dashboard/tools/playground/entry-groups.ts";

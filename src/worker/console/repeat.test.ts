@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { readTranscript } from "../../analysis/console/transcript.ts";
-import { type IexSession, openIexSession } from "../../dev/testkit/iex-session.ts";
+import { type IexSession, openIexSession } from "../../testing/testkit/iex-session.ts";
 import { repeatInputs } from "./repeat.ts";
 import { stepToAnswer } from "./requests.ts";
 

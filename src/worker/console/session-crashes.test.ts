@@ -1,7 +1,7 @@
 /** The Playground tells every crash of an entry, and says when calls have waited in a circle. */
 
 import { expect, it } from "vitest";
-import { openIexSession } from "../../dev/testkit/iex-session.ts";
+import { openIexSession } from "../../testing/testkit/iex-session.ts";
 import { createSupervisionView } from "../../dashboard/pages/supervisors/view/supervision-view.ts";
 
 const PROGRAM = `defmodule Clerk do

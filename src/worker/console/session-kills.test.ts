@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { processAt } from "../../analysis/console/process-place.ts";
-import { type IexSession, openIexSession } from "../../dev/testkit/iex-session.ts";
+import { type IexSession, openIexSession } from "../../testing/testkit/iex-session.ts";
 import { createEventsView } from "../../dashboard/pages/events/view/events-view.ts";
 import { createRegistryView } from "../../dashboard/pages/registry/view/registry-view.ts";
 import { createSupervisionView } from "../../dashboard/pages/supervisors/view/supervision-view.ts";

@@ -1,7 +1,7 @@
 // The course's examples as the reader gets them: drawn below their output, and opened in the Playground.
 
 import { expect, test } from "vitest";
-import { openIexSession } from "../../dev/testkit/iex-session.ts";
+import { openIexSession } from "../../testing/testkit/iex-session.ts";
 import { createSupervisionView } from "../../dashboard/pages/supervisors/view/supervision-view.ts";
 import { labelText } from "../../dashboard/parts/sequence-layout.ts";
 import { blocksOf } from "../../course/chapters/model/contents.ts";

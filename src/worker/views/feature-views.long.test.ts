@@ -6,7 +6,7 @@ import { featureOf } from "../../catalog/folders.ts";
 import { PLATFORM_FEATURE_FOLDERS } from "../../catalog/generated/folders.ts";
 import { FEATURE_VIEWS } from "../../catalog/generated/views.ts";
 import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { openRun, optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { diff } from "../diff.ts";
 import { createView, loadView, loadViewExtensions } from "./index.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { OUTPUT_EVENT } from "../../elixir/index.ts";
 import { createOutputView } from "./output-view.ts";
 

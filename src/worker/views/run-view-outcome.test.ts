@@ -1,7 +1,7 @@
 // Which inputs replace the scenario's description in the headline.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../beam/world/give-input.ts";
 import { createRunView } from "./run-view.ts";
 

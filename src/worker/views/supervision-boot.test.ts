@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openRun } from "../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../testing/testkit/sim/open-run.ts";
 import { createSupervisionView } from "../../dashboard/pages/supervisors/view/supervision-view.ts";
 
 test("a view that watched the tree start knows every child's incarnations", () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../analysis/run/run.ts";
-import { compareForecasts } from "../../dev/testkit/sim/compare-forecasts.ts";
-import { optionsFor } from "../../dev/testkit/sim/open-run.ts";
+import { compareForecasts } from "../../testing/testkit/sim/compare-forecasts.ts";
+import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
 import { LANDING_RUN } from "../../dashboard/shell/state/session-address.ts";
 
 test("the forecast is the real kill, for every process of a platform node", { timeout: 600_000 }, () => {

@@ -1,6 +1,6 @@
 // Markdown for the generated pages. Their links are written from the top of the repository, as in doc comments.
 import { posix } from "node:path";
-import { markdownRow } from "../../../src/dev/commands/measuring/table.ts";
+import { markdownRow } from "../../../src/testing/commands/measuring/table.ts";
 import { groupBy } from "../../../src/beam/base/index.ts";
 
 export const REFERENCE_FOLDER = "docs/reference";

@@ -5,7 +5,7 @@ import { formatNumber } from "../../../analysis/figures/numbers.ts";
 import { Run } from "../../../analysis/run/run.ts";
 import { settingsOf } from "../../options.ts";
 import { briefLines, detailLines } from "../../../cli/summary-brief.ts";
-import { runCommand } from "../../../dev/testkit/released.ts";
+import { runCommand } from "../../../testing/testkit/released.ts";
 import { loadCode } from "../load.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 

@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { runScenario } from "../../run-scenario.ts";
-import { playFeatures } from "../../../dev/testkit/sim/run-with-features.ts";
+import { playFeatures } from "../../../testing/testkit/sim/run-with-features.ts";
 import { OUTPUT_EVENT, outputTextOf } from "../../../elixir/index.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 

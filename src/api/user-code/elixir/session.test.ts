@@ -1,7 +1,7 @@
 // The run that does what `iex -S mix` does, through the page's loader, driver and console view.
 import { expect, test } from "vitest";
 import { tellEvent } from "../../../analysis/narration/narrate.ts";
-import { openIexSession } from "../../../dev/testkit/iex-session.ts";
+import { openIexSession } from "../../../testing/testkit/iex-session.ts";
 import { bundleOf } from "../../../elixir/project/bundle.ts";
 
 const TALLY = `defmodule My.Tally do

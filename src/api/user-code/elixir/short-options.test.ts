@@ -7,7 +7,7 @@ import { readIncidents } from "../../../analysis/incident/read-incident.ts";
 import { resultCard } from "../../../analysis/incident/result-card.ts";
 import { findCommonMistakes } from "../../../analysis/run/mistakes.ts";
 import { briefLines } from "../../../cli/summary-brief.ts";
-import { runCommand } from "../../../dev/testkit/released.ts";
+import { runCommand } from "../../../testing/testkit/released.ts";
 import { sumBy } from "../../../beam/numeric/index.ts";
 import { readStatus } from "../../../mabeam/platform/index.ts";
 import { readOutcomeTotals } from "../../../mabeam/platform/slo/totals.ts";

@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { openIexSession } from "../../../dev/testkit/iex-session.ts";
+import { openIexSession } from "../../../testing/testkit/iex-session.ts";
 import { OUTPUT_EVENT, outputTextOf } from "../../../elixir/index.ts";
 import { describeElixirCrash } from "../../../beam/kernel/index.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { Timeline } from "../../../analysis/timeline/timeline.ts";
-import { compareForecasts } from "../../../dev/testkit/sim/compare-forecasts.ts";
+import { compareForecasts } from "../../../testing/testkit/sim/compare-forecasts.ts";
 import { prepareInputs } from "../../../worker/load-console.ts";
 import { createRegistryView } from "../../../dashboard/pages/registry/view/registry-view.ts";
 import { restartToDraw } from "../../../dashboard/pages/supervisors/ui/last-restart.tsx";

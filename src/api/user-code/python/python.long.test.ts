@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, type MockInstance, vi } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { sharedInterpreter } from "../../../dev/testkit/python.ts";
+import { sharedInterpreter } from "../../../testing/testkit/python.ts";
 import { resolveParameters } from "../../../beam/world/scenario.ts";
 import { readResources } from "../../../worker/node/resources.ts";
 import { loadPython } from "./load-python.ts";

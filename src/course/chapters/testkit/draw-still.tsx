@@ -2,7 +2,7 @@
 
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import type { HeadlessFigure } from "../../../dev/testkit/figure-run.ts";
+import type { HeadlessFigure } from "../../../testing/testkit/figure-run.ts";
 import { IsOffScreen } from "../../../dashboard/parts/picture/motion.ts";
 import { PictureWidth } from "../../../dashboard/parts/picture/picture.tsx";
 import type { FigureBlock } from "../model/chapter.ts";

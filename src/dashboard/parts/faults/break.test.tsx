@@ -2,8 +2,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { assignsFixture } from "../../../dev/testkit/assigns/all.ts";
-import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
+import { assignsFixture } from "../../../testing/testkit/assigns/all.ts";
+import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
 import { faultFacade } from "../../../worker/fault-facade.ts";
 import { SessionProvider } from "../../shell/session-context.tsx";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";

@@ -4,7 +4,7 @@ import { act, cleanup, fireEvent, render, screen, waitFor, within } from "@testi
 import { expose } from "comlink";
 import { createRef, type ReactNode } from "react";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { openFigure } from "../../../dev/testkit/figure-run.ts";
+import { openFigure } from "../../../testing/testkit/figure-run.ts";
 import { readResource } from "../../../worker/node/resources.ts";
 import { RunHost } from "../../../worker/run-host.ts";
 import type { TopicInput, TopicParts } from "../picture/contract.ts";

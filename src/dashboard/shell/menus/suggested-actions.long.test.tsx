@@ -6,7 +6,7 @@ import { act, fireEvent } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
 import type { Run } from "../../../analysis/run/run.ts";
 import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { openLivePage } from "../../../dev/testkit/live-page.tsx";
+import { openLivePage } from "../../../testing/testkit/live-page.tsx";
 import { readClients } from "../../../scenarios/serving/read-clients.ts";
 import { uiStore } from "../state/hooks.ts";
 

@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test, vi } from "vitest";
 import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { openRun } from "../../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import type { AssignsByView } from "../../../worker/assigns/views.ts";
 import { createView, loadView, loadViewExtensions } from "../../../worker/views/index.ts";

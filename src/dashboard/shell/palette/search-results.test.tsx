@@ -3,8 +3,8 @@
 import { renderHook, waitFor } from "@testing-library/react";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { matching } from "../../../analysis/search/match.ts";
-import { assignsFixture } from "../../../dev/testkit/assigns/all.ts";
-import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
+import { assignsFixture } from "../../../testing/testkit/assigns/all.ts";
+import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
 import { readIndex, writeIndex } from "../search/text-index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 
 import { expect, test } from "vitest";
-import { openLivePage } from "../../../dev/testkit/live-page.tsx";
+import { openLivePage } from "../../../testing/testkit/live-page.tsx";
 import { journalOf } from "../../../beam/world/journal.ts";
 import { compareHash } from "./compare-hash.ts";
 import { uiStore } from "./hooks.ts";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { varyRun } from "../../../analysis/variants/variation.ts";
-import { runFixture } from "../../../dev/testkit/assigns/run.ts";
+import { runFixture } from "../../../testing/testkit/assigns/run.ts";
 import type { CompareClient } from "../../../worker/compare-client.ts";
 import type { CompareFacts, RunSpec } from "../../../worker/compare-protocol.ts";
 import { specDifferences } from "./compare-messages.ts";

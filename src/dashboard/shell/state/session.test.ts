@@ -2,10 +2,10 @@
 
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
-import { FIXTURE_SCENARIOS } from "../../../dev/testkit/assigns/facts.ts";
-import { inspectorFixture } from "../../../dev/testkit/assigns/inspector.ts";
-import { runFixture } from "../../../dev/testkit/assigns/run.ts";
-import { recordingClient } from "../../../dev/testkit/session-fixture.ts";
+import { FIXTURE_SCENARIOS } from "../../../testing/testkit/assigns/facts.ts";
+import { inspectorFixture } from "../../../testing/testkit/assigns/inspector.ts";
+import { runFixture } from "../../../testing/testkit/assigns/run.ts";
+import { recordingClient } from "../../../testing/testkit/session-fixture.ts";
 import { ENGINE_VERSION } from "../../../beam/world/engine.ts";
 import type { RunAssigns } from "../../../worker/assigns/views.ts";
 import { attach } from "../../../worker/attachments/attach.ts";

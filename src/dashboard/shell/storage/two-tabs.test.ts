@@ -2,7 +2,7 @@
 // @vitest-environment happy-dom
 
 import { expect, test, vi } from "vitest";
-import { fakeStorage } from "../../../dev/testkit/local-storage.ts";
+import { fakeStorage } from "../../../testing/testkit/local-storage.ts";
 
 /** A tab hears of the other's writes only through `deliver`. */
 async function twoTabs<T>(load: () => Promise<T>) {

@@ -2,7 +2,7 @@
 // @vitest-environment happy-dom
 
 import { expect, test, vi } from "vitest";
-import { openLivePage } from "../../../dev/testkit/live-page.tsx";
+import { openLivePage } from "../../../testing/testkit/live-page.tsx";
 import { ROADMAP_SNIPPETS } from "../playground/roadmap-code.ts";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";
 import { countOpenRequest } from "../../shell/state/run-store.ts";

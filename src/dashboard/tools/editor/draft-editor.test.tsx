@@ -2,7 +2,7 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
+import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
 import { attachmentOf } from "../../../worker/attachments/reference.ts";
 import { SessionProvider } from "../../shell/session-context.tsx";
 import { Draft } from "./draft-editor.tsx";

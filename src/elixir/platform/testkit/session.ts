@@ -2,7 +2,7 @@
 
 import { readTranscript } from "../../../analysis/console/transcript.ts";
 import { Run, type RunOptions } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { installConsole } from "../../../beam/world/console.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
 import { loadPlatformConsole } from "../index.ts";

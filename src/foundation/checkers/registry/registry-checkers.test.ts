@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { BOOT } from "../../../dev/testkit/boot.ts";
+import { BOOT } from "../../../testing/testkit/boot.ts";
 import {
   type Context,
   createCode,

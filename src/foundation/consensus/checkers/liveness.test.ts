@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { Run } from "../../../analysis/run/run.ts";
 import { SCENARIOS } from "../../../catalog/scenarios.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor, scenarioNamed } from "../../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import type { Action, InputRecord } from "../../../beam/world/input.ts";
 import { readLeader } from "../readings/cluster.ts";

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from "vitest";
-import type { ProposalView } from "../../../dev/testkit/agents/read-variables.ts";
-import { Team, type TeamOptions } from "../../../dev/testkit/agents/team.ts";
+import type { ProposalView } from "../../../testing/testkit/agents/read-variables.ts";
+import { Team, type TeamOptions } from "../../../testing/testkit/agents/team.ts";
 import { resumePrng, SECOND_US } from "../../../beam/base/index.ts";
 import { readDirectory } from "./read-agent.ts";
 

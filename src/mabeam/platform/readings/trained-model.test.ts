@@ -3,9 +3,9 @@
 import { unzipSync } from "fflate";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { columnFeeds, expectClose, pixelFeeds, runOnnx } from "../../../dev/testkit/onnx-oracle.ts";
-import { openRun } from "../../../dev/testkit/sim/open-run.ts";
-import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
+import { columnFeeds, expectClose, pixelFeeds, runOnnx } from "../../../testing/testkit/onnx-oracle.ts";
+import { openRun } from "../../../testing/testkit/sim/open-run.ts";
+import { openOnTable } from "../../../testing/testkit/sim/run-on-table.ts";
 import { exportOf } from "../../../worker/run-export.ts";
 import { applyLayers, emptyPredictions, evaluate, softmax } from "../../../ml/learning/index.ts";
 import { learningTaskOf } from "../setup/task.ts";

@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { testSeeds } from "../../../dev/testkit/seeds.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { testSeeds } from "../../../testing/testkit/seeds.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import type { InputRecord } from "../../../beam/world/faults/action.ts";
 import { SERVER_NODES } from "../model/on-call-shop.ts";

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { narrate } from "../../../analysis/narration/narrate.ts";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { ensure, SECOND_US } from "../../../beam/base/index.ts";
 import { scenarioSeries } from "../../../worker/views/scenario-series.ts";
 import { alertsOf } from "../../../worker/views/telemetry-view.ts";

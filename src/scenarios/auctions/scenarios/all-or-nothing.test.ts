@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { readMarket } from "../readings/market.ts";

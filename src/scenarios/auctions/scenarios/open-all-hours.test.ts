@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import type { Action, InputRecord } from "../../../beam/world/input.ts";

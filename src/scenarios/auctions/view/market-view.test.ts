@@ -1,6 +1,6 @@
 // Tests the assigns of a round, and that they are computed only once.
 import { expect, test } from "vitest";
-import { openRun } from "../../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { createMarketView } from "./market-view.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { createPrng } from "../../../beam/base/index.ts";
 import { digitsOf } from "../../../ml/learning/index.ts";
 import { measure, REDUCTIONS, SCALERS } from "./pipeline.ts";

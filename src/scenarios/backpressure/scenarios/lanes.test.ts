@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../../analysis/run/run.ts";
-import { firstDoomedCall } from "../../../dev/testkit/doomed-call.ts";
-import { openRun } from "../../../dev/testkit/sim/open-run.ts";
+import { firstDoomedCall } from "../../../testing/testkit/doomed-call.ts";
+import { openRun } from "../../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { lossShare, meanOfHistogram, meanWaitUs } from "../../../beam/numeric/index.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";

@@ -14,8 +14,8 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { main } from "../../../cli/main.ts";
-import { captureOutput } from "../../../dev/testkit/capture-output.ts";
-import { canMakeSymlinks } from "../../../dev/testkit/symlinks.ts";
+import { captureOutput } from "../../../testing/testkit/capture-output.ts";
+import { canMakeSymlinks } from "../../../testing/testkit/symlinks.ts";
 import { createPrng, NOT_TEXT } from "../../../beam/base/index.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-train-"));

@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { Driver } from "../../../worker/driver.ts";
 import { createClassroomView } from "./classroom-view.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openRun, scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
+import { openRun, scenarioNamed } from "../../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { readElectionOn } from "../../../foundation/election/index.ts";
 

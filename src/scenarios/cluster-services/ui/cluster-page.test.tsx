@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { clusterFixture } from "../../../dev/testkit/assigns/cluster.ts";
+import { clusterFixture } from "../../../testing/testkit/assigns/cluster.ts";
 import type { PageProps } from "../../../dashboard/page.ts";
 import { Panels } from "../../../dashboard/parts/panels.tsx";
 import { PageComponent } from "./cluster-page.tsx";

@@ -3,8 +3,8 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { testSeeds } from "../../../dev/testkit/seeds.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { testSeeds } from "../../../testing/testkit/seeds.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { sum } from "../../../beam/numeric/index.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { agentName } from "../../../mabeam/platform/index.ts";

@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { findProcess } from "../../../beam/world/find-process.ts";
 import { whyImpossible } from "../../../beam/world/impossible-action.ts";
 import { parseJournal } from "../../../beam/world/journal.ts";

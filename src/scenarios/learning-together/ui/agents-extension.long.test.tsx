@@ -3,7 +3,7 @@
 
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { openLivePage } from "../../../dev/testkit/live-page.tsx";
+import { openLivePage } from "../../../testing/testkit/live-page.tsx";
 import { runStore } from "../../../dashboard/shell/state/hooks.ts";
 
 const cards = () =>

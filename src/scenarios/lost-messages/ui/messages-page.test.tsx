@@ -2,9 +2,9 @@
 // The three protocols work without faults and fail with them, and the diagram follows the run.
 
 import { expect, test } from "vitest";
-import { openFigure } from "../../../dev/testkit/figure-run.ts";
-import { stepThrough } from "../../../dev/testkit/message-steps.ts";
-import { textsOf } from "../../../dev/testkit/picture-texts.tsx";
+import { openFigure } from "../../../testing/testkit/figure-run.ts";
+import { stepThrough } from "../../../testing/testkit/message-steps.ts";
+import { textsOf } from "../../../testing/testkit/picture-texts.tsx";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 
 test.each([

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
+import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
+import { openOnTable } from "../../../testing/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { manifest } from "../manifest.ts";
 import { readSessions } from "../readings.ts";

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { HOT_CALLS, readAgentStates, readCalls, SESSION_HOT_CALLS } from "../../../mabeam/platform/index.ts";
 import { platform } from "./platform.ts";

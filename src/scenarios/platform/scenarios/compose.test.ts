@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { defineServer, defineSupervisor, namedServer, started } from "../../../beam/otp/index.ts";
 import { resolveParameters, settled } from "../../../beam/world/scenario.ts";
 import { ADDED_ALERT_RULES, conditionRule, readStatus } from "../../../mabeam/platform/index.ts";

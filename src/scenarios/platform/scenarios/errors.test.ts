@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { sendFromOutside } from "../../../beam/kernel/index.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { inspectError, readErrorRows } from "../../../dashboard/pages/shared/view/errors.ts";

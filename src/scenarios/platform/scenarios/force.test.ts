@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { describeRequest } from "../../../analysis/incident/request-outcome.ts";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
-import { playFeatures } from "../../../dev/testkit/sim/run-with-features.ts";
+import { playFeatures } from "../../../testing/testkit/sim/run-with-features.ts";
 import { inspectProposal } from "../../../worker/views/inspect-variable.ts";
 import { readHistory } from "../../../dashboard/pages/overview/view/history.ts";
 import { createSearchReading } from "../../../dashboard/pages/shared/view/search-reading.ts";

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
+import { scenarioNamed } from "../../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import {
   type Context,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { whyImpossible } from "../../../beam/world/impossible-action.ts";
 
 test.each([0, 1, 2, 3, 4])("a plan can name every process that runs at stage %i", (stage) => {

@@ -2,7 +2,7 @@
 
 import { expect, it } from "vitest";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
-import { openRun, scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
+import { openRun, scenarioNamed } from "../../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { CONFIG_SERVER } from "../../../foundation/service/index.ts";
 

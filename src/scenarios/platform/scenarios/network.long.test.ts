@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { NARROW_START, play, WIDEN, widthsIn } from "../../../dev/testkit/sim/network-change.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { NARROW_START, play, WIDEN, widthsIn } from "../../../testing/testkit/sim/network-change.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { takePlatformSample } from "../../../mabeam/platform/index.ts";
 import { gapOf, LANDING_SEED } from "../testkit/team-accuracy.ts";
 

@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { NARROW_START, play, WIDEN, widthsIn } from "../../../dev/testkit/sim/network-change.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
+import { NARROW_START, play, WIDEN, widthsIn } from "../../../testing/testkit/sim/network-change.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
+import { openOnTable } from "../../../testing/testkit/sim/run-on-table.ts";
 import { variablesIn } from "../../../beam/world/scenario.ts";
 import { readAccuracy, readAgentStates, readBestModel } from "../../../mabeam/platform/index.ts";
 import { platformPreset } from "../index.ts";

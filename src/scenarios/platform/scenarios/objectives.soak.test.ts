@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { scenarioNamed } from "../../../dev/testkit/sim/open-run.ts";
+import { scenarioNamed } from "../../../testing/testkit/sim/open-run.ts";
 import { expectTrueAlert } from "../testkit/true-alert.ts";
 import { watchHealth } from "../testkit/watch-health.ts";
 

@@ -2,9 +2,9 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { testSeeds } from "../../../dev/testkit/seeds.ts";
-import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
-import { drawFaults } from "../../../dev/testkit/sim/random-faults.ts";
+import { testSeeds } from "../../../testing/testkit/seeds.ts";
+import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
+import { drawFaults } from "../../../testing/testkit/sim/random-faults.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import type { Action } from "../../../beam/world/input.ts";

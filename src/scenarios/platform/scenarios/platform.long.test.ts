@@ -3,9 +3,9 @@
 import { expect, test } from "vitest";
 import { runSeed } from "../../../analysis/campaign/seed-run.ts";
 import { Run } from "../../../analysis/run/run.ts";
-import { testSeeds } from "../../../dev/testkit/seeds.ts";
-import { PHASES } from "../../../dev/testkit/sim/bug-seeds.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { testSeeds } from "../../../testing/testkit/seeds.ts";
+import { PHASES } from "../../../testing/testkit/sim/bug-seeds.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { readServices, summarizePlatform, takePlatformSample } from "../../../mabeam/platform/index.ts";

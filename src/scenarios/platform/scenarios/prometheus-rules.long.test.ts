@@ -6,8 +6,8 @@ import { compileQuery, FUNCTION_NAMES } from "../../../analysis/promql/compile.t
 import { RuleEvaluator } from "../../../analysis/promql/evaluator.ts";
 import { formatLabels } from "../../../analysis/promql/labels.ts";
 import { readRules } from "../../../analysis/promql/rules-file.ts";
-import { promtoolVersion, testRules } from "../../../dev/testkit/promql/answers.ts";
-import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { promtoolVersion, testRules } from "../../../testing/testkit/promql/answers.ts";
+import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import { PROMETHEUS_RULES, readAlertHistory } from "../../../mabeam/platform/index.ts";
 import { platform } from "./platform.ts";

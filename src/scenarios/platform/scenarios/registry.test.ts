@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";
 import { LEGACY_FAULTS, REGISTRY_FLAGS } from "../../../mabeam/platform/index.ts";

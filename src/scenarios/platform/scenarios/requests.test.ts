@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../beam/world/fault-script.ts";
 import type { ManagerState } from "../../../mabeam/platform/index.ts";
 import { memberOf, readServerState, readTeam } from "../../../mabeam/platform/index.ts";

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { FEATURE_SUMMARIES } from "../../../catalog/summaries.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import type { Node, Process } from "../../../beam/kernel/index.ts";
 import { readSupervisor } from "../../../beam/otp/index.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";

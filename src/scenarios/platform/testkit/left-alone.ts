@@ -3,7 +3,7 @@
 import { expect } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { readAlertHistory, readProposals, readTuning } from "../../../mabeam/platform/index.ts";
 
 /**

@@ -12,7 +12,7 @@ import { readActionRecords, readIncident, readIncidents } from "../../../analysi
 import { Run } from "../../../analysis/run/run.ts";
 import type { RunCapture } from "../../../analysis/run/run-capture.ts";
 import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { nodeName, SECOND_US } from "../../../beam/base/index.ts";
 import { sum } from "../../../beam/numeric/index.ts";
 import { type DomainEvent, eventsNamed } from "../../../beam/world/domain-log.ts";

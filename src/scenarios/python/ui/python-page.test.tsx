@@ -2,8 +2,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { openFigure } from "../../../dev/testkit/figure-run.ts";
-import { recordingSession } from "../../../dev/testkit/session-fixture.ts";
+import { openFigure } from "../../../testing/testkit/figure-run.ts";
+import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
 import { SessionProvider } from "../../../dashboard/shell/session-context.tsx";
 import { runStore } from "../../../dashboard/shell/state/hooks.ts";
 import { runTemplate } from "./examples.tsx";

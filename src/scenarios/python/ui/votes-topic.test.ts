@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { createPythonView } from "../view/python-view.ts";
 import { votesTopic } from "./votes-topic.tsx";

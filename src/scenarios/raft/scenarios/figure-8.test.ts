@@ -2,8 +2,8 @@
 
 import { expect, it } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { openRun } from "../../../dev/testkit/sim/open-run.ts";
-import { readConsensus } from "../../../dev/testkit/sim/read-consensus.ts";
+import { openRun } from "../../../testing/testkit/sim/open-run.ts";
+import { readConsensus } from "../../../testing/testkit/sim/read-consensus.ts";
 import { figure8 } from "./figure-8.ts";
 
 const END_US = 7_000_000;

@@ -4,8 +4,8 @@ import { isCompleted, type Operation } from "../../../analysis/linearizability/o
 import { historyOf, recordHistory } from "../../../analysis/linearizability/recorded-run.ts";
 import { verdictLine } from "../../../analysis/linearizability/verdict.ts";
 import { Run } from "../../../analysis/run/run.ts";
-import { testSeeds } from "../../../dev/testkit/seeds.ts";
-import { openRun } from "../../../dev/testkit/sim/open-run.ts";
+import { testSeeds } from "../../../testing/testkit/seeds.ts";
+import { openRun } from "../../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import type { DomainEvent } from "../../../beam/world/domain-log.ts";
 import type { InputRecord } from "../../../beam/world/input.ts";

@@ -2,9 +2,9 @@
 // "Next message" on real Raft runs: where it stops, and what the picture and the sentence then say.
 
 import { expect, test } from "vitest";
-import { openFigure } from "../../../dev/testkit/figure-run.ts";
-import { stepThrough } from "../../../dev/testkit/message-steps.ts";
-import { textsOf } from "../../../dev/testkit/picture-texts.tsx";
+import { openFigure } from "../../../testing/testkit/figure-run.ts";
+import { stepThrough } from "../../../testing/testkit/message-steps.ts";
+import { textsOf } from "../../../testing/testkit/picture-texts.tsx";
 import { EVENT_KIND } from "../../../beam/kernel/index.ts";
 import { raftMessageIn } from "../../../worker/raft-log/reading.ts";
 

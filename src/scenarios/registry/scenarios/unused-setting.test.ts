@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import type { Node } from "../../../beam/kernel/index.ts";
 import type { LookupFigures } from "../model/lookup-figures.ts";
 import { readLookups } from "../readings/lookups.ts";

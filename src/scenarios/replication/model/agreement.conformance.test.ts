@@ -1,8 +1,8 @@
 /** Tests every protocol against the guarantees in `protocol.ts`: without faults, with partitions, crashes and a faulty network. */
 
 import { describe, expect, it } from "vitest";
-import type { NetworkProfile } from "../../../dev/testkit/raft/cluster.ts";
-import { ServiceCluster } from "../../../dev/testkit/raft/service-cluster.ts";
+import type { NetworkProfile } from "../../../testing/testkit/raft/cluster.ts";
+import { ServiceCluster } from "../../../testing/testkit/raft/service-cluster.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import type { Context } from "../../../beam/kernel/index.ts";
 import { tryCall } from "../../../beam/otp/index.ts";

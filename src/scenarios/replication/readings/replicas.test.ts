@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { sumBy } from "../../../beam/numeric/index.ts";
 import { readSales } from "./box-offices.ts";
 import { readCounters } from "./replicas.ts";

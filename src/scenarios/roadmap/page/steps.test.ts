@@ -1,8 +1,8 @@
 // What each step claims: its sentences on several seeds, that its own flags make its difference, and its diff.
 
 import { describe, expect, test } from "vitest";
-import { testSeeds } from "../../../dev/testkit/seeds.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { testSeeds } from "../../../testing/testkit/seeds.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import {
   CRITERIA,
   type FaultStep,

@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { narrate } from "../../../analysis/narration/narrate.ts";
 import type { Run } from "../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { serverStateOf } from "../../../beam/otp/index.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { nobodyLost } from "../model/million-checker.ts";

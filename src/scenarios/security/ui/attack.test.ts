@@ -3,7 +3,7 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { playPreset } from "../../../dev/testkit/sim/play-preset.ts";
+import { playPreset } from "../../../testing/testkit/sim/play-preset.ts";
 import { PictureWidth } from "../../../dashboard/parts/picture/picture.tsx";
 import { manifest } from "../manifest.ts";
 import { createSecurityView } from "../view/security-view.ts";

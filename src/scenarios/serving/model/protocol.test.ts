@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openOnTable } from "../../../dev/testkit/sim/run-on-table.ts";
+import { openOnTable } from "../../../testing/testkit/sim/run-on-table.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { learningTaskOf } from "../../../mabeam/platform/index.ts";
 import { summarizeServing } from "../readings.ts";

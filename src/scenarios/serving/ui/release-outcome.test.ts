@@ -2,7 +2,7 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { createServingView } from "../view/serving-view.ts";
 import { nextStep, releaseOutcome } from "./release-outcome.ts";

@@ -2,7 +2,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { sumBy } from "../../../beam/numeric/index.ts";
 import { featureSample } from "../../../mabeam/platform/index.ts";
 import { manifest } from "../manifest.ts";

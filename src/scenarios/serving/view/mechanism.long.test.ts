@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
 import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { domainRow } from "../../../worker/views/domain-rows.ts";
 import { createView, loadView, loadViewExtensions } from "../../../worker/views/index.ts";

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../beam/base/index.ts";
 import type { Action, InputRecord } from "../../../beam/world/input.ts";
 import type { Parameters } from "../../../beam/world/scenario.ts";

@@ -3,8 +3,8 @@
 
 import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { studyFixture } from "../../../dev/testkit/assigns/study.ts";
-import { openFigure } from "../../../dev/testkit/figure-run.ts";
+import { studyFixture } from "../../../testing/testkit/assigns/study.ts";
+import { openFigure } from "../../../testing/testkit/figure-run.ts";
 import { Panels } from "../../../dashboard/parts/panels.tsx";
 import { declareDetails } from "./details.ts";
 import { stepCounts } from "./study-outcome.ts";

@@ -1,7 +1,7 @@
 // Tests the assigns of a study.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../beam/world/give-input.ts";
 import { readVariables } from "../../../mabeam/variables/index.ts";
 import { readStudy } from "../readings/study.ts";

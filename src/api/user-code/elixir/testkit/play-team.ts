@@ -2,7 +2,7 @@
 
 import { Run } from "../../../../analysis/run/run.ts";
 import { withFeaturesOf } from "../../../../catalog/scenarios.ts";
-import { resourcesFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { resourcesFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { OUTPUT_EVENT, outputTextOf } from "../../../../elixir/index.ts";
 import { scriptOf } from "../../../../beam/world/fault-script.ts";
 import { type Parameters, resolveParameters } from "../../../../beam/world/scenario.ts";

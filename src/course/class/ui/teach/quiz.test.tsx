@@ -3,9 +3,9 @@
 import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { SCENARIO_OUTLINES } from "../../../../catalog/outlines.ts";
-import { runFixture } from "../../../../dev/testkit/assigns/run.ts";
-import { fakeStorage, unreadableTexts } from "../../../../dev/testkit/local-storage.ts";
-import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
+import { runFixture } from "../../../../testing/testkit/assigns/run.ts";
+import { fakeStorage, unreadableTexts } from "../../../../testing/testkit/local-storage.ts";
+import { recordingSession } from "../../../../testing/testkit/session-fixture.ts";
 import { SessionProvider } from "../../../../dashboard/shell/session-context.tsx";
 import { runStore, uiStore } from "../../../../dashboard/shell/state/hooks.ts";
 import { addressOfHash } from "../../../../dashboard/shell/state/run-spec.ts";

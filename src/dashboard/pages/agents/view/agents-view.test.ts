@@ -2,7 +2,7 @@
 
 import { beforeAll, describe, expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
-import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
 import { tracedMessages } from "../../../../worker/views/process-messages.ts";
 import { readAgents } from "../../../../mabeam/platform/index.ts";

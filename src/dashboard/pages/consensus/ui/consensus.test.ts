@@ -3,7 +3,7 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { readLane } from "../../../../worker/raft-log/reading.ts";
 import { readProposals } from "../../../../mabeam/platform/index.ts";
 import { PictureWidth } from "../../../parts/picture/picture.tsx";

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../../../analysis/run/run.ts";
-import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
+import { openRun } from "../../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
 import { createConsensusView } from "./consensus-view.ts";
 

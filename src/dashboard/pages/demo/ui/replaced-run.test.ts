@@ -2,8 +2,8 @@
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { SUMMARIES } from "../../../../catalog/summaries.ts";
-import { runFixture } from "../../../../dev/testkit/assigns/run.ts";
-import { recordingSession } from "../../../../dev/testkit/session-fixture.ts";
+import { runFixture } from "../../../../testing/testkit/assigns/run.ts";
+import { recordingSession } from "../../../../testing/testkit/session-fixture.ts";
 import { runStore, uiStore } from "../../../shell/state/hooks.ts";
 import { defaultAddress } from "../../../shell/state/session-address.ts";
 import { writeAddress } from "../../../shell/state/url-state.ts";

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, test, vi } from "vitest";
-import { openFigure } from "../../../../dev/testkit/figure-run.ts";
+import { openFigure } from "../../../../testing/testkit/figure-run.ts";
 import type {
   Diagnosis,
   Moment,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { eventsFixture } from "../../../../dev/testkit/assigns/events.ts";
+import { eventsFixture } from "../../../../testing/testkit/assigns/events.ts";
 import type { EventRow, EventsAssigns } from "../../../../worker/assigns/views.ts";
 import {
   chainSpanUs,

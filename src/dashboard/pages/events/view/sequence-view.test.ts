@@ -1,8 +1,8 @@
 // The sequence diagram of Events, on a real run and on a small written history.
 import { describe, expect, test } from "vitest";
 import { eventIdText, parseEventId, whyChain } from "../../../../analysis/narration/why.ts";
-import { sequenceFixture } from "../../../../dev/testkit/assigns/sequence.ts";
-import { openRun } from "../../../../dev/testkit/sim/open-run.ts";
+import { sequenceFixture } from "../../../../testing/testkit/assigns/sequence.ts";
+import { openRun } from "../../../../testing/testkit/sim/open-run.ts";
 import { Trace } from "../../../../beam/kernel/index.ts";
 import { createSequenceView, readNewestEvents } from "./sequence-view.ts";
 

@@ -4,7 +4,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
-import { openFigure } from "../../../../dev/testkit/figure-run.ts";
+import { openFigure } from "../../../../testing/testkit/figure-run.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
 import { PictureWidth } from "../../../parts/picture/picture.tsx";
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { incidentCards } from "../../../../analysis/incident/cards.ts";
 import { readIncident } from "../../../../analysis/incident/read-incident.ts";
 import { briefLines } from "../../../../cli/summary-brief.ts";
-import { openTuned, workFeature } from "../../../../dev/testkit/sim/tuned-platform.ts";
+import { openTuned, workFeature } from "../../../../testing/testkit/sim/tuned-platform.ts";
 import { readCurrentGoals, readGoalLevels, readStatus } from "../../../../mabeam/platform/index.ts";
 import { createOverviewView } from "../view/overview-view.ts";
 import { healthLineOf } from "./overview-words.ts";

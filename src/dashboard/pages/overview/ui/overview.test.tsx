@@ -8,7 +8,7 @@ import { incidentText } from "../../../../analysis/incident/cards.ts";
 import { readIncident, readIncidents } from "../../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../../analysis/run/run.ts";
 import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
-import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
 import { PictureWidth } from "../../../parts/picture/picture.tsx";
 import { readTrialSpans } from "../../shared/view/trial-spans.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
-import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
 import { platformPreset } from "../../../../scenarios/platform/index.ts";
 import { readAccuracy, taskOf } from "../../../../mabeam/platform/index.ts";

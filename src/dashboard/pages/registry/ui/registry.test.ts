@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { NAMES_MAX } from "../../../../analysis/run/ownership-log.ts";
 import { Run } from "../../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import type { Action } from "../../../../worker/protocol.ts";
 import { lanesFor } from "../../../../worker/views/name-lanes.ts";
 import { readRegistry } from "../../../../foundation/registry/index.ts";

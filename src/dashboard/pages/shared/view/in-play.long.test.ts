@@ -6,7 +6,7 @@ import { readIncident } from "../../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../../analysis/run/run.ts";
 import { readInPlay } from "../../../../analysis/trials/in-play.ts";
 import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
-import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { readProposals, readTeam } from "../../../../mabeam/platform/index.ts";
 
 test("after a drift the picture shows the change on probation, not the proposal that it has overtaken", () => {

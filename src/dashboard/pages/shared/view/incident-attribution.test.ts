@@ -8,8 +8,8 @@ import { readIncident, readIncidents } from "../../../../analysis/incident/read-
 import { Run } from "../../../../analysis/run/run.ts";
 import type { RunCapture } from "../../../../analysis/run/run-capture.ts";
 import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
-import { describeIncident } from "../../../../dev/testkit/incident-words.ts";
-import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { describeIncident } from "../../../../testing/testkit/incident-words.ts";
+import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
 import type { Action } from "../../../../beam/world/input.ts";
 import { featureSample } from "../../../../mabeam/platform/index.ts";

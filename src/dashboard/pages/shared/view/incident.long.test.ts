@@ -11,7 +11,7 @@ import { Run } from "../../../../analysis/run/run.ts";
 import { ALL_ACTIONS } from "../../../../catalog/actions.ts";
 import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
 import { incidentLines } from "../../../../cli/summary-brief.ts";
-import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { scriptOf } from "../../../../beam/world/fault-script.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
 import { loadConsole } from "../../../../worker/load-console.ts";

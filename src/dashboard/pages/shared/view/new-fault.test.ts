@@ -7,7 +7,7 @@ import { incidentText } from "../../../../analysis/incident/cards.ts";
 import { readIncident } from "../../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../../analysis/run/run.ts";
 import { incidentLines } from "../../../../cli/summary-brief.ts";
-import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import type { ActionSpec } from "../../../../beam/world/faults/action-spec.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
 import type { Action } from "../../../../beam/world/input.ts";

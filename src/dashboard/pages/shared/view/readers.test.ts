@@ -3,7 +3,7 @@ import { beforeAll, beforeEach, expect, test } from "vitest";
 import { faultBehind, faultOfProcess } from "../../../../analysis/explanation/silence.ts";
 import { Run } from "../../../../analysis/run/run.ts";
 import type { RunCapture } from "../../../../analysis/run/run-capture.ts";
-import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
 import type { Action } from "../../../../beam/world/input.ts";
 import {

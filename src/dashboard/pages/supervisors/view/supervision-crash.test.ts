@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { formatNumber } from "../../../../analysis/figures/numbers.ts";
 import { readIncident } from "../../../../analysis/incident/read-incident.ts";
 import { Run } from "../../../../analysis/run/run.ts";
-import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { laneOf, recordedNames } from "../../../../worker/views/name-lanes.ts";
 import { createSupervisionView } from "./supervision-view.ts";
 

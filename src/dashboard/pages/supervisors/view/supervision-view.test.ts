@@ -3,7 +3,7 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { EXITS_MAX } from "../../../../analysis/crash/crash.ts";
 import { Run } from "../../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../../../../beam/base/index.ts";
 import { giveInput } from "../../../../beam/world/give-input.ts";
 import type { SupervisionAssigns } from "../../../../worker/assigns/views.ts";

@@ -9,7 +9,7 @@ import {
 import { readBandSubject } from "../../../../analysis/variants/band-subject.ts";
 import { DAY } from "../../../../analysis/variants/day.ts";
 import type { RunSource } from "../../../../analysis/variants/open-variant.ts";
-import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { assert, ensure } from "../../../../beam/base/index.ts";
 import { loadSimd } from "../../../../worker/load-simd.ts";
 import { DAY_RUN } from "../recording.ts";

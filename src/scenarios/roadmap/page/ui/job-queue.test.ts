@@ -1,7 +1,7 @@
 // The order in which the page's jobs reach the workers, and when the workers stop.
 
 import { expect, test, vi } from "vitest";
-import { fakeWorker } from "../../../../dev/testkit/fake-worker.ts";
+import { fakeWorker } from "../../../../testing/testkit/fake-worker.ts";
 import type { ExperimentWorker } from "../../../../worker/experiment-pool.ts";
 import { createJobQueue, type WantedJob } from "./job-queue.ts";
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../../analysis/run/run.ts";
-import { optionsFor } from "../../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
 import { resolveParameters } from "../../../../beam/world/scenario.ts";
 import { CRITERIA } from "../../index.ts";
 import { METRIC_TITLES } from "../ui/wording.ts";

@@ -2,7 +2,7 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { openFigure } from "../../../../../dev/testkit/figure-run.ts";
+import { openFigure } from "../../../../../testing/testkit/figure-run.ts";
 import { attach } from "../../../../../worker/attachments/attach.ts";
 import { exampleRun } from "../../../../../worker/diagnosis/examples.ts";
 import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "../../../../../worker/user-code.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { stageFixture } from "../../../../../dev/testkit/assigns/stage.ts";
+import { stageFixture } from "../../../../../testing/testkit/assigns/stage.ts";
 import type { StageNode } from "../../../../../worker/assigns/views.ts";
 import { actionsFor, nodeOf } from "./actions.ts";
 

@@ -1,10 +1,10 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, act as inAct, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { runFixture } from "../../../../../dev/testkit/assigns/run.ts";
-import { stageFixture } from "../../../../../dev/testkit/assigns/stage.ts";
-import { openFigure } from "../../../../../dev/testkit/figure-run.ts";
-import { textsOf } from "../../../../../dev/testkit/picture-texts.tsx";
+import { runFixture } from "../../../../../testing/testkit/assigns/run.ts";
+import { stageFixture } from "../../../../../testing/testkit/assigns/stage.ts";
+import { openFigure } from "../../../../../testing/testkit/figure-run.ts";
+import { textsOf } from "../../../../../testing/testkit/picture-texts.tsx";
 import {
   FLIGHT_CLASS,
   type StageAssigns,

@@ -6,7 +6,7 @@ import { incidentText } from "../../../../../analysis/incident/cards.ts";
 import { readIncident } from "../../../../../analysis/incident/read-incident.ts";
 import { describeRequest } from "../../../../../analysis/incident/request-outcome.ts";
 import { ballotOf } from "../../../../../analysis/narration/vote-wording.ts";
-import { playFeatures, SMALL_SERVICE } from "../../../../../dev/testkit/sim/run-with-features.ts";
+import { playFeatures, SMALL_SERVICE } from "../../../../../testing/testkit/sim/run-with-features.ts";
 import { createNews } from "../../../../../worker/views/run-view.ts";
 import { readTeam, readTradeOff, readTuning } from "../../../../../mabeam/platform/index.ts";
 import { readFindings } from "../../view/proposals/findings.ts";

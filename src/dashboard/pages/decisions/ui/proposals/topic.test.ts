@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { Run } from "../../../../../analysis/run/run.ts";
-import { optionsFor } from "../../../../../dev/testkit/sim/open-run.ts";
+import { optionsFor } from "../../../../../testing/testkit/sim/open-run.ts";
 import { createProposalsView } from "../../view/proposals/proposals-view.ts";
 import {
   experimentOn,

@@ -1,7 +1,7 @@
 // What Decisions shows of a vote that a constraint has decided, and of one that the loop has long forgotten.
 
 import { expect, test } from "vitest";
-import { featureWith, openTuned, workFeature } from "../../../../../dev/testkit/sim/tuned-platform.ts";
+import { featureWith, openTuned, workFeature } from "../../../../../testing/testkit/sim/tuned-platform.ts";
 import { readTuning } from "../../../../../mabeam/platform/index.ts";
 import { createProposalsView } from "./proposals-view.ts";
 

@@ -2,7 +2,7 @@
 // @vitest-environment happy-dom
 
 import { expect, test } from "vitest";
-import { openLivePage } from "../../../../../dev/testkit/live-page.tsx";
+import { openLivePage } from "../../../../../testing/testkit/live-page.tsx";
 import { readClients } from "../../../../../scenarios/serving/read-clients.ts";
 import { CompareHost } from "../../../../../worker/compare-host.ts";
 import { readResource } from "../../../../../worker/node/resources.ts";

@@ -1,7 +1,7 @@
 // When slow motion begins, follows the incident, and ends.
 import { expect, test } from "vitest";
-import { runFixture } from "../../../../../dev/testkit/assigns/run.ts";
-import { recordingSession } from "../../../../../dev/testkit/session-fixture.ts";
+import { runFixture } from "../../../../../testing/testkit/assigns/run.ts";
+import { recordingSession } from "../../../../../testing/testkit/session-fixture.ts";
 import type { RunAssigns, TimelineAssigns } from "../../../../../worker/assigns/views.ts";
 import type { Action, InputRecord } from "../../../../../worker/protocol.ts";
 import { createRunStore } from "../../../../shell/state/run-store.ts";

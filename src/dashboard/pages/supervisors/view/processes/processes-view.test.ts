@@ -2,7 +2,7 @@
 
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Run } from "../../../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../../../dev/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "../../../../../testing/testkit/sim/open-run.ts";
 import { giveInput } from "../../../../../beam/world/give-input.ts";
 import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "../../../../../worker/assigns/views.ts";
 import { createProcessesView } from "./processes-view.ts";

@@ -9,7 +9,7 @@ const USAGE = `usage: mabeam conformance < scenarios.jsonl
 
 Reads one JSON object per line, {"id","suite","scenario"}, and writes {"id","trace"} for each as soon as it has run, in the
 order of the lines, or {"id","error"} for one that could not be run. Every scenario starts on a fresh node. The format of
-scenarios and traces is that of the corpus in src/dev/conformance/corpus.
+scenarios and traces is that of the corpus in src/testing/conformance/corpus.
 Exit code 0 when every scenario has run, 1 otherwise; standard error gives the line and the cause.`;
 
 export const conformanceCommand: CommandBody = {

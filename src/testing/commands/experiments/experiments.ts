@@ -91,7 +91,7 @@ async function speed(
   const isHunt = flags.has("hunt");
   const plan = { scenario: scenario.value.id, ...added, untilUs: until.value, isHunt, ...counts };
   const figures = flags.has("browser")
-    ? (await askInPage<PoolOrder, PoolAnswer>("src/dev/commands/experiments/pool.worker.ts", [plan]))[0]
+    ? (await askInPage<PoolOrder, PoolAnswer>("src/testing/commands/experiments/pool.worker.ts", [plan]))[0]
     : await withElapsedTime(measurePool(startExperimentThread, watchProcess, plan));
   if (figures === undefined) return fail("the browser returned no results");
   process.stdout.write(

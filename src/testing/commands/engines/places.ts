@@ -51,7 +51,7 @@ function browserPlace(name: BrowserName, found: FoundBrowser, runs: readonly Eng
   const session: BrowserSession<RunTask, TaskAnswer> = browserSession({
     name,
     found,
-    worker: "src/dev/commands/engines/engines.worker.ts",
+    worker: "src/testing/commands/engines/engines.worker.ts",
     served: () => ({ data: dataOf(runs) }),
   });
   let opened: Promise<void> | undefined;

@@ -31,7 +31,7 @@ const inputOf = (problem, seed) => ({
  * @type {(runs: readonly (readonly [problem: string, seed: number, calls: number])[]) => readonly number[] | undefined}
  */
 function askOptuna(runs) {
-  const script = "src/dev/bench/tuning/optuna_tpe.py";
+  const script = "src/testing/bench/tuning/optuna_tpe.py";
   const { status, stdout } = spawnSync(process.env["PYTHON"] ?? "python3", [script], {
     input: JSON.stringify(runs),
     encoding: "utf8",

@@ -12,7 +12,7 @@ export { titleOf } from "../../../cli/browser/browser-session.ts";
 export function browserEngine(name: BrowserName): Engine {
   const session: BrowserSession<WorkerTask, Answer> = browserSession({
     name,
-    worker: "src/dev/commands/bench/bench.worker.ts",
+    worker: "src/testing/commands/bench/bench.worker.ts",
     served: (pid) => ({ cpuMs: () => processorTimeMs(pid(), isContent) }),
   });
   return {
