@@ -30,13 +30,13 @@ test("a switch brings a feature's code, page and parameters, and takes them away
 }, async ({ page }) => {
   const fetched = new Set<string>();
   page.on("request", (request) =>
-    fetched.add(/\/feature\.([^.]+)\./.exec(request.url())?.[1] ?? "dashboard"),
+    fetched.add(/\/feature\.([^.]+)\./.exec(request.url())?.[1] ?? "platform"),
   );
   await openPaused(page, `#/run/platform?set=${SMALL}&t=1`);
-  expect([...fetched]).toEqual(["dashboard"]);
+  expect([...fetched]).toEqual(["platform"]);
   await toggleFeatures(page, /^Federated/);
   await pageButton(page, "Federation").click();
-  expect([...fetched]).toEqual(["dashboard", "federated"]);
+  expect([...fetched]).toEqual(["platform", "federated"]);
 
   await openPopover(page, "Parameters");
   const form = page.getByRole("form", { name: "Scenario parameters" });

@@ -4,8 +4,9 @@
  */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
-import { listPageFolders, topicFolders } from "../tools/generate/topic-folders.mjs";
+import { pageFolders, topicFolders } from "../tools/generate/topic-folders.mjs";
 import { MANIFESTS } from "./catalog/generated/manifests.ts";
 import { checkTree, renderViolation } from "./testing/testkit/architecture/check-tree.ts";
 import { drawLayers, drawThreads, LAYER_ROWS, PROGRAMS } from "./testing/testkit/architecture/diagrams.ts";
@@ -17,24 +18,20 @@ function layer(folder: string, imports: readonly string[], npm?: readonly string
 }
 
 const toOtp = ["base", "numeric", "kernel", "otp"];
-const engine = [...toOtp, "world"];
-const belowTuning = [...engine, "foundation", "mabeam"];
+const beam = [...toOtp, "world"];
+const belowTuning = [...beam, "ml", "foundation", "mabeam"];
 const tuning = ["tuning model", "tuning core", "tuning log"];
-const platform = [...belowTuning, "tuning model", "tables", "security", "cluster", "drawing"];
+const platform = [...belowTuning, "tuning model", "tables", "security", "platform", "drawing"];
 const analysis = [...platform, "analysis", "promql"];
-const models = [...analysis, "questions", "teaching model", "course model"];
-const belowCli = [
-  ...models,
-  "catalog",
-  "host",
-  "node host",
-  "api",
-  "user code",
-  "elixir loader",
-  "elixir files",
-];
+const models = [...analysis, "lab model"];
+const courseModels = [...models, "questions", "course model"];
+const loaders = ["catalog", "worker", "node host", "api", "user code", "elixir loader", "elixir files"];
+const belowCli = [...courseModels, ...loaders, "course host"];
 /** A standalone scenario has the shape and the rules of a feature. */
-const topic = "(features|scenarios/[^/]+)/[^/]+";
+const topic = "scenarios/[^/]+";
+const page = `(dashboard/pages/[^/]+|${topic}/page)`;
+/** The agent and the processes of tuning run only in the platform, and it only with them. */
+const runningPlatform = "(platform/|agents/(?!core/)|tuning/processes/)";
 const screen = [
   "@tanstack/react-virtual",
   "qr",
@@ -45,8 +42,8 @@ const screen = [
   "zustand",
 ];
 
-const pageView = [...models, "feature", "catalog", "host", "shared view"];
-const pageUi = [...pageView, "web", "storage", "elixir files"];
+const pageView = [...models, "feature", "catalog", "worker", "shared view"];
+const pageUi = [...pageView, "dashboard", "storage", "elixir files"];
 
 const editor = [
   "codemirror",
@@ -57,14 +54,41 @@ const editor = [
   "virtual:*",
 ];
 
+const workerPackages = [ "comlink", "entities", "fflate", "@noble/hashes", "@zip.js/zip.js", "read-excel-file", "valibot", "virtual:*", ];
+const pagePackages = [ ...screen, ...editor, "fflate", "gifenc", "katex", "marked", "mediabunny", "idb", "minisearch", "valibot", "@noble/hashes", ];
+
 /** A layer without a list of packages is pure. */
 const architecture: Architecture = {
+  folders: [
+    ...["beam", "ml", "foundation", "mabeam", "analysis", "elixir", "worker", "api"],
+    ...["dashboard", "course", "scenarios", "cli", "catalog", "testing"],
+  ],
   layers: {
-    base: layer("engine/base/", []),
-    numeric: layer("engine/numeric/", ["base"]),
-    kernel: layer("engine/kernel/", ["base"]),
-    otp: layer("engine/otp/", ["base", "kernel"]),
-    world: layer("engine/world/", toOtp),
+    base: layer("beam/base/", []),
+    numeric: layer("beam/numeric/", ["base"]),
+    kernel: layer("beam/kernel/", ["base"]),
+    otp: layer("beam/otp/", ["base", "kernel"]),
+    world: layer("beam/world/", toOtp),
+    // The phones of a live class load it too, without the rest of the platform.
+    drawing: layer("ml/drawing\\.ts$", []),
+    tables: { ...layer("ml/tables/", [...beam, "ml"]), npm: ["papaparse"] },
+    ml: layer("ml/", beam),
+    security: { ...layer("foundation/security/", beam), npm: ["@noble/curves", "@noble/hashes"] },
+    foundation: layer("foundation/", beam),
+    platform: layer(`mabeam/${runningPlatform}`, [...belowTuning, ...tuning, "tuning rules"]),
+    "tuning model": layer("mabeam/tuning/model/", belowTuning),
+    "tuning core": layer("mabeam/tuning/(measure|judge|search|memory|interests|testkit)/", [
+      ...belowTuning,
+      "tuning model",
+    ]),
+    "tuning log": layer("mabeam/tuning/log/", [...belowTuning, "tuning model", "tuning core"]),
+    "tuning rules": layer("mabeam/tuning/(live|machine)/", [...belowTuning, ...tuning]),
+    mabeam: layer("mabeam/", [...beam, "ml", "foundation"]),
+    promql: {
+      ...layer("analysis/promql/", analysis),
+      npm: ["@lezer/common", "@prometheus-io/lezer-promql", "re2js", "yaml"],
+    },
+    analysis: layer("analysis/", platform),
     "elixir loader": layer(
       "elixir/(load|load-tree|index)\\.ts$",
       ["base", "kernel", "elixir", "elixir files", "world"],
@@ -72,7 +96,7 @@ const architecture: Architecture = {
     ),
     // The page reads and writes bundles, and scans entries, without loading the compiler.
     "elixir files": layer(
-      "elixir/(project/(bundle|files|checkout|read-checkout|named-files|git-ignore)|diagnosis/(report|wording)|syntax/tokens)\\.ts$",
+      "elixir/(project/(bundle|files|checkout|read-checkout|named-files|git-ignore)|diagnosis/(report|wording)|syntax/tokens|console/(incomplete|platform-code|pasted-transcript))\\.ts$",
       ["base"],
       ["ignore"],
     ),
@@ -82,128 +106,99 @@ const architecture: Architecture = {
       [],
     ),
     "elixir platform": layer("elixir/(platform|exchanges)/", [...analysis, "elixir"]),
-    elixir: { ...layer("elixir/", [...engine, "elixir files"]), npm: ["@noble/hashes", "fflate"] },
-    // The phones of a live class load it too, without the rest of the platform.
-    drawing: layer("platform/drawing\\.ts$", []),
-    foundation: layer("platform/foundation/", engine),
-    tables: { ...layer("platform/mabeam/tables/", [...engine, "mabeam"]), npm: ["papaparse"] },
-    security: {
-      ...layer("platform/security/", [...engine, "mabeam"]),
-      npm: ["@noble/curves", "@noble/hashes"],
-    },
-    mabeam: layer("platform/mabeam/", [...engine, "foundation"]),
-    "tuning model": layer("platform/tuning/model/", belowTuning),
-    "tuning core": layer("platform/tuning/(measure|judge|search|memory|interests|testkit)/", [
-      ...belowTuning,
-      "tuning model",
-    ]),
-    "tuning log": layer("platform/tuning/log/", [...belowTuning, "tuning model", "tuning core"]),
-    "tuning rules": layer("platform/tuning/(live|machine)/", [...belowTuning, ...tuning]),
-    cluster: layer("platform/cluster/", [...belowTuning, ...tuning, "tuning rules"]),
-    promql: {
-      ...layer("analysis/promql/", analysis),
-      npm: ["@lezer/common", "@prometheus-io/lezer-promql", "re2js", "yaml"],
-    },
-    analysis: layer("analysis/", [...platform, "elixir files"]),
+    elixir: { ...layer("elixir/", [...beam, "elixir files"]), npm: ["@noble/hashes", "fflate"] },
+    "lab model": layer("worker/labs/model/", analysis),
+    "node host": layer("worker/node/", [...analysis, "worker"], ["node:*"]),
+    worker: layer(
+      "worker/",
+      [...models, "catalog", "platform console", "elixir loader", "elixir files"],
+      workerPackages,
+    ),
+    "user code": layer(
+      "api/user-code/",
+      [...models, "catalog", "worker", "api", "platform console", "elixir loader", "elixir files"],
+      ["@lezer/*", "comlink", "sucrase"],
+    ),
+    api: layer("(api/|index\\.ts$)", [...models, "catalog", "worker", "node host"], []),
+    "shared view": layer("dashboard/pages/shared/view/", pageView, []),
+    "shared ui": layer("dashboard/pages/shared/ui/", pageUi, screen),
+    "page view": layer(`${page}/view/`, pageView, []),
+    "page ui": layer(`${page}/ui/`, [...pageUi, "page view", "shared ui"], [...screen, "d3-force"]),
+    "page manifest": layer(`${page}/manifest\\.ts$`, ["analysis"]),
+    // The phones of a live class load it too, without the rest of the page.
+    storage: layer("dashboard/shell/storage/", [], ["zustand"]),
+    dashboard: layer("dashboard/", [...models, "catalog", "worker", "elixir files", "storage"], pagePackages),
     // The phones of a live class load it too, so it imports nothing.
-    questions: layer("teaching/questions/model/", []),
-    "teaching model": layer("teaching/labs/model/", analysis),
+    questions: layer("course/questions/model/", []),
     "course model": {
-      ...layer("teaching/course/model/", [...analysis, "questions", "teaching model", "elixir files"]),
+      ...layer("course/chapters/model/", [...models, "questions", "elixir files"]),
       npm: ["entities", "katex", "marked"],
     },
-    "course testkit": layer("teaching/course/testkit/", [], []),
-    chapter: layer("teaching/course/chapters/", []),
+    "course testkit": layer("course/chapters/testkit/", [], []),
+    chapter: layer("course/chapters/content/", []),
+    "course host": layer("course/chapters/host/", [...courseModels, "catalog", "worker", "elixir files"], workerPackages),
+    // Claims are about the page's pictures, so this is the one part of the command line that draws them.
+    "chapter checker": layer("course/chapters/checker/", [...belowCli, "dashboard", "course"], ["node:vm", "react-dom"]),
+    class: layer("course/class/model/", ["questions"], []),
+    phone: layer("course/class/phone/", ["class", "questions", "drawing", "storage"], []),
+    relay: layer("course/class/relay/", ["base", "class"], ["node:*", "valibot", "ws"]),
+    course: layer(
+      "course/[^/]+/(ui|results)/",
+      [...courseModels, "catalog", "worker", "course host", "dashboard", "class", "elixir files", "storage"],
+      pagePackages,
+    ),
     "feature ui": layer(
       `${topic}/ui/`,
-      [...models, "feature", "feature view", "host", "web", "storage", "elixir files"],
+      [...models, "feature", "feature view", "worker", "dashboard", "storage", "elixir files"],
       screen,
     ),
-    "feature view": layer(`${topic}/view/`, [...models, "feature", "host"], []),
+    "feature view": layer(`${topic}/view/`, [...models, "feature", "worker"], []),
     "feature commands": layer(
       `${topic}/commands/`,
-      [...analysis, "feature", "host", "node host"],
+      [...analysis, "feature", "worker", "node host"],
       ["node:*"],
     ),
     // Nothing but tests may import a solution, so none reaches the page or the package.
     "lab solution": layer(`${topic}/labs/[^/]+/solutions/`, [], ["mabeam-live"]),
     // These are read as text, and the loader of users' code keeps them deterministic.
     lab: layer(`${topic}/labs/`, [], ["mabeam-live"]),
-    feature: layer(`${topic}/`, models),
-    "shared view": layer("pages/shared/view/", pageView, []),
-    "shared ui": layer("pages/shared/ui/", pageUi, screen),
-    "page view": layer("pages/[^/]+/view/", pageView, []),
-    "page ui": layer("pages/[^/]+/ui/", [...pageUi, "page view", "shared ui"], [...screen, "d3-force"]),
-    "page manifest": layer("pages/[^/]+/manifest\\.ts$", ["analysis"]),
+    feature: layer(`${topic}/(?!page/)`, courseModels),
+    cli: {
+      ...layer("cli/", [...belowCli, "command catalog", "class", "relay"], ["node:*", "@nats-io/*", "comlink", "valibot", "ws"]),
+      lazyImports: ["chapter checker"],
+    },
     // The page must not reach the command line through the catalog.
-    "command catalog": layer("catalog/generated/commands\\.ts", ["feature commands", "node host"], []),
+    "command catalog": {
+      ...layer("catalog/(generated/commands|simulator-tools)\\.ts", ["feature commands", "node host"], []),
+      lazyImports: ["testing commands"],
+    },
     catalog: layer(
       "catalog/",
       [
-        ...models,
-        ...["feature", "feature view", "feature ui", "lab", "chapter", "host", "web"],
+        ...courseModels,
+        ...["feature", "feature view", "feature ui", "lab", "chapter", "worker", "dashboard", "course"],
         ...["page manifest", "page view", "page ui", "shared view"],
       ],
       [],
     ),
-    "node host": layer("host/node/", [...analysis, "host"], ["node:*"]),
-    host: layer(
-      "(teaching/[^/]+/)?host/",
-      [...models, "catalog", "platform console", "elixir loader", "elixir files"],
-      [
-        "comlink",
-        "entities",
-        "fflate",
-        "@noble/hashes",
-        "@zip.js/zip.js",
-        "read-excel-file",
-        "valibot",
-        "virtual:*",
-      ],
-    ),
-    class: layer("teaching/class/model/", ["questions"], []),
-    // The phones of a live class load it too, without the rest of the page.
-    storage: layer("web/storage/", [], ["zustand"]),
-    phone: layer("teaching/class/phone/", ["class", "questions", "drawing", "storage"], []),
-    web: layer(
-      "(web|teaching/[^/]+/ui)/",
-      [...models, "catalog", "host", "class", "elixir files", "storage"],
-      [
-        ...screen,
-        ...editor,
-        "fflate",
-        "gifenc",
-        "katex",
-        "marked",
-        "mediabunny",
-        "idb",
-        "minisearch",
-        "valibot",
-        "@noble/hashes",
-      ],
-    ),
-    api: layer("(api/|index\\.ts$)", [...models, "catalog", "host", "node host"], []),
-    "user code": layer(
-      "(user-code|teaching/labs/loader)/",
-      [...models, "catalog", "host", "api", "platform console", "elixir loader", "elixir files"],
-      ["@lezer/*", "comlink", "sucrase"],
-    ),
-    cli: {
-      ...layer(
-        "(cli|teaching/[^/]+/(commands|relay))/",
-        [...belowCli, "command catalog", "class"],
-        ["node:*", "@nats-io/*", "comlink", "valibot", "ws"],
-      ),
-      lazyImports: ["dev commands", "chapter checker"],
-    },
-    // Claims are about the page's pictures, so this is the one part of the command line that draws them.
-    "chapter checker": layer("teaching/course/checker/", [...belowCli, "web"], ["node:vm", "react-dom"]),
-    "dev commands": layer("dev/commands/", [...belowCli, "cli", "dev"], ["node:*"]),
-    dev: layer("dev/", analysis),
+    "testing commands": layer("testing/commands/", [...belowCli, "cli", "testing"], ["node:*"]),
+    testing: layer("testing/", analysis),
   },
   modules: new RegExp(
-    `^src/(engine/(base|numeric|kernel|otp)|platform/cluster|platform/foundation/registry/[^/]+|platform/[^/]+/[^/]+|pages/(?!shared/)[^/]+|${topic})/`,
+    `^src/(${[
+      "beam/(base|numeric|kernel|otp)",
+      "foundation/(registry/(switching|backends/replicated)|security/[^/]+)",
+      "mabeam/(agents/core|tuning/[^/]+)",
+      "(ml|foundation|mabeam)/[^/]+",
+      "dashboard/pages/(?!shared/)[^/]+",
+      topic,
+    ].join("|")})/`,
   ),
+  moduleParts: {
+    "src/mabeam/platform/": new RegExp(`^src/mabeam/${runningPlatform}`),
+    // These backends count their work in the tables of the switch.
+    "src/foundation/registry/switching/": /^src\/foundation\/registry\/backends\/(legacy|optimised|partitioned)-/,
+  },
   catalog: /^src\/catalog\//,
   packages: Object.fromEntries(MANIFESTS.map(({ id, npm = [] }) => [`src/${topicFolders().get(id)}/`, npm])),
   entryPoints: [
@@ -257,28 +252,31 @@ function eagerImportsOf(entry: string): ReadonlyMap<string, string> {
 }
 
 /** The imports that lead into `folder` from the files outside it that `entry` loads at once. */
-function eagerImportsFrom(entry: string, folder: string): string[] {
+function eagerImportsFrom(entry: string, folder: RegExp): string[] {
   return [...eagerImportsOf(entry).keys()]
-    .filter((path) => !path.startsWith(folder))
+    .filter((path) => !folder.test(path))
     .flatMap((path) =>
       readSource(path, readFileSync(path, "utf8"))
         .imports.filter(
-          ({ target, isLazy, isTypeOnly }) => target?.startsWith(folder) && !isLazy && !isTypeOnly,
+          ({ target = "", isLazy, isTypeOnly }) => folder.test(target) && !isLazy && !isTypeOnly,
         )
         .map(({ target }) => `${path} imports ${target}`),
     )
     .sort();
 }
 
+const PLATFORM = /^src\/(ml|foundation|mabeam)\//;
+const PAGES = /^src\/(dashboard\/pages\/\w+|scenarios\/\w+\/page)\//;
+
 describe("the codebase", () => {
   // One value from the platform's index adds about 30 kB to the download before the first picture.
   it("loads the page's first download without the platform", () => {
-    expect(eagerImportsFrom("src/dashboard/shell/app/main.tsx", "src/mabeam/")).toEqual([]);
+    expect(eagerImportsFrom("src/dashboard/shell/app/main.tsx", PLATFORM)).toEqual([]);
   });
 
   // Before you add a line, measure the first picture with e2e/start-up.spec.ts.
   it("loads the worker's first download with only these parts of the platform", () => {
-    expect(eagerImportsFrom("src/worker/sim.worker.ts", "src/mabeam/")).toMatchInlineSnapshot(`
+    expect(eagerImportsFrom("src/worker/sim.worker.ts", PLATFORM)).toMatchInlineSnapshot(`
       [
         "src/analysis/faults/aftermath.ts imports src/foundation/consensus/index.ts",
         "src/analysis/faults/aftermath.ts imports src/foundation/election/index.ts",
@@ -299,10 +297,10 @@ describe("the codebase", () => {
   it.each(["src/dashboard/shell/app/main.tsx", "src/worker/sim.worker.ts"])(
     "loads %s with only the pages' lists",
     (entry) => {
-      const targets = eagerImportsFrom(entry, "src/dashboard/pages/").map((edge) => edge.split(" ").at(-1));
-      expect(targets).toContain(`src/dashboard/pages/overview/${entry.includes("/web/") ? "ui" : "view"}/index.ts`);
+      const targets = eagerImportsFrom(entry, PAGES).map((edge) => edge.split(" ").at(-1));
+      expect(targets).toContain(`src/dashboard/pages/overview/${entry.includes("/dashboard/") ? "ui" : "view"}/index.ts`);
       const others = [...eagerImportsOf(entry).keys()].filter((path) =>
-        /^src\/dashboard\/pages\/(?!\w+\/(manifest|(ui|view)\/index)\.ts$)/.test(path),
+        PAGES.test(path) && !/^(manifest|(ui|view)\/index)\.ts$/.test(path.replace(PAGES, "")),
       );
       expect(others).toEqual([]);
     },
@@ -325,16 +323,22 @@ describe("the codebase", () => {
 
   it("has a README in each page's folder, which the dashboard's README lists", () => {
     const list = readFileSync("src/dashboard/README.md", "utf8");
-    const readmes = listPageFolders().map((folder) => `${folder.replace("pages/", "")}/README.md`);
-    expect(
-      readmes.filter((path) => !existsSync(`src/dashboard/pages/${path}`) || !list.includes(`(../pages/${path})`)),
-    ).toEqual([]);
+    const readmes = [...pageFolders().values()].map((folder) => `src/${folder}/README.md`);
+    const isListed = (path: string) => list.includes(`(${posix.relative("src/dashboard", path)})`);
+    expect(readmes.filter((path) => !existsSync(path) || !isListed(path))).toEqual([]);
+  });
+
+  it("has a name in package.json for each top-level folder, and no other", () => {
+    const folders = readdirSync("src", { withFileTypes: true }).filter((entry) => entry.isDirectory());
+    expect(folders.map(({ name }) => name).sort()).toEqual(architecture.folders.toSorted());
+    expect(JSON.parse(readFileSync("package.json", "utf8")).imports).toEqual(
+      Object.fromEntries(architecture.folders.map((name) => [`#${name}/*`, `./src/${name}/*`])),
+    );
   });
 
   it("has a README in each top-level folder, to which the architecture page links", () => {
     const folders = readdirSync("src", { withFileTypes: true }).filter((entry) => entry.isDirectory());
-    const describedIn: Record<string, string> = { features: "scenarios", pages: "web", "user-code": "api" };
-    const readmes = folders.map(({ name }) => `src/${describedIn[name] ?? name}/README.md`);
+    const readmes = folders.map(({ name }) => `src/${name}/README.md`);
     const page = readFileSync("docs/ARCHITECTURE.md", "utf8");
     expect(readmes.filter((path) => !existsSync(path) || !page.includes(`(../${path})`))).toEqual([]);
   });
@@ -349,20 +353,15 @@ describe("the diagrams of docs/ARCHITECTURE.md", () => {
     expect(placed.map(([name]) => name).sort()).toEqual(Object.keys(architecture.layers).sort());
   });
 
-  it("have no layer below one that it may import", () => {
-    const upwards = placed.flatMap(([name, row]) => {
-      const { imports, lazyImports = [] } = architecture.layers[name];
-      return placed
-        .filter(([other, otherRow]) => otherRow < row && [...imports, ...lazyImports].includes(other))
-        .map(([other]) => `${name} imports ${other}`);
-    });
-    expect(upwards).toEqual([]);
+  it("have the folders in their order", () => {
+    const titles = LAYER_ROWS.toReversed().flatMap((boxes) => boxes.map(({ title }) => title));
+    expect(titles.flatMap((title) => /^(\w+)\/$/.exec(title)?.[1] ?? [])).toEqual(architecture.folders);
   });
 
   it("show every worker of the product, and none that is gone", () => {
     // Benchmarks start workers of their own: those in testing/, and the one that times the check of a history.
     const workers = pathsIn("src").filter(
-      (path) => /\.(node-)?worker\.ts$/.test(path) && !/^src\/(dev\/|cli\/history\.)/.test(path),
+      (path) => /\.(node-)?worker\.ts$/.test(path) && !/^src\/(testing\/|cli\/history\.)/.test(path),
     );
     const shown = PROGRAMS.flatMap(({ threads }) => threads.flatMap(({ entries }) => entries ?? []));
     expect(workers.filter((path) => !shown.some((entries) => entries.test(path)))).toEqual([]);
@@ -382,8 +381,8 @@ const cleanTree: Readonly<Record<string, string>> = {
   "src/beam/kernel/index.ts": `// Index.\nexport { clock } from "./clock.ts";`,
   "src/beam/kernel/clock.ts": `// Clock.\nimport { assert } from "../base/index.ts";\nexport const clock = assert;`,
   "src/beam/kernel/clock.test.ts": `import { it } from "vitest";\nimport { clock } from "./clock.ts";\nit("x", () => clock);`,
-  "src/cli/main.ts": `// Main.\nimport "../engine/kernel/index.ts";\nimport "../catalog/all.ts";`,
-  "src/catalog/all.ts": `// All.\nimport "../features/serving/index.ts";`,
+  "src/cli/main.ts": `// Main.\nimport "#beam/kernel/index.ts";\nimport "#catalog/all.ts";`,
+  "src/catalog/all.ts": `// All.\nimport "#scenarios/serving/index.ts";`,
   "src/scenarios/market/index.ts": `// Index.\nexport { a } from "./auction.ts";`,
   "src/scenarios/market/auction.ts": "// Auction.\nexport const a = 1;",
   "src/scenarios/serving/index.ts": `// Index.\nimport { a } from "../market/index.ts";\nexport const b = a;`,
@@ -408,11 +407,27 @@ describe("the checker", () => {
 
   const importing: readonly [rule: string, path: string, code: string][] = [
     [
-      "layers",
+      "folders",
       "src/beam/base/assert.ts",
-      `import type { a } from "../../features/market/index.ts";\nexport const assert: a = 1;`,
+      `import type { a } from "#scenarios/market/index.ts";\nexport const assert: a = 1;`,
     ],
-    ["layers", "src/beam/kernel/clock.test.ts", `import "../../web/index.ts";`],
+    ["folders", "src/analysis/campaign.ts", `import "#scenarios/market/index.ts";`],
+    ["folders", "src/analysis/campaign.ts", `import "#worker/labs/model/lab.ts";`],
+    ["folders", "src/beam/world/world.ts", `import "#foundation/consensus/index.ts";`],
+    ["folders", "src/foundation/security/audit/more.ts", `import "#mabeam/variables/index.ts";`],
+    ["folders", "src/worker/views.ts", `import "#scenarios/market/index.ts";`],
+    ["folders", "src/worker/more.ts", `import "#dashboard/pages/shared/view/offers.ts";`],
+    ["folders", "src/api/more.ts", `import "#scenarios/market/index.ts";`],
+    ["folders", "src/api/user-code/more.ts", `import "#scenarios/python/index.ts";`],
+    ["folders", "src/dashboard/pages/agents/view/more.ts", `import "#scenarios/market/index.ts";`],
+    ["folders", "src/dashboard/more.ts", `loadCode(() => import("#course/labs/ui/labs-screen.tsx"));`],
+    ["folders", "src/dashboard/more.ts", `loadCode(() => import("#testing/commands/raft.ts"));`],
+    ["folders", "src/course/labs/ui/more.ts", `import "#scenarios/market/index.ts";`],
+    ["folders", "src/scenarios/market/commands/index.ts", `import "#cli/main.ts";`],
+    ["folders", "src/cli/more.ts", `import("#testing/commands/raft.ts");`],
+    ["names", "src/cli/more.ts", `import "../beam/kernel/index.ts";`],
+    ["names", "src/beam/world/world.ts", `import "#beam/kernel/index.ts";`],
+    ["layers", "src/beam/kernel/clock.test.ts", `import "#dashboard/index.ts";`],
     [
       "layers",
       "src/beam/kernel/clock.ts",
@@ -429,43 +444,29 @@ describe("the checker", () => {
       "src/scenarios/serving/index.ts",
       `import { a } from "../market/auction.ts";\nexport const b = a;`,
     ],
-    ["layers", "src/analysis/campaign.ts", `import "../features/market/index.ts";`],
-    ["layers", "src/analysis/campaign.ts", `import "../catalog/all.ts";`],
-    ["layers", "src/worker/views.ts", `import "../features/market/index.ts";`],
-    ["layers", "src/beam/world/world.ts", `import "../../platform/foundation/consensus/index.ts";`],
-    ["layers", "src/dashboard/more.ts", `import "../pages/overview/ui/index.ts";`],
-    ["layers", "src/worker/more.ts", `import "../pages/shared/view/offers.ts";`],
-    ["layers", "src/scenarios/market/ui/more.ts", `import "../../../pages/overview/ui/card.tsx";`],
+    ["entry-points", "src/scenarios/studies/more.ts", `import "../learning/manifest.ts";`],
+    ["entry-points", "src/analysis/campaign.ts", `import "#mabeam/agents/agent.ts";`],
+    ["layers", "src/analysis/campaign.ts", `import "#catalog/all.ts";`],
+    ["layers", "src/dashboard/more.ts", `import "./pages/overview/ui/index.ts";`],
+    ["layers", "src/scenarios/market/ui/more.ts", `import "#dashboard/pages/overview/ui/card.tsx";`],
     ["layers", "src/dashboard/pages/shared/ui/more.ts", `import "../../overview/ui/card.tsx";`],
     ["layers", "src/dashboard/pages/overview/view/more.ts", `import "../ui/card.tsx";`],
     ["pages", "src/dashboard/pages/agents/ui/more.ts", `import "../../overview/ui/card.tsx";`],
     ["layers", "src/catalog/more.ts", `import "./generated/commands.ts";`],
+    ["layers", "src/catalog/simulator-tools.ts", `import "#testing/commands/raft.ts";`],
     ["layers", "src/scenarios/market/auction.ts", `import "./commands/index.ts";\nexport const a = 1;`],
-    ["layers", "src/api/more.ts", `import "../features/market/index.ts";`],
-    ["layers", "src/api/user-code/more.ts", `import "../scenarios/own/python/index.ts";`],
-    ["layers", "src/course/labs/ui/more.ts", `import "../../../features/market/index.ts";`],
-    ["layers", "src/analysis/campaign.ts", `import "../teaching/labs/model/lab.ts";`],
-    ["layers", "src/scenarios/market/commands/index.ts", `import "../../../cli/main.ts";`],
-    ["layers", "src/scenarios/distributed-training/commands/index.ts", `import "../../../catalog/all.ts";`],
-    ["layers", "src/worker/node/more.ts", `import "../../catalog/all.ts";`],
-    ["layers", "src/cli/more.ts", `import "../dev/commands/raft.ts";`],
-    ["layers", "src/cli/more.ts", `import("../dev/bench/kernel/index.ts");`],
-    ["layers", "src/dashboard/more.ts", `loadCode(() => import("../dev/commands/raft.ts"));`],
-    ["entry-points", "src/scenarios/studies/more.ts", `import "../learning/manifest.ts";`],
+    ["layers", "src/scenarios/distributed-training/commands/index.ts", `import "#catalog/all.ts";`],
+    ["layers", "src/worker/node/more.ts", `import "#catalog/all.ts";`],
     ["re-export", "src/beam/kernel/index.ts", `export { assert } from "../base/index.ts";`],
     ["npm", "src/beam/kernel/clock.ts", `import { a } from "lodash";\nexport const clock = a;`],
     ["npm", "src/beam/kernel/clock.ts", `import { a } from "node:fs";\nexport const clock = a;`],
     ["npm", "src/beam/kernel/clock.ts", `export { clock } from "@stdlib/math";`],
-    [
-      "testkit",
-      "src/beam/kernel/clock.ts",
-      `import "../../dev/testkit/setup.ts";\nexport const clock = 1;`,
-    ],
+    ["testkit", "src/beam/kernel/clock.ts", `import "#testing/testkit/setup.ts";\nexport const clock = 1;`],
     ["export-all", "src/beam/kernel/index.ts", `export * from "./clock.ts";`],
   ];
   it.each(importing)("finds a violation of %s in %s", (rule, path, code) => {
     const extra = path.includes("cellar")
-      ? { "src/beam/kernel/clock.test.ts": `import "../../cellar/wine.ts";` }
+      ? { "src/beam/kernel/clock.test.ts": `import "#cellar/wine.ts";` }
       : {};
     expect(violationsWith({ ...extra, [path]: `// Seeded.\n${code}` })).toEqual([`${rule} ${path}`]);
   });
@@ -494,29 +495,29 @@ describe("the checker", () => {
     ["no event catalogue", { [CLOCK]: "export const CLOCK_EVENTS = {};" }, []],
     [
       "no name of a module whose type is imported",
-      { ...passedOn, [MAIN]: `import type * as All from "../engine/kernel/index.ts";` },
+      { ...passedOn, [MAIN]: `import type * as All from "#beam/kernel/index.ts";` },
       [],
     ],
     ["no kept name", { "src/beam/otp/gen-server/sys.ts": "export const sys = 1;" }, []],
     [
       "no name of a namespace import",
-      { ...passedOn, [MAIN]: `import * as all from "../engine/kernel/index.ts"; all.a;` },
+      { ...passedOn, [MAIN]: `import * as all from "#beam/kernel/index.ts"; all.a;` },
       [],
     ],
     [
       "a name that a lazy import leaves aside",
-      { ...passedOn, [MAIN]: `import("../engine/kernel/index.ts").b;` },
+      { ...passedOn, [MAIN]: `import("#beam/kernel/index.ts").b;` },
       [CLOCK, INDEX],
     ],
     [
       "no name that is imported",
-      { ...passedOn, [MAIN]: `import { a } from "../engine/kernel/index.ts";` },
+      { ...passedOn, [MAIN]: `import { a } from "#beam/kernel/index.ts";` },
       [],
     ],
-    ["no name of a lazy import", { ...passedOn, [MAIN]: `import("../engine/kernel/index.ts").a;` }, []],
+    ["no name of a lazy import", { ...passedOn, [MAIN]: `import("#beam/kernel/index.ts").a;` }, []],
     [
       "no name that a loader hands on",
-      { ...passedOn, [MAIN]: `() => import("../engine/kernel/index.ts");` },
+      { ...passedOn, [MAIN]: `() => import("#beam/kernel/index.ts");` },
       [],
     ],
     ["no public name", { ...passedOn, "src/index.ts": `export { a } from "./beam/kernel/index.ts";` }, []],
@@ -530,7 +531,7 @@ describe("the checker", () => {
   it("finds files that import each other", () => {
     const back = `// Assert.\nimport { assert as a } from "./index.ts";\nexport const assert = () => a;`;
     expect(violationsWith({ "src/beam/base/assert.ts": back })).toEqual([
-      "cycles src/beam/base/index.ts",
+      "cycles src/beam/base/assert.ts",
     ]);
   });
 
@@ -695,7 +696,7 @@ describe("the checker", () => {
     "src/beam/kernel/common/x.ts",
   ])("refuses the name %s", (path) => {
     const used = {
-      "src/beam/kernel/index.ts": `// Index.\nexport { clock } from "./clock.ts";\nexport { y } from ".//${path.slice(18)}";`,
+      "src/beam/kernel/index.ts": `// Index.\nexport { clock } from "./clock.ts";\nexport { y } from ".//${path.slice("src/beam/kernel/".length)}";`,
     };
     expect(violationsWith({ ...used, [path]: "// Named.\nexport const y = 1;" })).toEqual([
       `file-name ${path}`,

@@ -4,7 +4,7 @@
 // modules; whatever lives in node_modules is reached by path, after install.mjs has seen to it.
 import { spawn } from "node:child_process";
 import { existsSync, realpathSync } from "node:fs";
-import { isAbsolute, join, relative } from "node:path";
+import { isAbsolute, join, posix, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /** Absolute path of the repository's top folder. */
@@ -28,6 +28,19 @@ export function projectPath(id, top = root) {
   // Builds ask this for every module and pattern, and `relative` is slow.
   const path = id.startsWith(top) ? id.slice(top.length) : relative(top, id);
   return path.replaceAll("\\", "/").replace(/^.*\/(?=node_modules\/)/, "");
+}
+
+/**
+ * The file that an import names, as a path from the top folder; undefined for a package. `#beam/x.ts` is `src/beam/x.ts`, by
+ * `imports` in package.json.
+ *
+ * @param {string} importer path from the top folder, with forward slashes
+ * @param {string} specifier
+ * @returns {string | undefined}
+ */
+export function resolveImport(importer, specifier) {
+  if (specifier.startsWith("#")) return `src/${specifier.slice(1)}`;
+  return specifier.startsWith(".") ? posix.join(posix.dirname(importer), specifier) : undefined;
 }
 
 /**

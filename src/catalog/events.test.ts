@@ -86,7 +86,7 @@ describe("the foundation of a node", () => {
 
 /** Every events.ts of the layers that emit, found by its name. */
 const declared = Object.entries(
-  import.meta.glob<Record<string, Catalogue>>("../{engine/otp,platform,features,scenarios}/**/events.ts", {
+  import.meta.glob<Record<string, Catalogue>>("../{beam/otp,ml,foundation,mabeam,scenarios}/**/events.ts", {
     eager: true,
   }),
 );
@@ -94,7 +94,7 @@ const declared = Object.entries(
 describe("the catalogue", () => {
   test("holds every event the foundation declares", () => {
     const names = declared
-      .filter(([path]) => /engine|foundation/.test(path))
+      .filter(([path]) => /\/(beam|foundation)\//.test(path))
       .flatMap(([, exports]) => Object.values(exports).flatMap((part) => Object.keys(part)));
     const catalogues = [
       FOUNDATION_EVENTS,
@@ -114,7 +114,7 @@ describe("the catalogue", () => {
       CLIENT_EVENTS,
       ...declared.flatMap(([, exports]) => Object.values(exports)),
     );
-    const unknown = ["engine/otp", "platform"].flatMap((layer) =>
+    const unknown = ["beam/otp", "ml", "foundation", "mabeam"].flatMap((layer) =>
       readdirSync(`src/${layer}`, { recursive: true, encoding: "utf8" })
         .filter((name) => name.endsWith(".ts") && !name.endsWith(".test.ts"))
         .flatMap((name) =>

@@ -1,4 +1,4 @@
-/** Which folders of `scenarios/` and `scenarios/` a run is made of. Workers use this instead of the manifests, which they do not load. */
+/** Which folders of `scenarios/` a run is made of. Workers use this instead of the manifests, which they do not load. */
 
 import { CODE_PARAMETER } from "../beam/world/attachments.ts";
 import { PAGE_FOLDERS, PLATFORM_FEATURE_FOLDERS, SCENARIO_FOLDERS } from "./generated/folders.ts";
@@ -40,10 +40,10 @@ export function featureOf(scenario: string | undefined): string | undefined {
   return SCENARIO_FOLDERS.get(scenario ?? "");
 }
 
-/** The dashboard first and the scenario's own folder last. A user's scenario or feature has none. */
+/** The platform first and the scenario's own folder last. A user's scenario or feature has none. */
 export function foldersOf(run: RunOutline): readonly string[] {
   const builtIn = run.features?.filter(({ isOwn }) => !isOwn);
-  const ofPlatform = builtIn && ["dashboard", ...builtIn.map(({ id }) => PLATFORM_FEATURE_FOLDERS.get(id))];
+  const ofPlatform = builtIn && ["platform", ...builtIn.map(({ id }) => PLATFORM_FEATURE_FOLDERS.get(id))];
   return [...new Set([...(ofPlatform ?? []), featureOf(findCatalogId(run))])].filter(
     (id) => id !== undefined,
   );
@@ -52,5 +52,5 @@ export function foldersOf(run: RunOutline): readonly string[] {
 /** The folders whose extensions apply to a run, innermost first. Those of the pages apply to every run of the platform. */
 export function listExtenders(run: RunOutline): readonly string[] {
   const folders = foldersOf(run);
-  return folders.includes("dashboard") ? [...PAGE_FOLDERS, ...folders] : folders;
+  return folders.includes("platform") ? [...PAGE_FOLDERS, ...folders] : folders;
 }

@@ -32,7 +32,7 @@ function messagesOfFeature(id: string | undefined): Messages["en"] {
   return PLATFORM_FEATURES.find((feature) => feature.id === id)?.messages;
 }
 
-const platform = { ...(await declaredIn("src/beam/otp")), ...(await declaredIn("src/mabeam")) };
+const platform = Object.assign({}, ...(await Promise.all(["beam/otp", "ml", "foundation", "mabeam"].map((folder) => declaredIn(`src/${folder}`)))));
 const features = await Promise.all(
   MANIFESTS.map(async ({ id, platformFeature }) => {
     const scenarios = (await SCENARIO_LOADERS[id]?.()) ?? [];

@@ -20,9 +20,9 @@ async function loadedBy(command: string): Promise<{ stdout: string; sources: str
   return { stdout, sources };
 }
 
-const SIMULATOR = /^src\/(engine\/(kernel|otp)|platform|analysis)\//;
+const SIMULATOR = /^src\/(beam\/(kernel|otp)|ml|foundation|mabeam|analysis)\//;
 const OTHER_SUBCOMMANDS =
-  /^src\/cli\/(list|serve|export|optimise|alerts|history|elixir)\.ts|^src\/cli\/(iex|campaign)\/|\/commands\/(?!index)/;
+  /^src\/cli\/(list|serve|export|optimise|alerts|history|elixir)\.ts|^src\/cli\/(iex|campaign|chapter|labs)\/|\/commands\/(?!index)/;
 const COMPILERS = /^src\/elixir\/compiler\/|^src\/api\/user-code\/load\.ts|\bsucrase\//;
 
 it.each([
@@ -50,6 +50,6 @@ it("an Elixir script loads neither the platform nor a scenario", async () => {
   const { stdout, sources } = await loadedBy("elixir -e IO.puts(42)");
   expect(stdout).toBe("42\n");
   expect(
-    sources.filter((path) => /^src\/(platform|features|scenarios)\/(?!.*\/commands\/index)/.test(path)),
+    sources.filter((path) => /^src\/(ml|foundation|mabeam|scenarios)\/(?!.*\/commands\/index)/.test(path)),
   ).toEqual([]);
 });

@@ -1,6 +1,7 @@
 /** The subcommands, in the order of the overview. Listing them loads none of their code. */
 
 import { COMMAND_LISTS } from "../catalog/generated/commands.ts";
+import { SIMULATOR_TOOLS } from "../catalog/simulator-tools.ts";
 import type { FeatureCommand } from "../worker/node/feature-command.ts";
 import type { Subcommand } from "../worker/node/subcommand.ts";
 
@@ -134,44 +135,6 @@ export const FOR_USERS: readonly SubcommandGroup[] = [
   {
     title: "Tables, exports, NATS and Kubernetes",
     subcommands: [...listedAfter(undefined), ...FURTHER.flatMap(withFollowers)],
-  },
-];
-
-const SIMULATOR_TOOLS: readonly Subcommand[] = [
-  {
-    name: "conformance",
-    summary: "run OTP scenarios from standard input and write their traces",
-    load: async () => (await import("../testing/commands/conformance-command.ts")).conformanceCommand,
-  },
-  {
-    name: "raft",
-    summary: "drive a Raft cluster from a script, one command at a time",
-    load: async () => (await import("../testing/commands/raft.ts")).raftCommand,
-  },
-  {
-    name: "bench",
-    summary: "benchmark messages, calls, spawns, restarts, timers and ETS tables against the BEAM",
-    load: async () => (await import("../testing/commands/bench/bench.ts")).benchCommand,
-  },
-  {
-    name: "speed",
-    summary: "measure a scenario's speed against real time, with and without invariant checks",
-    load: async () => (await import("../testing/commands/speed.ts")).speedCommand,
-  },
-  {
-    name: "experiments",
-    summary: "benchmark the background worker pool, or the shrinking of seeded bugs",
-    load: async () => (await import("../testing/commands/experiments/experiments.ts")).experimentsCommand,
-  },
-  {
-    name: "engines",
-    summary: "check that Node, Chromium, Firefox and WebKit give identical hashes",
-    load: async () => (await import("../testing/commands/engines/engines.ts")).enginesCommand,
-  },
-  {
-    name: "travel",
-    summary: "benchmark time travel (seek, step back) and check that it preserves the state hash",
-    load: async () => (await import("../testing/commands/travel.ts")).travelCommand,
   },
 ];
 

@@ -30,7 +30,7 @@ export function chunkGroups(groups) {
 
 /** @type {Group[]} */
 export const workerChunks = [
-  { name: "engine", tags: ["$initial"], test: /^src\/(?!host\/sim\.worker)/ },
+  { name: "engine", tags: ["$initial"], test: /^src\/(?!worker\/sim\.worker)/ },
   // Code that nearly every scenario needs.
   {
     name: "runtime",
@@ -47,13 +47,13 @@ export const workerChunks = [
   {
     name: "services",
     test: anyOf(
-      /^src\/foundation\/(?!election\/)/,
-      /^src\/mabeam\/(agents|checkers|comms|coordination|learning|pbft|protocols|variables)\//,
-      /^src\/(analysis\/exports\/(scrape|prometheus-names)|host\/simd\/compute-in-simd)\./,
+      /^src\/foundation\/(?!(election|security)\/)/,
+      /^src\/(ml\/learning|mabeam\/(agents\/core|checkers|comms|coordination|pbft|protocols|variables))\//,
+      /^src\/(analysis\/exports\/(scrape|prometheus-names)|worker\/simd\/compute-in-simd)\./,
     ),
   },
   // The running platform, on which every feature builds.
-  { name: "platform", test: /^src\/mabeam\/platform\// },
+  { name: "platform", test: /^src\/mabeam\/(platform|agents|tuning\/processes)\// },
   // The default scenario, with its first view.
   {
     name: "run",
@@ -80,7 +80,7 @@ export const workerStartFiles = {
   /** Requested before the first picture, to keep the connection busy. */
   first: ["engine"],
   everyRun: ["runtime"],
-  defaultScenario: ["services", "platform", "feature.dashboard.run"],
+  defaultScenario: ["services", "platform", "feature.platform.run"],
   landing: ["feature.serving.landing"],
   /** Of the default scenario. It comes after all code, which is compiled while it arrives. */
   data: ["digits"],
@@ -93,12 +93,12 @@ export const pageChunks = [
   {
     name: "parts",
     test: anyOf(
-      /^src\/dashboard\/(widgets\/(?!why-)|charts\/(?!plots\/)|picture\/(cluster\/|search\/(scales|figure-grid)\.))/,
+      /^src\/dashboard\/parts\/(widgets\/(?!why-|qr-)|charts\/(?!plots\/)|picture\/(cluster\/|search\/(scales|figure-grid)\.))/,
       /^src\/dashboard\/parts\/picture\/(picture|score|segments|use-cut-drag|use-early-press)\./,
       /^src\/dashboard\/parts\/(form|form-fields|page|stat-cards|story-cards|time-series)\./,
       /^src\/dashboard\/parts\/report\/(score-series|use-baselines)\./,
-      /^src\/dashboard\/(slots\/prediction-slot|variables\/variable-values)\./,
-      /^src\/(platform\/drawing|engine\/base\/(listed|node-name|percent|pluralize))\./,
+      /^src\/dashboard\/parts\/(slots\/prediction-slot|variables\/variable-values)\./,
+      /^src\/(ml\/drawing|beam\/base\/(listed|node-name|percent|pluralize))\./,
     ),
   },
   { name: "overview-page", test: /^src\/dashboard\/pages\/overview\/ui\/overview-page\./ },
@@ -111,7 +111,7 @@ export const pageChunks = [
   { name: "vendor-charts", test: /^node_modules\/recharts\// },
   // Added as soon as the shell is drawn.
   { name: "strip", test: /^src\/dashboard\/shell\/(strip-|trouble-)/ },
-  { name: "why", test: /^src\/dashboard\/(widgets\/why-|shell\/(inspector-|why-))/ },
+  { name: "why", test: /^src\/dashboard\/(parts\/widgets\/why-|shell\/(inspector-|why-))/ },
   { name: "frame", test: /^src\/dashboard\/shell\/frame-/ },
 ];
 
@@ -141,7 +141,7 @@ export const optionalParts = [
   // The screens, and the texts of the built-in labs. The course shows the stored scores, also offline.
   {
     id: "labs",
-    test: /^src\/course\/labs\/ui\/(?!history\/|storage\.)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
+    test: /^src\/course\/labs\/ui\/(?!history\/)|\/labs\/[^/]+\/(lab|starter)\.\w+\?raw/,
   },
   // The page, the table worker and the prediction worker each have a copy, and a visitor fetches those in use.
   { id: "workbook", test: /^node_modules\/read-excel-file\// },

@@ -94,7 +94,7 @@ const staticImports = {
     handler(source) {
       /** @type {string[]} */
       const imports = [];
-      const code = source.replace(/\bimport\(\s*("\.[^"]+")\s*\)/g, (call, path) => {
+      const code = source.replace(/\bimport\(\s*("[.#][^"]+")\s*\)/g, (call, path) => {
         const extra = path.includes("elixir")
           ? "elixir"
           : isAlertsView(JSON.parse(path))

@@ -7,9 +7,23 @@ import { installed, run } from "../project.mjs";
 /** The entry points of `exports` in package.json, as paths below src/ without the extension. */
 export const entryPoints = { index: "index", otp: "api/otp", platform: "api/platform" };
 
-const EVENT_TYPES = "engine/kernel/events.d.ts";
+const EVENT_TYPES = "beam/kernel/events.d.ts";
 /** Built-in code may name only declared events. Users have events of their own. */
 const ANY_EVENT = "export interface DeclaredEvents { readonly [name: string]: Term }\n";
+
+/**
+ * Names such as `#beam` lead into src/, which neither the package nor the editor has.
+ *
+ * @param {string} file below src/
+ * @param {string} text
+ * @returns {string}
+ */
+function withRelativeImports(file, text) {
+  return text.replace(/(?<=(?:from |import[ (]|module )")#([^"]+)/g, (_name, path) => {
+    const relative = posix.relative(posix.dirname(file), path);
+    return relative.startsWith(".") ? relative : `./${relative}`;
+  });
+}
 
 /**
  * The compiler declares every file that the code imports. Only those that the public types refer to are kept.
@@ -24,7 +38,7 @@ export async function apiDeclarations() {
     const needed = new Set(Object.values(entryPoints).map((path) => `${path}.d.ts`));
     const texts = new Map();
     for (const file of needed) {
-      const text = readFileSync(join(all, file), "utf8");
+      const text = withRelativeImports(file, readFileSync(join(all, file), "utf8"));
       texts.set(file, text);
       for (const [, path] of text.matchAll(/(?:from |import[ (])"(\.[^"]*)\.[jt]s"/g))
         needed.add(posix.join(posix.dirname(file), `${path}.d.ts`));

@@ -24,21 +24,21 @@ import { filesUnder, fingerprint } from "./fingerprint.mjs";
 const bundlesKeptMax = 8;
 
 /** The starters and the lab itself, as a model for a teacher's own. The solutions beside them stay out. */
-const labFile = /^(features|scenarios)[\\/].+[\\/]labs[\\/][^\\/]+[\\/](lab\.ts|starter\.(ts|ex))$/;
+const labFile = /^scenarios[\\/].+[\\/]labs[\\/][^\\/]+[\\/](lab\.ts|starter\.(ts|ex))$/;
 
 /**
  * Node takes about a millisecond for each file, and left alone the bundler splits a run into 400. Each group takes its
  * modules with all their imports that no earlier group has taken.
  */
 const groups = [
-  { name: "version", test: /^src\/(engine\/world\/engine|cli\/checkout)\.ts/ },
+  { name: "version", test: /^src\/(beam\/world\/engine|cli\/checkout)\.ts/ },
   { name: "engine", test: /^src\/beam\// },
   // What `mabeam elixir` shares with the groups below, which it must not load.
   {
     name: "common",
-    test: /^src\/(host\/(load-code|node\/(subcommand|files|file-claims))|elixir\/project\/(files|checkout))\.ts|^node_modules\/@noble\/hashes\//,
+    test: /^src\/(worker\/(load-code|node\/(subcommand|files|file-claims))|elixir\/project\/(files|checkout))\.ts|^node_modules\/@noble\/hashes\//,
   },
-  { name: "services", test: /^src\/mabeam\// },
+  { name: "services", test: /^src\/(ml|foundation|mabeam)\// },
   { name: "scenarios", test: /^src\/catalog\/scenarios\.ts/ },
   { name: "run", test: /^src\/cli\/run\.ts/ },
   { name: "elixir", test: /^src\/elixir\/index\.ts/ },

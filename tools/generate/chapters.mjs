@@ -46,7 +46,7 @@ export function renderChapters(top = root) {
     const lines = [
       ...Object.entries(entry).map(([key, value]) => `${key}: ${JSON.stringify(value)},`),
       ...["sections: [", ...sections.map((section) => `  ${JSON.stringify(section)},`), "],"],
-      `text: async () => (await import("../../${entry.file.slice("src/".length)}?raw")).default,`,
+      `text: async () => (await import("#${entry.file.slice("src/".length)}?raw")).default,`,
     ];
     return ["  {", ...lines.map((line) => `    ${line}`), "  },"];
   });

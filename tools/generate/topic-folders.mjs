@@ -1,32 +1,34 @@
-// Where features and standalone scenarios are: `src/scenarios/<id>/` and `src/scenarios/<group>/<id>/`. Both have the
-// same shape, and the tools call either a topic.
-import { readdirSync } from "node:fs";
+// Where scenarios and pages are. A folder in `src/scenarios/` holds a platform feature or standalone scenarios. Both have
+// the same shape, and the tools call either a topic.
+import { existsSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";
 import { root } from "../project.mjs";
 
 /**
- * The folder of each topic below `src/`, by id and sorted by it. Throws when two have the same id.
+ * The folder of each topic below `src/`, by id and sorted by it.
  *
  * @returns {ReadonlyMap<string, string>}
  */
 export function topicFolders() {
-  /** @type {Map<string, string>} */
-  const folders = new Map();
-  for (const folder of ["features", ...foldersIn("scenarios")].flatMap(foldersIn)) {
-    const id = posix.basename(folder);
-    if (folders.has(id)) throw new Error(`src/${folder} and src/${folders.get(id)} have the same id`);
-    folders.set(id, folder);
-  }
-  return new Map([...folders].sort(([a], [b]) => (a < b ? -1 : 1)));
+  return new Map(foldersIn("scenarios").map((folder) => [posix.basename(folder), folder]));
 }
 
 /**
- * The folders of the dashboard's pages below `src/`, such as `dashboard/pages/overview`. The catalog's lists name them by this path.
+ * The folder of each standard page below `src/`, by its name in the catalog's lists, such as `pages/overview`. A page that
+ * is built on a topic's code lies in that topic's `page/`, because the dashboard may not import a scenario.
  *
- * @returns {string[]}
+ * @returns {ReadonlyMap<string, string>}
  */
-export function listPageFolders() {
-  return foldersIn("pages").sort();
+export function pageFolders() {
+  const ofTopics = foldersIn("scenarios")
+    .map((folder) => `${folder}/page`)
+    .filter((folder) => existsSync(join(root, "src", folder)));
+  /** @type {[string, string][]} */
+  const named = [...foldersIn("dashboard/pages"), ...ofTopics].map((folder) => [
+    `pages/${posix.basename(folder.replace(/\/page$/, ""))}`,
+    folder,
+  ]);
+  return new Map(named.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /**
@@ -36,15 +38,16 @@ export function listPageFolders() {
  * @returns {string | undefined}
  */
 export function topicOf(path) {
-  return /^src\/(?:features|scenarios\/[^/]+)\/([^/]+)\//.exec(path)?.[1];
+  return /^src\/scenarios\/([^/]+)\//.exec(path)?.[1];
 }
 
 /**
  * @param {string} parent below `src/`
- * @returns {string[]}
+ * @returns {string[]} sorted
  */
 export function foldersIn(parent) {
   return readdirSync(join(root, "src", parent), { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
-    .map(({ name }) => `${parent}/${name}`);
+    .map(({ name }) => `${parent}/${name}`)
+    .sort();
 }

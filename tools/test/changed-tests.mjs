@@ -41,13 +41,13 @@ export function affectedTests(changed, tests) {
 }
 
 /**
- * A topic's id, or a folder at most three levels deep. The guides are tested in the manual's folder.
+ * A topic's id, or a folder at most three levels deep, or four in the dashboard. The guides are tested in the manual's folder.
  *
  * @type {(file: string) => string}
  */
 function folderOf(file) {
   if (file.startsWith("docs/")) return "tools/manual";
-  return topicOf(file) ?? posix.dirname(file).split("/").slice(0, 3).join("/");
+  return topicOf(file) ?? posix.dirname(file).split("/").slice(0, file.startsWith("src/dashboard/") ? 4 : 3).join("/");
 }
 
 /**

@@ -1,13 +1,12 @@
 // Finds the platform modules that a feature's code runs on, by following its imports.
 
 import { readdirSync, readFileSync } from "node:fs";
-import { posix } from "node:path";
 import { topicFolders } from "../generate/topic-folders.mjs";
-import { root } from "../project.mjs";
+import { resolveImport, root } from "../project.mjs";
 
 /** Imports and re-exports, static or dynamic. Those of types alone bring no behaviour. */
-const IMPORT = /(?:^(?:import|export) (?!type )[^;]*?from |\bimport\()"(\.[^"]*\.tsx?)"/gm;
-const MODULE = /^src\/mabeam\/(cluster|foundation\/registry\/[^/]+|[^/]+\/[^/]+)\//;
+const IMPORT = /(?:^(?:import|export) (?!type )[^;]*?from |\bimport\()"([.#][^"]*\.tsx?)"/gm;
+const MODULE = /^src\/(foundation\/security\/[^/]+|mabeam\/tuning\/[^/]+|(ml|foundation|mabeam)\/[^/]+)\//;
 
 /**
  * Folders such as `src/mabeam/pbft/`, also those reached through another feature or module. The shell and the catalog
@@ -24,8 +23,8 @@ export function platformModulesOf(feature) {
   const reached = new Set(own);
   for (const file of reached)
     for (const [, specifier = ""] of readFileSync(`${root}/${file}`, "utf8").matchAll(IMPORT)) {
-      const imported = posix.join(posix.dirname(file), specifier);
-      if (/^src\/(platform|features|scenarios)\//.test(imported)) reached.add(imported);
+      const imported = resolveImport(file, specifier) ?? "";
+      if (/^src\/(ml|foundation|mabeam|scenarios)\//.test(imported)) reached.add(imported);
     }
   return [...new Set([...reached].flatMap((file) => MODULE.exec(file)?.[0] ?? []))].sort();
 }

@@ -140,7 +140,7 @@ it.each(
   });
   const { run } = await runPlatform(scenario, { until: "1s", parameters: { ...SMALL, with: id } });
   expect(statesOf(run, id)).toEqual({ agent_01: 7 });
-  expect(foldersOf({ scenario: "platform", features: run.world.scenario.features })).toEqual(["dashboard"]);
+  expect(foldersOf({ scenario: "platform", features: run.world.scenario.features })).toEqual(["platform"]);
 });
 
 it.each(laterNames("SCENARIOS", SCENARIO_FOLDERS.keys()))(

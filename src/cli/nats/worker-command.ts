@@ -1,5 +1,6 @@
 /** `worker`: takes the jobs of `campaign`, `measure`, `optimise` and `roadmap` from a NATS server. */
 
+import { loadNatsBenchmark } from "../../catalog/simulator-tools.ts";
 import { availableParallelism } from "node:os";
 import { pluralize, type Result } from "../../beam/base/index.ts";
 import { NATS_OPTIONS, natsServerOf } from "../../worker/node/nats-options.ts";
@@ -41,7 +42,7 @@ export const workerCommand: CommandBody = {
     if (!numbers.ok) return fail(numbers.error);
     const { threads } = numbers.value;
     if (flags.has("benchmark"))
-      return (await import("../../testing/commands/nats-benchmark.ts")).benchmark(
+      return (await loadNatsBenchmark()).benchmark(
         server.value,
         threads,
         flags.has("json"),

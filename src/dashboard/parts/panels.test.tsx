@@ -88,7 +88,7 @@ test("an action's form has the action's fields, refuses a bad value by name, and
   expect([bid.value, screen.getByLabelText("Target agent").value]).toEqual(["150", "agent_02"]);
 });
 
-const SOURCES = globSync(["src/scenarios/*/ui/**/*.{ts,tsx}", "src/scenarios/*/*/ui/**/*.{ts,tsx}"])
+const SOURCES = globSync("src/scenarios/*/ui/**/*.{ts,tsx}")
   .filter((path) => !path.includes(".test."))
   .map((path) => ({ path: path.replaceAll("\\", "/"), text: readFileSync(path, "utf8") }));
 

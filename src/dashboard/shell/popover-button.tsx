@@ -1,6 +1,6 @@
 /**
  * A button that opens a popover or a menu. The button is part of the first load; what it opens is built on React Aria
- * (web/menus), and is fetched after the first live event or at the first press.
+ * (menus/), and is fetched after the first live event or at the first press.
  */
 
 import { type KeyboardEvent, type ReactNode, useRef, useState } from "react";

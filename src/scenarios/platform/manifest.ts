@@ -3,7 +3,7 @@
 import type { FeatureManifest } from "../../analysis/catalog.ts";
 
 export const manifest = {
-  id: "dashboard",
+  id: "platform",
   title: "Multi-agent platform",
   provides: ["variables", "raft", "membership"],
   scenarios: [

@@ -31,7 +31,7 @@ afterAll(() => vi.dynamicImportSettled());
 
 // Runs train with SIMD, as they do in the product. The plain arithmetic is its reference, and keeps its own tests.
 const testFile = relative(".", expect.getState().testPath ?? "").replaceAll("\\", "/");
-if (/^src\/(platform\/mabeam\/(learning|boosting)|host\/simd)\//.test(testFile)) {
+if (/^src\/(ml\/(learning|boosting)|worker\/simd)\//.test(testFile)) {
   computeIn();
   accumulateIn();
 } else await computeInSimd();

@@ -123,12 +123,7 @@ export function invariantsPage(): string {
     const numbers = new Set(bugs.flatMap(({ invariant }) => invariant.match(/\b[A-Z]\d+\b/g) ?? []));
     const folder = featureOf(bugs[0]?.scenario ?? "");
     return {
-      topic:
-        checker === undefined
-          ? "The healthy phase of a campaign"
-          : folder === "dashboard"
-            ? "platform"
-            : folder,
+      topic: checker === undefined ? "The healthy phase of a campaign" : folder,
       cells: [
         [...numbers].join(", "),
         title,

@@ -89,7 +89,7 @@ test("the application's stylesheets use the tokens and the shared parts", () => 
   // The theme defines the parts.
   const sheets = readdirSync(source, { recursive: true, encoding: "utf8" })
     .map((path) => path.replaceAll("\\", "/"))
-    .filter((path) => path.endsWith(".css") && !path.startsWith("web/theme/"));
+    .filter((path) => path.endsWith(".css") && !path.startsWith("dashboard/parts/theme/"));
   expect(sheets.length).toBeGreaterThan(100);
   const faults = sheets.flatMap((path) =>
     listFaults(readFileSync(new URL(path, source), "utf8")).map((fault) => `${path}: ${fault}`),

@@ -21,50 +21,35 @@ const group = (title: string, text: string, ...layers: [string, ...string[]]): L
   layers,
 });
 
-/** From the top down. A layer imports only from its own row and those below. */
+/** From the top down. A layer imports only from its own row and those below, and from the catalog. */
 export const LAYER_ROWS: readonly (readonly LayerBox[])[] = [
   [
-    group("cli/", "the command line", "cli", "chapter checker"),
-    group("dev/commands/", "benchmarks and tools", "dev commands"),
+    group("cli/", "the command line", "cli"),
+    group("catalog/", "lists all; any folder imports it", "catalog", "command catalog"),
+    group("testing/", "test kits and benchmarks", "testing commands", "testing"),
   ],
-  [group("user-code/", "loads users' files", "user code"), group("api/", "the public API", "api")],
   [
-    group("pages/", "the dashboard", "page ui", "page view", "page manifest", "shared ui", "shared view"),
-    group("web/", "shell and parts", "web", "class", "phone", "storage"),
-    group("host/", "the worker", "host", "node host"),
-    group("catalog/", "generated lists", "catalog", "command catalog"),
-    group("feature UIs", "ui/ and view/", "feature ui", "feature view", "feature commands"),
+    group("scenarios/", "models and checkers", "feature", "lab", "lab solution"),
+    group("their ui/ and view/", "pictures, pages and commands", "feature ui", "feature view", "feature commands"),
   ],
-  [group("features/ and scenarios/", "processes, checkers, actions, text", "feature", "lab", "lab solution")],
   [
-    group(
-      "teaching/*/model/",
-      "course, labs, live class",
-      "questions",
-      "teaching model",
-      "course model",
-      "course testkit",
-      "chapter",
-    ),
-    group("elixir/platform/", "the platform's Elixir API", "elixir platform", "platform console"),
-    group("dev/", "benchmarks, conformance", "dev"),
+    group("course/", "chapters, labs and the live class", "course", "course host", "class", "phone", "relay", "chapter checker", "questions", "course model", "course testkit", "chapter"),
   ],
-  [group("analysis/", "runs, time travel, campaigns, narration, exports", "analysis", "promql")],
   [
-    group(
-      "platform/",
-      "Raft, services, learning agents",
-      "cluster",
-      "foundation",
-      "mabeam",
-      ...["tuning model", "tuning core", "tuning log", "tuning rules"],
-      "tables",
-      "security",
-      "drawing",
-    ),
-    group("elixir/", "compiler and standard library", "elixir", "elixir loader", "elixir files"),
+    group("dashboard/", "shell, parts, tools and pages", "dashboard", "storage", "page ui", "page view", "page manifest", "shared ui", "shared view"),
   ],
-  [group("engine/", "processes, OTP behaviours, the network", "world", "otp", "kernel", "numeric", "base")],
+  [group("api/", "the public API, and the loading of users' code", "api", "user code")],
+  [group("worker/", "protocol, run host, shared views and sandbox", "worker", "node host", "lab model")],
+  [
+    group("elixir/", "compiler, standard library, and bridges to the BEAM and the platform", "elixir", "elixir loader", "elixir files", "elixir platform", "platform console"),
+  ],
+  [group("analysis/", "runs, time travel, incidents, experiments and exports", "analysis", "promql")],
+  [
+    group("mabeam/", "agents, variables, coordination, tuning and the running platform", "platform", "mabeam", "tuning model", "tuning core", "tuning log", "tuning rules"),
+  ],
+  [group("foundation/", "registry, consensus, telemetry, configuration, health and security", "foundation", "security")],
+  [group("ml/", "networks, trees, samplers, tables and scoring", "ml", "tables", "drawing")],
+  [group("beam/", "processes, OTP behaviours and the network", "world", "otp", "kernel", "numeric", "base")],
 ];
 
 interface Thread extends Caption {
@@ -213,7 +198,7 @@ export function drawLayers({ layers }: Architecture): string {
   });
   return svg("The layers of src/", bottom, "deterministic code", [
     `<path d="M${left - 16} ${MARGIN}V${bottom}m-5 -9l5 9l5 -9"/>`,
-    `<text transform="translate(${MARGIN + 12} ${bottom / 2}) rotate(-90)">imports stay in a row or point down</text>`,
+    `<text transform="translate(${MARGIN + 12} ${bottom / 2}) rotate(-90)">imports point down, or to the catalog</text>`,
     ...boxes,
   ]);
 }

@@ -1,5 +1,5 @@
 /** The rule against unused exports: names that nobody imports, and declarations that only tests use. */
-import { posix } from "node:path";
+import { resolveImport } from "../../../../tools/project.mjs";
 import { type Architecture, isTest, isTestkit, type Violation } from "./layers.ts";
 import { isLoaderCall } from "./loading-rules.ts";
 import { isNode, nameOf, type SourceFile, type SyntaxNode, walk } from "./syntax.ts";
@@ -138,7 +138,5 @@ function statementsOf({ program }: SourceFile): readonly SyntaxNode[] {
 
 function targetOf(path: string, { source }: SyntaxNode): string | undefined {
   const specifier = isNode(source) ? source["value"] : undefined;
-  return typeof specifier === "string" && specifier.startsWith(".")
-    ? posix.join(posix.dirname(path), specifier)
-    : undefined;
+  return typeof specifier === "string" ? resolveImport(path, specifier) : undefined;
 }

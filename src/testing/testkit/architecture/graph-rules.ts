@@ -71,7 +71,7 @@ function isStartedByName(path: string): boolean {
   return (
     path.endsWith(".d.ts") ||
     path.endsWith(".node-worker.ts") ||
-    /^src\/(features|scenarios\/[^/]+)\/[^/]+\/labs\//.test(path)
+    /^src\/scenarios\/[^/]+\/labs\//.test(path)
   );
 }
 

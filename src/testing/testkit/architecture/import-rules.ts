@@ -3,6 +3,7 @@
  *
  * Invariant: whatever the table does not allow is refused.
  */
+import { resolveImport } from "../../../../tools/project.mjs";
 import {
   type Architecture,
   isTest,
@@ -10,6 +11,7 @@ import {
   layerOf,
   moduleOf,
   rulesOf,
+  topFolderOf,
   type Violation,
 } from "./layers.ts";
 import type { ImportEdge, SourceFile } from "./syntax.ts";
@@ -19,7 +21,7 @@ type Finding = readonly [rule: string, message: string] | undefined;
 export function checkImports(architecture: Architecture, file: SourceFile): Violation[] {
   return file.imports.flatMap((edge) => {
     const check = edge.target === undefined ? checkPackage : checkPath;
-    return [check(architecture, file.path, edge), checkExportAll(file.path, edge)].flatMap((found) =>
+    return [check(architecture, file.path, edge) ?? checkName(file.path, edge), checkExportAll(file.path, edge)].flatMap((found) =>
       found === undefined ? [] : [{ rule: found[0], path: file.path, line: edge.line, message: found[1] }],
     );
   });
@@ -54,6 +56,8 @@ function checkPath(
   if (layer === undefined) return undefined;
   if (isTestkit(target)) return ["testkit", `"${specifier}": only tests may use the test kit`];
   if (to === undefined) return ["layers", `"${specifier}" is in no layer`];
+  if (pointsUpwards(architecture, path, target))
+    return ["folders", `"${specifier}" points upwards; move the shared part down, or go through the catalog`];
   if (to !== from && !layer.imports.includes(to) && !(isLazy && layer.lazyImports?.includes(to)))
     return ["layers", `${from} may not import ${to}; it may import ${layer.imports.join(", ") || "nothing"}`];
   const module = moduleOf(architecture, target);
@@ -62,6 +66,22 @@ function checkPath(
     return ["pages", `a page may not import another; move what both need from ${target} to pages/shared/`];
   if (!isOutside || target === `${module}index.ts` || architecture.catalog.test(path)) return undefined;
   return ["entry-points", `import from ${module}index.ts instead of ${target}`];
+}
+
+function pointsUpwards({ folders, catalog }: Architecture, path: string, target: string): boolean {
+  if (catalog.test(path) || catalog.test(target)) return false;
+  // The public API's entry point is the one source file outside a folder.
+  const rankOf = (file: string): number => folders.indexOf(topFolderOf(file) ?? "api");
+  return rankOf(path) < rankOf(target);
+}
+
+/** An import names the top-level folder that it enters, and is relative within its own. */
+function checkName(path: string, { specifier, target = "", isAddress }: ImportEdge): Finding {
+  const [from, to] = [topFolderOf(path), topFolderOf(target)];
+  if (from === undefined || to === undefined || isAddress) return undefined;
+  if (from === to)
+    return specifier.startsWith("#") ? ["names", `"${specifier}" is in this folder; use a relative path`] : undefined;
+  return specifier.startsWith("#") ? undefined : ["names", `write "#${target.slice("src/".length)}"`];
 }
 
 function checkExportAll(path: string, { isExportAll, specifier }: ImportEdge): Finding {
@@ -78,8 +98,12 @@ export function checkReexports(architecture: Architecture, file: SourceFile): Vi
     start: number;
     source?: { value: string } | null;
   }[];
+  const isForeign = (specifier: string): boolean => {
+    const target = resolveImport(file.path, specifier);
+    return target !== undefined && moduleOf(architecture, target) !== module;
+  };
   return body
-    .filter(({ type, source }) => type.startsWith("Export") && source?.value.startsWith("../") === true)
+    .filter(({ type, source }) => type.startsWith("Export") && source && isForeign(source.value))
     .map(({ start }) => ({
       rule: "re-export",
       path: file.path,

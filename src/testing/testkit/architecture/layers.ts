@@ -18,9 +18,13 @@ export interface Layer {
 }
 
 export interface Architecture {
+  /** The top-level folders of `src/`. Each may import only those before it, and the catalog. */
+  readonly folders: readonly string[];
   readonly layers: Readonly<Record<string, Layer>>;
   /** Matches the folder of a module: from outside, only its `index.ts` may be imported. */
   readonly modules: RegExp;
+  /** Files that lie with their subject but belong to a module in another folder, by that module. */
+  readonly moduleParts: Readonly<Record<string, RegExp>>;
   /** Matches the files that list all features, and so may import any of their files. */
   readonly catalog: RegExp;
   /** Packages that a module may import besides those of its layer, by its folder. */
@@ -58,8 +62,13 @@ export function layerOf({ layers }: Architecture, path: string): string | undefi
 }
 
 /** The folder of the module that a file is in, if it is in one. */
-export function moduleOf({ modules }: Architecture, path: string): string | undefined {
-  return modules.exec(path)?.[0];
+export function moduleOf({ modules, moduleParts }: Architecture, path: string): string | undefined {
+  return Object.keys(moduleParts).find((module) => moduleParts[module]?.test(path)) ?? modules.exec(path)?.[0];
+}
+
+/** The top-level folder of a file in `src/`. */
+export function topFolderOf(path: string): string | undefined {
+  return /^src\/([^/]+)\//.exec(path)?.[1];
 }
 
 /** The rules that bind a file; none for tests and their fixtures. */

@@ -2,7 +2,7 @@
 import { isTest, isTestkit, type Violation } from "./layers.ts";
 import { isNode, nameOf, type SourceFile, type SyntaxNode, walk } from "./syntax.ts";
 
-const IN_BROWSER = /^src\/(web|host(?!\/node\/)|teaching\/[^/]+\/host|.+\/(ui|view))\//;
+const IN_BROWSER = /^src\/(dashboard|worker(?!\/node\/)|course\/[^/]+\/(host|results)|.+\/(ui|view))\//;
 
 /** Tables of loaders, whose readers go through the loader. */
 const TABLE = /\/(ui|views?)\/index\.ts$|\/(use-page\.tsx|extra-scripts\.ts)$/;

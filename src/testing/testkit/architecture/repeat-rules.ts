@@ -4,7 +4,7 @@ import type { SourceFile } from "./syntax.ts";
 
 /** Labs have only the public API. The phones of a live class load nothing of the engine. */
 const EXEMPT =
-  /^src\/((features|scenarios\/[^/]+)\/[^/]+\/labs|teaching\/class\/(model|phone)|engine\/base)\//;
+  /^src\/(scenarios\/[^/]+\/labs|course\/class\/(model|phone)|beam\/base)\//;
 
 const OWN_TABLES = new RegExp(
   `/(${[

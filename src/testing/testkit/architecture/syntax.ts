@@ -4,8 +4,8 @@
  * It uses Vite's parser, because pattern matching mistakes text in strings, JSX and regular expressions for code. The tree
  * is walked as plain data, so that no rule depends on the parser's own types.
  */
-import { posix } from "node:path";
 import { parseSync } from "vite";
+import { resolveImport } from "../../../../tools/project.mjs";
 
 /** A node of the tree: a kind, a place in the text, and whatever fields the kind has. */
 export interface SyntaxNode {
@@ -19,12 +19,14 @@ export interface SyntaxNode {
 export interface ImportEdge {
   /** As written, without a query such as `?worker`. */
   readonly specifier: string;
-  /** Path of the file for a relative specifier; undefined for a package. */
+  /** Path of the file; undefined for a package. */
   readonly target: string | undefined;
   readonly line: number;
   readonly isExportAll: boolean;
   /** Loaded with `import()`. */
   readonly isLazy: boolean;
+  /** The address of a worker, which cannot use a folder's name. */
+  readonly isAddress: boolean;
   /** Erased before the code runs. */
   readonly isTypeOnly: boolean;
 }
@@ -98,10 +100,11 @@ function importsOf(path: string, program: SyntaxNode, lineAt: (offset: number) =
     const specifier = text.replace(/\?.*$/, "");
     edges.push({
       specifier,
-      target: specifier.startsWith(".") ? posix.join(posix.dirname(path), specifier) : undefined,
+      target: resolveImport(path, specifier),
       line: lineAt(node.start),
       isExportAll: node.type === "ExportAllDeclaration",
       isLazy: node.type === "ImportExpression",
+      isAddress: node.type === "NewExpression",
       isTypeOnly: isTypeOnly(node),
     });
   });

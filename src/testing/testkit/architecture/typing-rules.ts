@@ -3,7 +3,7 @@ import { isTest, isTestkit, type Violation } from "./layers.ts";
 import { isNode, nameOf, type SourceFile, type SyntaxNode, walk } from "./syntax.ts";
 
 /** Labs are users' code, and have only the public API. */
-const LAB = /^src\/(features|scenarios\/[^/]+)\/[^/]+\/labs\//;
+const LAB = /^src\/scenarios\/[^/]+\/labs\//;
 
 /** Spares most files a walk of their tree. */
 const SUSPECT = /\.emit\(|parameters(\?\.)?\[|data as /;

@@ -25,7 +25,7 @@ interface Mistake {
 const EXTENSIONS: Readonly<Record<LabLanguage, string>> = { typescript: "ts", elixir: "ex" };
 const LANGUAGES = Object.keys(EXTENSIONS) as LabLanguage[];
 const MISTAKES = import.meta.glob<readonly Mistake[]>(
-  "../../../../{features,scenarios/*}/*/labs/*/solutions/{wrong,second-wrong}.ts",
+  "../../../../scenarios/*/labs/*/solutions/{wrong,second-wrong}.ts",
   {
     eager: true,
     import: "default",
