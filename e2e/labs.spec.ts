@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "playwright/test";
-import { journalOfFailure } from "../src/worker/labs/lab-files.ts";
 import { idleCounter } from "../src/api/user-code/labs/testkit/tampering.ts";
+import { journalOfFailure } from "../src/worker/labs/lab-files.ts";
 import { axeFindings } from "./axe.ts";
 import { chooseExport, chooseFromCourse, openCodeEditor } from "./frame.ts";
 import { openPage, readRun, waitForRun, withoutTypeChecker } from "./page.ts";

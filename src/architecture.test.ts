@@ -54,8 +54,29 @@ const editor = [
   "virtual:*",
 ];
 
-const workerPackages = [ "comlink", "entities", "fflate", "@noble/hashes", "@zip.js/zip.js", "read-excel-file", "valibot", "virtual:*", ];
-const pagePackages = [ ...screen, ...editor, "fflate", "gifenc", "katex", "marked", "mediabunny", "idb", "minisearch", "valibot", "@noble/hashes", ];
+const workerPackages = [
+  "comlink",
+  "entities",
+  "fflate",
+  "@noble/hashes",
+  "@zip.js/zip.js",
+  "read-excel-file",
+  "valibot",
+  "virtual:*",
+];
+const pagePackages = [
+  ...screen,
+  ...editor,
+  "fflate",
+  "gifenc",
+  "katex",
+  "marked",
+  "mediabunny",
+  "idb",
+  "minisearch",
+  "valibot",
+  "@noble/hashes",
+];
 
 /** A layer without a list of packages is pure. */
 const architecture: Architecture = {
@@ -136,9 +157,17 @@ const architecture: Architecture = {
     },
     "course testkit": layer("course/chapters/testkit/", [], []),
     chapter: layer("course/chapters/content/", []),
-    "course host": layer("course/chapters/host/", [...courseModels, "catalog", "worker", "elixir files"], workerPackages),
+    "course host": layer(
+      "course/chapters/host/",
+      [...courseModels, "catalog", "worker", "elixir files"],
+      workerPackages,
+    ),
     // Claims are about the page's pictures, so this is the one part of the command line that draws them.
-    "chapter checker": layer("course/chapters/checker/", [...belowCli, "dashboard", "course"], ["node:vm", "react-dom"]),
+    "chapter checker": layer(
+      "course/chapters/checker/",
+      [...belowCli, "dashboard", "course"],
+      ["node:vm", "react-dom"],
+    ),
     class: layer("course/class/model/", ["questions"], []),
     phone: layer("course/class/phone/", ["class", "questions", "drawing", "storage"], []),
     relay: layer("course/class/relay/", ["base", "class"], ["node:*", "valibot", "ws"]),
@@ -164,7 +193,11 @@ const architecture: Architecture = {
     lab: layer(`${topic}/labs/`, [], ["mabeam-live"]),
     feature: layer(`${topic}/(?!page/)`, courseModels),
     cli: {
-      ...layer("cli/", [...belowCli, "command catalog", "class", "relay"], ["node:*", "@nats-io/*", "comlink", "valibot", "ws"]),
+      ...layer(
+        "cli/",
+        [...belowCli, "command catalog", "class", "relay"],
+        ["node:*", "@nats-io/*", "comlink", "valibot", "ws"],
+      ),
       lazyImports: ["chapter checker"],
     },
     // The page must not reach the command line through the catalog.
@@ -197,7 +230,8 @@ const architecture: Architecture = {
   moduleParts: {
     "src/mabeam/platform/": new RegExp(`^src/mabeam/${runningPlatform}`),
     // These backends count their work in the tables of the switch.
-    "src/foundation/registry/switching/": /^src\/foundation\/registry\/backends\/(legacy|optimised|partitioned)-/,
+    "src/foundation/registry/switching/":
+      /^src\/foundation\/registry\/backends\/(legacy|optimised|partitioned)-/,
   },
   catalog: /^src\/catalog\//,
   packages: Object.fromEntries(MANIFESTS.map(({ id, npm = [] }) => [`src/${topicFolders().get(id)}/`, npm])),
@@ -298,9 +332,11 @@ describe("the codebase", () => {
     "loads %s with only the pages' lists",
     (entry) => {
       const targets = eagerImportsFrom(entry, PAGES).map((edge) => edge.split(" ").at(-1));
-      expect(targets).toContain(`src/dashboard/pages/overview/${entry.includes("/dashboard/") ? "ui" : "view"}/index.ts`);
-      const others = [...eagerImportsOf(entry).keys()].filter((path) =>
-        PAGES.test(path) && !/^(manifest|(ui|view)\/index)\.ts$/.test(path.replace(PAGES, "")),
+      expect(targets).toContain(
+        `src/dashboard/pages/overview/${entry.includes("/dashboard/") ? "ui" : "view"}/index.ts`,
+      );
+      const others = [...eagerImportsOf(entry).keys()].filter(
+        (path) => PAGES.test(path) && !/^(manifest|(ui|view)\/index)\.ts$/.test(path.replace(PAGES, "")),
       );
       expect(others).toEqual([]);
     },
@@ -509,17 +545,9 @@ describe("the checker", () => {
       { ...passedOn, [MAIN]: `import("#beam/kernel/index.ts").b;` },
       [CLOCK, INDEX],
     ],
-    [
-      "no name that is imported",
-      { ...passedOn, [MAIN]: `import { a } from "#beam/kernel/index.ts";` },
-      [],
-    ],
+    ["no name that is imported", { ...passedOn, [MAIN]: `import { a } from "#beam/kernel/index.ts";` }, []],
     ["no name of a lazy import", { ...passedOn, [MAIN]: `import("#beam/kernel/index.ts").a;` }, []],
-    [
-      "no name that a loader hands on",
-      { ...passedOn, [MAIN]: `() => import("#beam/kernel/index.ts");` },
-      [],
-    ],
+    ["no name that a loader hands on", { ...passedOn, [MAIN]: `() => import("#beam/kernel/index.ts");` }, []],
     ["no public name", { ...passedOn, "src/index.ts": `export { a } from "./beam/kernel/index.ts";` }, []],
     ["no inner function with a test", { [CLOCK]: "export const a = 1; f({ a });", ...testing }, []],
     ["no type of a signature", { [CLOCK]: "export type A = 1; let a: A;" }, []],
@@ -530,9 +558,7 @@ describe("the checker", () => {
 
   it("finds files that import each other", () => {
     const back = `// Assert.\nimport { assert as a } from "./index.ts";\nexport const assert = () => a;`;
-    expect(violationsWith({ "src/beam/base/assert.ts": back })).toEqual([
-      "cycles src/beam/base/assert.ts",
-    ]);
+    expect(violationsWith({ "src/beam/base/assert.ts": back })).toEqual(["cycles src/beam/base/assert.ts"]);
   });
 
   it("finds modules that know each other, also where no two files do", () => {

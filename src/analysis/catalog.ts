@@ -1,9 +1,9 @@
 /** The contract between a feature and the catalog: what is known of a feature before its code is loaded. */
 
-import { ensure } from "../beam/base/index.ts";
-import type { Parameters } from "../beam/world/scenario.ts";
-import type { ScenarioSummary } from "../beam/world/scenario-summary.ts";
-import type { FeatureSummary } from "../mabeam/platform/index.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import type { ScenarioSummary } from "#beam/world/scenario-summary.ts";
+import type { FeatureSummary } from "#mabeam/platform/index.ts";
 
 /** The gallery's sections, in order: the ten chapters of the course, then the user's own work. */
 export const GALLERY_SECTIONS = {

@@ -1,6 +1,6 @@
 /** Mistakes that can be switched on in a run, to show that a checker or a measurement finds them. */
 
-import type { Parameters } from "../beam/world/scenario.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 
 /**
  * A checker that never fires proves nothing, so the code contains bugs that can be switched on one at a time. Flags and JSON

@@ -1,15 +1,15 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { runSeed } from "../analysis/campaign/seed-run.ts";
-import { Run } from "../analysis/run/run.ts";
-import { runText } from "../cli/run.ts";
+import { runSeed } from "#analysis/campaign/seed-run.ts";
+import { Run } from "#analysis/run/run.ts";
+import { runText } from "#cli/run.ts";
+import { readMessageCounts, readRecentMessages } from "#mabeam/agents/own/message-log.ts";
+import { readOwnAgents } from "#mabeam/agents/own/readings.ts";
 import { defineChecker, defineFeature, exit, isTagged, runScenario } from "../index.ts";
-import { readMessageCounts, readRecentMessages } from "../mabeam/agents/own/message-log.ts";
-import { readOwnAgents } from "../mabeam/agents/own/readings.ts";
-import { loadCode } from "./user-code/load.ts";
 import { clusterOf } from "./define-checker.ts";
 import { openScenario, settingsOf } from "./options.ts";
 import { definePlatform, listAgents, propose, readVariable, sendToAgent, sendToSelf } from "./platform.ts";
+import { loadCode } from "./user-code/load.ts";
 
 const teamOf = (agents, options = {}) =>
   definePlatform({ features: [defineFeature({ id: "team", agents, ...options })] });

@@ -4,6 +4,7 @@
  * for a shared variable. All of them return at once.
  */
 
+import { localView } from "#mabeam/coordination/index.ts";
 import {
   indexOfAgent,
   isOnRoster,
@@ -14,10 +15,9 @@ import {
   sendEnvelope,
   sizeOf,
   teamNames,
-} from "../mabeam/platform/index.ts";
-import { localView } from "../mabeam/coordination/index.ts";
-import { variablesOf } from "../mabeam/variables/index.ts";
-import { FEATURE_VARIABLES } from "../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import { FEATURE_VARIABLES } from "#mabeam/tuning/model/index.ts";
+import { variablesOf } from "#mabeam/variables/index.ts";
 import { countTraffic, isInCallback, queueMessage, readWindow } from "./features/agent-callback.ts";
 import { startOwnTimer } from "./features/agent-hooks.ts";
 import { AGENT_PROPOSALS } from "./features/agent-proposals.ts";

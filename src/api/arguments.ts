@@ -1,6 +1,6 @@
 /** Checks the arguments of the `define…` functions. Unlike options.ts, it also runs in a browser. */
 
-import { nearestName } from "../beam/base/index.ts";
+import { nearestName } from "#beam/base/index.ts";
 
 /** A misspelt option would otherwise be ignored in silence. */
 export function refuseUnknown(caller: string, options: object, known: readonly string[]): void {

@@ -1,9 +1,9 @@
 /** Public API: a run's parameters, which are fixed, and the config server's settings, which change at run time. */
 
-import { err, ok } from "../beam/base/index.ts";
-import { tryCall } from "../beam/otp/index.ts";
-import { SETTINGS_ROW } from "../foundation/config/index.ts";
-import { CONFIG_SERVER, type Settings } from "../foundation/service/index.ts";
+import { err, ok } from "#beam/base/index.ts";
+import { tryCall } from "#beam/otp/index.ts";
+import { SETTINGS_ROW } from "#foundation/config/index.ts";
+import { CONFIG_SERVER, type Settings } from "#foundation/service/index.ts";
 import type { Scalar } from "./feature-options.ts";
 import { noSuch, requirePlatform } from "./features/on-platform.ts";
 import { RUN_PARAMETERS } from "./features/values.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Run } from "../analysis/run/run.ts";
+import { Run } from "#analysis/run/run.ts";
 import {
   type Checker,
   type Cluster,

@@ -1,15 +1,11 @@
 /** Public API: invariants over the state of processes and nodes, and over emitted events. */
 
-import type { Node, Process } from "../beam/kernel/index.ts";
-import { serverModuleOf, serverStateOf, statemStateOf } from "../beam/otp/index.ts";
-import type {
-  Checker as EngineChecker,
-  RunningChecker,
-  WorldView,
-} from "../beam/world/checkers/checker.ts";
-import { Cell } from "../beam/world/checkers/memory/memory.ts";
-import { type WatchOptions, watch } from "../beam/world/checkers/watch.ts";
-import type { DomainEvent } from "../beam/world/domain-log.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import { serverModuleOf, serverStateOf, statemStateOf } from "#beam/otp/index.ts";
+import type { Checker as EngineChecker, RunningChecker, WorldView } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { type WatchOptions, watch } from "#beam/world/checkers/watch.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import { AgentStatesCache, agentStatesOf } from "./features/agent-states.ts";
 import { CheckerGate } from "./features/checker-gate.ts";

@@ -1,14 +1,10 @@
 /** Public API: a user's platform feature. It has the same contract as the built-in ones. */
 
-import { RESERVED_FEATURES, RESERVED_PARAMETERS } from "../catalog/reserved-names.ts";
-import type { Parameters } from "../beam/world/scenario.ts";
-import type { PlatformFeature } from "../mabeam/platform/index.ts";
-import type {
-  Interest,
-  SettingVariable,
-  VariableDefinition,
-} from "../mabeam/variable-definition/index.ts";
-import { variablesOfFeatures } from "../mabeam/tuning/model/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { RESERVED_FEATURES, RESERVED_PARAMETERS } from "#catalog/reserved-names.ts";
+import type { PlatformFeature } from "#mabeam/platform/index.ts";
+import { variablesOfFeatures } from "#mabeam/tuning/model/index.ts";
+import type { Interest, SettingVariable, VariableDefinition } from "#mabeam/variable-definition/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { PartOptions, RequestRoles } from "./feature-options.ts";
 import { replaceTeam } from "./features/built-in-tuner.ts";

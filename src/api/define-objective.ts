@@ -1,7 +1,7 @@
 /** Public API: a function to optimise over a search space. */
 
-import { type Problem, studyOf } from "../catalog/builders/study.ts";
-import { checkSpace, type Point, type Space } from "../ml/samplers/index.ts";
+import { type Problem, studyOf } from "#catalog/builders/study.ts";
+import { checkSpace, type Point, type Space } from "#ml/samplers/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
 

@@ -1,19 +1,19 @@
 /** Public API: the built-in multi-agent platform with the user's features and voting policy. */
 
-import { createServiceSystem } from "../analysis/application/own-offers.ts";
-import { TEAM_READER } from "../analysis/incident/team-series.ts";
-import { platformPreset } from "../catalog/builders/platform.ts";
-import { FEATURE_SUMMARIES } from "../catalog/summaries.ts";
-import { nearestName } from "../beam/base/index.ts";
-import { migrateParameters } from "../beam/world/migration.ts";
-import { resolveParameters } from "../beam/world/scenario.ts";
+import { createServiceSystem } from "#analysis/application/own-offers.ts";
+import { TEAM_READER } from "#analysis/incident/team-series.ts";
+import { nearestName } from "#beam/base/index.ts";
+import { migrateParameters } from "#beam/world/migration.ts";
+import { resolveParameters } from "#beam/world/scenario.ts";
+import { platformPreset } from "#catalog/builders/platform.ts";
+import { FEATURE_SUMMARIES } from "#catalog/summaries.ts";
 import {
   adaptScenario,
   type PlatformFeature,
   TRAINING_ONLY,
   votingPolicyModule,
   whyNotWithOwnTeam,
-} from "../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";
 import type { Feature } from "./define-feature.ts";

@@ -1,17 +1,10 @@
 /** Public API: a scenario from a supervision tree, with defaults for everything else. */
 
-import {
-  type Context,
-  createCode,
-  formatTerm,
-  isTagged,
-  receive,
-  type Term,
-} from "../beam/kernel/index.ts";
-import { defineSupervisor, OTP_MODULES, type SupFlags, supervisor } from "../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../beam/world/checkers/supervision/index.ts";
-import type { LinkModel } from "../beam/world/link-state.ts";
-import type { Scenario as EngineScenario, Parameters } from "../beam/world/scenario.ts";
+import { type Context, createCode, formatTerm, isTagged, receive, type Term } from "#beam/kernel/index.ts";
+import { defineSupervisor, OTP_MODULES, type SupFlags, supervisor } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import type { LinkModel } from "#beam/world/link-state.ts";
+import type { Scenario as EngineScenario, Parameters } from "#beam/world/scenario.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import type { Checker } from "./define-checker.ts";
 import type { Module } from "./processes.ts";

@@ -1,11 +1,11 @@
 /** Public API: the event store and telemetry. */
 
-import { whyBadEventName } from "../analysis/narration/event-names.ts";
-import { err, ok } from "../beam/base/index.ts";
-import { cast } from "../beam/otp/index.ts";
-import { reportOutcomes, SERVICE_LEVEL_OBJECTIVES } from "../mabeam/platform/index.ts";
-import * as store from "../foundation/event-store/index.ts";
-import { feedEvent } from "../foundation/telemetry/index.ts";
+import { whyBadEventName } from "#analysis/narration/event-names.ts";
+import { err, ok } from "#beam/base/index.ts";
+import { cast } from "#beam/otp/index.ts";
+import * as store from "#foundation/event-store/index.ts";
+import { feedEvent } from "#foundation/telemetry/index.ts";
+import { reportOutcomes, SERVICE_LEVEL_OBJECTIVES } from "#mabeam/platform/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import { DECLARED_EVENTS } from "./features/events.ts";
 import { METRIC_EVENT, METRIC_NAMES } from "./features/metrics.ts";

@@ -1,11 +1,11 @@
 // Metrics whose names would clash in an export each keep a series of their own.
 
 import { expect, test } from "vitest";
-import { writeOtlpMetrics } from "../analysis/exports/otlp-metrics.ts";
-import { writePrometheus } from "../analysis/exports/prometheus.ts";
-import { inBaseUnit, inRecordedUnit } from "../analysis/exports/prometheus-names.ts";
+import { writeOtlpMetrics } from "#analysis/exports/otlp-metrics.ts";
+import { writePrometheus } from "#analysis/exports/prometheus.ts";
+import { inBaseUnit, inRecordedUnit } from "#analysis/exports/prometheus-names.ts";
+import { metricRows } from "#dashboard/pages/telemetry/view/metric-rows.ts";
 import { defineFeature } from "../index.ts";
-import { metricRows } from "../dashboard/pages/telemetry/view/metric-rows.ts";
 import { definePlatform, recordMetric } from "./platform.ts";
 import { runPlatform, scripted, sleepUntil } from "./testkit/platform.ts";
 

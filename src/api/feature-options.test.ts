@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { outcomesOf } from "../analysis/run/input-outcomes.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { readAgentStates } from "#mabeam/platform/index.ts";
 import {
   type AgentBehaviour,
   defineChecker,
@@ -10,7 +11,6 @@ import {
   runScenario,
   started,
 } from "../index.ts";
-import { readAgentStates } from "../mabeam/platform/index.ts";
 import { clusterOf } from "./define-checker.ts";
 import { definePlatform, emitAgentEvent, readParameter, recordMetric } from "./platform.ts";
 import { runPlatform, scripted } from "./testkit/platform.ts";

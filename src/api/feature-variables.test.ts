@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { proposalAt } from "../analysis/campaign/proposal.ts";
-import { readProposals, summarizePlatform } from "../mabeam/platform/index.ts";
-import type { VariableDefinition } from "../mabeam/variable-definition/index.ts";
+import { proposalAt } from "#analysis/campaign/proposal.ts";
+import { readProposals, summarizePlatform } from "#mabeam/platform/index.ts";
+import type { VariableDefinition } from "#mabeam/variable-definition/index.ts";
 import { defineFeature } from "./define-feature.ts";
 import { definePlatform } from "./define-platform.ts";
 import { runTuning } from "./testkit/tuning.ts";

@@ -1,13 +1,13 @@
 /** Public API: searching for a seed with which random faults violate an invariant. */
 
-import { searchSerially, shrinkSerially } from "../analysis/experiments/seed-search-alone.ts";
-import { allActionsFor } from "../catalog/actions.ts";
-import { ensure } from "../beam/base/index.ts";
-import { planOfInputs } from "../beam/world/faults/plan.ts";
-import { writePlan } from "../beam/world/faults/plan-text.ts";
-import { migrateParameters } from "../beam/world/migration.ts";
-import { resolveParameters } from "../beam/world/scenario.ts";
-import { readResources } from "../worker/node/resources.ts";
+import { searchSerially, shrinkSerially } from "#analysis/experiments/seed-search-alone.ts";
+import { ensure } from "#beam/base/index.ts";
+import { planOfInputs } from "#beam/world/faults/plan.ts";
+import { writePlan } from "#beam/world/faults/plan-text.ts";
+import { migrateParameters } from "#beam/world/migration.ts";
+import { resolveParameters } from "#beam/world/scenario.ts";
+import { allActionsFor } from "#catalog/actions.ts";
+import { readResources } from "#worker/node/resources.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
 import { firstOfSeeds, openScenario, orThrow, seededBugsOf } from "./options.ts";

@@ -1,7 +1,7 @@
 // Generated live tuning problems. That tuning does no harm holds for every seed; how often it gains is the benchmark's figure.
 
 import { expect, test } from "vitest";
-import { testSeeds } from "../testing/testkit/seeds.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
 import { scoreProblem } from "./testkit/tuning-problems/score.ts";
 import { scoreInterestProblem } from "./testkit/tuning-problems/score-interests.ts";
 

@@ -1,8 +1,8 @@
 /** Checks the argument of `defineLab` and fills in its defaults. Every mistake is named with its place. */
 
-import { nodeName, pluralize } from "../beam/base/index.ts";
-import type { Blocking, Term } from "../beam/kernel/index.ts";
-import { drawEpisodes, planOfFault, startUsOf } from "../worker/labs/model/episodes.ts";
+import { nodeName, pluralize } from "#beam/base/index.ts";
+import type { Blocking, Term } from "#beam/kernel/index.ts";
+import { drawEpisodes, planOfFault, startUsOf } from "#worker/labs/model/episodes.ts";
 import {
   type FaultPlanner,
   INTERFACE,
@@ -15,8 +15,8 @@ import {
   type LabService,
   RUNS,
   type Stage,
-} from "../worker/labs/model/lab.ts";
-import type { Budget, LabInfo } from "../worker/labs/model/results.ts";
+} from "#worker/labs/model/lab.ts";
+import type { Budget, LabInfo } from "#worker/labs/model/results.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 
 /** A stage's values replace the lab's. */

@@ -1,17 +1,17 @@
 /** Public API: measuring a scenario over many seeds, and over the values of its parameters, settings and variables. */
 
-import { readFactors } from "../analysis/experiments/factors.ts";
-import { summarise } from "../analysis/experiments/summary.ts";
-import { planSweep, SWEEP_RUNS_MAX, type SweepJob, type SweepPlan } from "../analysis/experiments/sweep.ts";
-import { type AnsweredPoint, answerSweep } from "../analysis/experiments/sweep-answer.ts";
-import { marksOf, markText, type SweepRun } from "../analysis/experiments/sweep-runs.ts";
-import { answerText } from "../analysis/experiments/sweep-text.ts";
-import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
-import type { Run } from "../analysis/run/run.ts";
-import { describeError } from "../beam/base/index.ts";
-import type { RunResult } from "../beam/world/run-result.ts";
-import { runRefinedSweep } from "../worker/experiments.ts";
-import { prepareInputs } from "../worker/load-console.ts";
+import { readFactors } from "#analysis/experiments/factors.ts";
+import { summarise } from "#analysis/experiments/summary.ts";
+import { planSweep, SWEEP_RUNS_MAX, type SweepJob, type SweepPlan } from "#analysis/experiments/sweep.ts";
+import { type AnsweredPoint, answerSweep } from "#analysis/experiments/sweep-answer.ts";
+import { marksOf, markText, type SweepRun } from "#analysis/experiments/sweep-runs.ts";
+import { answerText } from "#analysis/experiments/sweep-text.ts";
+import { openTrial, type Trial } from "#analysis/experiments/trial.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { describeError } from "#beam/base/index.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
+import { runRefinedSweep } from "#worker/experiments.ts";
+import { prepareInputs } from "#worker/load-console.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import { type Cluster, clusterOf } from "./define-checker.ts";
 import type { Scenario } from "./define-scenario.ts";

@@ -1,8 +1,8 @@
 // A user's service-level objectives.
 
 import { expect, test } from "vitest";
+import { summarizePlatform } from "#mabeam/platform/index.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
-import { summarizePlatform } from "../mabeam/platform/index.ts";
 import { definePlatform, recordOutcome } from "./platform.ts";
 import { runTuning } from "./testkit/tuning.ts";
 

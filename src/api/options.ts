@@ -1,16 +1,16 @@
 /** Checks what callers hand to the public API. They may not use TypeScript, so a wrong value throws with its cause. */
 
-import type { RunOptions as EngineOptions } from "../analysis/run/run.ts";
-import { ALL_ACTIONS } from "../catalog/actions.ts";
-import { loadFeaturesOf, loadScenario } from "../catalog/load-scenario.ts";
-import { INPUT_LIMITS, type Result } from "../beam/base/index.ts";
-import type { InputRecord } from "../beam/world/input.ts";
-import { parseSeed } from "../beam/world/journal.ts";
-import { retiredParametersNote, retiredSeededBugsNote } from "../beam/world/migration.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../beam/world/scenario.ts";
-import { loadSimd } from "../worker/load-simd.ts";
-import { parseDuration } from "../worker/node/duration.ts";
-import { readResources } from "../worker/node/resources.ts";
+import type { RunOptions as EngineOptions } from "#analysis/run/run.ts";
+import { INPUT_LIMITS, type Result } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { parseSeed } from "#beam/world/journal.ts";
+import { retiredParametersNote, retiredSeededBugsNote } from "#beam/world/migration.ts";
+import { type Parameters, resolveParameters, type Scenario } from "#beam/world/scenario.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { loadFeaturesOf, loadScenario } from "#catalog/load-scenario.ts";
+import { loadSimd } from "#worker/load-simd.ts";
+import { parseDuration } from "#worker/node/duration.ts";
+import { readResources } from "#worker/node/resources.ts";
 import type { RunOptions } from "./run-scenario.ts";
 import { checkSeededBugs, DEFAULT_SEED, DEFAULT_UNTIL_US, inputsOfPlan } from "./run-setup.ts";
 

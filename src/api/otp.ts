@@ -1,7 +1,7 @@
 /** The entry point `mabeam-live/otp`: the parts of OTP beyond servers and static supervision trees. */
 
-import * as kernel from "../beam/kernel/index.ts";
-import * as otp from "../beam/otp/index.ts";
+import * as kernel from "#beam/kernel/index.ts";
+import * as otp from "#beam/otp/index.ts";
 import type { Module, Term } from "./processes.ts";
 import { type ChildOptions, type ChildSpec, childOf } from "./supervisors.ts";
 

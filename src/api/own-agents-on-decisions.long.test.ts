@@ -3,13 +3,13 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { Run } from "../analysis/run/run.ts";
-import { textsOf } from "../testing/testkit/picture-texts.tsx";
-import { topicOf } from "../dashboard/pages/decisions/ui/proposals/proposals-page.tsx";
-import { createProposalsView } from "../dashboard/pages/decisions/view/proposals/proposals-view.ts";
-import { createTuningView } from "../dashboard/pages/tuning/view/tuning-view.ts";
-import { loadCode } from "./user-code/load.ts";
+import { Run } from "#analysis/run/run.ts";
+import { topicOf } from "#dashboard/pages/decisions/ui/proposals/proposals-page.tsx";
+import { createProposalsView } from "#dashboard/pages/decisions/view/proposals/proposals-view.ts";
+import { createTuningView } from "#dashboard/pages/tuning/view/tuning-view.ts";
+import { textsOf } from "#testing/testkit/picture-texts.tsx";
 import { settingsOf } from "./options.ts";
+import { loadCode } from "./user-code/load.ts";
 
 test("a vote by the agents' own code is told with their reasons, and without trials or training", () => {
   const traders = loadCode({

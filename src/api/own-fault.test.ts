@@ -1,11 +1,11 @@
 // An action with a cure is a fault like the built-in ones: it is marked, offered for repair, and told on the cards.
 
 import { expect, test } from "vitest";
-import { readClusterPicture } from "../analysis/cluster/read-picture.ts";
-import { incidentLines } from "../cli/summary-brief.ts";
+import { readClusterPicture } from "#analysis/cluster/read-picture.ts";
+import { incidentLines } from "#cli/summary-brief.ts";
+import { readOffers } from "#dashboard/pages/shared/view/offers.ts";
+import { readServerState } from "#mabeam/platform/index.ts";
 import { defineFeature, defineServer, started } from "../index.ts";
-import { readOffers } from "../dashboard/pages/shared/view/offers.ts";
-import { readServerState } from "../mabeam/platform/index.ts";
 import { definePlatform } from "./platform.ts";
 import { runPlatform } from "./testkit/platform.ts";
 

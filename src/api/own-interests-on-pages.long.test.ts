@@ -3,18 +3,18 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { findResponse } from "../analysis/incident/incident.ts";
-import { readIncident } from "../analysis/incident/read-incident.ts";
-import { Run } from "../analysis/run/run.ts";
-import { textsOf } from "../testing/testkit/picture-texts.tsx";
-import { runComparisonJob } from "../scenarios/protocols/compare.ts";
+import { findResponse } from "#analysis/incident/incident.ts";
+import { readIncident } from "#analysis/incident/read-incident.ts";
+import { Run } from "#analysis/run/run.ts";
+import { topicOf } from "#dashboard/pages/decisions/ui/proposals/proposals-page.tsx";
+import { createProposalsView } from "#dashboard/pages/decisions/view/proposals/proposals-view.ts";
+import { createTelemetryExtension } from "#dashboard/pages/telemetry/view/board.ts";
+import { runComparisonJob } from "#scenarios/protocols/compare.ts";
+import { textsOf } from "#testing/testkit/picture-texts.tsx";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
-import { topicOf } from "../dashboard/pages/decisions/ui/proposals/proposals-page.tsx";
-import { createProposalsView } from "../dashboard/pages/decisions/view/proposals/proposals-view.ts";
-import { createTelemetryExtension } from "../dashboard/pages/telemetry/view/board.ts";
-import { scenarioOfElixir } from "./user-code/elixir/load-elixir.ts";
 import { openScenario, settingsOf } from "./options.ts";
 import { definePlatform, recordMetric } from "./platform.ts";
+import { scenarioOfElixir } from "./user-code/elixir/load-elixir.ts";
 
 const server = defineServer("shop", {
   init(ctx) {

@@ -1,13 +1,13 @@
 // A user's variable beside the built-in features that watch or limit trials and proposals.
 
 import { expect, test } from "vitest";
-import { Run } from "../analysis/run/run.ts";
-import { optionsFor } from "../testing/testkit/sim/open-run.ts";
-import type { Parameters } from "../beam/world/scenario.ts";
-import { readEntries } from "../scenarios/agent-memory/readings.ts";
-import { readDevices } from "../scenarios/edge/readings.ts";
-import { createProposalsView } from "../dashboard/pages/decisions/view/proposals/proposals-view.ts";
-import { readTuning } from "../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { createProposalsView } from "#dashboard/pages/decisions/view/proposals/proposals-view.ts";
+import { readTuning } from "#mabeam/platform/index.ts";
+import { readEntries } from "#scenarios/agent-memory/readings.ts";
+import { readDevices } from "#scenarios/edge/readings.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { defineFeature } from "./define-feature.ts";
 import { definePlatform } from "./define-platform.ts";
 import { runTuning } from "./testkit/tuning.ts";

@@ -1,4 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { storedEventRow } from "#dashboard/pages/events/view/events-extension.ts";
+import { readHealth, readServices, readStoredEvents } from "#mabeam/platform/index.ts";
 import {
   type Blocking,
   type Context,
@@ -11,8 +13,6 @@ import {
   serverChild,
   started,
 } from "../index.ts";
-import { storedEventRow } from "../dashboard/pages/events/view/events-extension.ts";
-import { readHealth, readServices, readStoredEvents } from "../mabeam/platform/index.ts";
 import * as api from "./platform.ts";
 import { report, runPlatform, scripted, sleepUntil } from "./testkit/platform.ts";
 

@@ -6,9 +6,9 @@
  * for its supervision tree, and functions that processes call.
  */
 
-import * as breaker from "../foundation/circuit-breaker/index.ts";
-import * as pool from "../foundation/pool/index.ts";
-import * as limiter from "../foundation/rate-limiter/index.ts";
+import * as breaker from "#foundation/circuit-breaker/index.ts";
+import * as pool from "#foundation/pool/index.ts";
+import * as limiter from "#foundation/rate-limiter/index.ts";
 import type { Module } from "./processes.ts";
 
 export { listAgents, propose, readMetric, sendToAgent, sendToSelf } from "./agents.ts";

@@ -1,9 +1,9 @@
 /** Public API: cluster-wide locks, barriers and counters. */
 
-import { err, ok } from "../beam/base/index.ts";
-import { isTagged } from "../beam/kernel/index.ts";
-import * as primitives from "../foundation/primitives/index.ts";
-import { count, readShared, SHARED_DATA } from "../foundation/shared-data/index.ts";
+import { err, ok } from "#beam/base/index.ts";
+import { isTagged } from "#beam/kernel/index.ts";
+import * as primitives from "#foundation/primitives/index.ts";
+import { count, readShared, SHARED_DATA } from "#foundation/shared-data/index.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import { requireName, requirePlatform } from "./features/on-platform.ts";
 import type { Blocking, Context, Result } from "./processes.ts";

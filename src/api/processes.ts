@@ -1,7 +1,7 @@
 /** Public API: the vocabulary of processes. The declarations only attach public documentation to the kernel's names. */
 
-import type * as base from "../beam/base/index.ts";
-import * as kernel from "../beam/kernel/index.ts";
+import type * as base from "#beam/base/index.ts";
+import * as kernel from "#beam/kernel/index.ts";
 
 /**
  * Plain immutable data, which messages and process state are made of. Atoms are strings and tuples are arrays.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { readTeam } from "#mabeam/platform/index.ts";
+import { PROTOCOLS } from "#mabeam/protocols/index.ts";
 import { type Context, defineFeature, isTagged, type Module } from "../index.ts";
-import { readTeam } from "../mabeam/platform/index.ts";
-import { PROTOCOLS } from "../mabeam/protocols/index.ts";
 import { definePlatform, proposeVariableChange, runInBackground } from "./platform.ts";
 import { report, runPlatform, scripted, sleepUntil } from "./testkit/platform.ts";
 

@@ -1,17 +1,17 @@
 /** Public API: changing a variable by the agents' vote. */
 
-import { err, ok, type Result } from "../beam/base/index.ts";
-import { receiveWithin } from "../beam/kernel/index.ts";
-import { decodedValue, isSearchOn, TEAM_TUNES } from "../mabeam/platform/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { receiveWithin } from "#beam/kernel/index.ts";
 import {
   DECISION_TIMEOUT_MAX_US,
   DECISION_TIMEOUT_US,
   endingOf,
   localView,
   proposeAndAwait,
-} from "../mabeam/coordination/index.ts";
-import { changeOf, type VariableValue } from "../mabeam/variables/index.ts";
-import { FEATURE_VARIABLES, isInRange } from "../mabeam/tuning/model/index.ts";
+} from "#mabeam/coordination/index.ts";
+import { decodedValue, isSearchOn, TEAM_TUNES } from "#mabeam/platform/index.ts";
+import { FEATURE_VARIABLES, isInRange } from "#mabeam/tuning/model/index.ts";
+import { changeOf, type VariableValue } from "#mabeam/variables/index.ts";
 import { refuseUnknown, wholeNumber } from "./arguments.ts";
 import { requireName, requirePlatform } from "./features/on-platform.ts";
 import { SERVICE_NAMES } from "./features/services.ts";

@@ -29,10 +29,7 @@ const ON_PLATFORM =
 const ALL = [...ON_PLATFORM, "PlatformResult", ...ROOT, ...TYPES, ...OTP, ...PLATFORM].sort();
 
 const sources = readdirSync("src/api").filter((file) => /(?<!\.test)\.ts$/.test(file));
-const paths = [
-  ...sources.map((file) => `src/api/${file}`),
-  "src/mabeam/variable-definition/index.ts",
-];
+const paths = [...sources.map((file) => `src/api/${file}`), "src/mabeam/variable-definition/index.ts"];
 const examples = new Map(paths.flatMap((path) => [...examplesIn(read(path))]));
 
 async function execute(program: string, names: object = { ...root, ...otp, ...platform }): Promise<void> {

@@ -2,17 +2,17 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { tellEvent } from "../analysis/narration/narrate.ts";
-import { Run } from "../analysis/run/run.ts";
-import { figureText } from "../analysis/trials/wording.ts";
-import { briefLines } from "../cli/summary-brief.ts";
-import { summaryLines } from "../cli/summary-text.ts";
-import { readObservations } from "../beam/kernel/index.ts";
-import { createView, loadView, loadViewExtensions } from "../worker/views/index.ts";
-import { notableEvents } from "../worker/views/why-subject.ts";
-import { curvesOf } from "../dashboard/pages/overview/ui/charts/chart-cards.tsx";
-import { loadCode } from "./user-code/load.ts";
+import { tellEvent } from "#analysis/narration/narrate.ts";
+import { Run } from "#analysis/run/run.ts";
+import { figureText } from "#analysis/trials/wording.ts";
+import { readObservations } from "#beam/kernel/index.ts";
+import { briefLines } from "#cli/summary-brief.ts";
+import { summaryLines } from "#cli/summary-text.ts";
+import { curvesOf } from "#dashboard/pages/overview/ui/charts/chart-cards.tsx";
+import { createView, loadView, loadViewExtensions } from "#worker/views/index.ts";
+import { notableEvents } from "#worker/views/why-subject.ts";
 import { settingsOf } from "./options.ts";
+import { loadCode } from "./user-code/load.ts";
 
 const ANSWERS = { name: "answers", keysKept: 1 };
 const RECORD = 'recordMetric(ctx, "app.latency_ms", ms);';

@@ -1,11 +1,11 @@
 // The parameter `ranges`: starting values, and the values within which agents move.
 
 import { expect, test } from "vitest";
-import { receiveWithin } from "../beam/kernel/index.ts";
-import { overridesIn } from "../beam/world/parameter-defaults.ts";
-import { resolveParameters } from "../beam/world/scenario.ts";
-import { readConfig, readLiveStudy, readTeam } from "../mabeam/platform/index.ts";
-import { FEATURE_VARIABLES, formatRanges, parseRanges } from "../mabeam/tuning/model/index.ts";
+import { receiveWithin } from "#beam/kernel/index.ts";
+import { overridesIn } from "#beam/world/parameter-defaults.ts";
+import { resolveParameters } from "#beam/world/scenario.ts";
+import { readConfig, readLiveStudy, readTeam } from "#mabeam/platform/index.ts";
+import { FEATURE_VARIABLES, formatRanges, parseRanges } from "#mabeam/tuning/model/index.ts";
 import { propose } from "./agents.ts";
 import { defineFeature } from "./define-feature.ts";
 import { definePlatform } from "./define-platform.ts";

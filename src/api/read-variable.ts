@@ -1,6 +1,6 @@
 /** Public API: the current value of a variable, for any process of the platform. */
 
-import { currentValue } from "../mabeam/platform/index.ts";
+import { currentValue } from "#mabeam/platform/index.ts";
 import type { Context, Term } from "./processes.ts";
 
 /**

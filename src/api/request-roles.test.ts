@@ -1,22 +1,22 @@
 // The roles of a feature's metrics: what is refused, and how requests are counted.
 
 import { expect, test } from "vitest";
-import { readNewestSecond } from "../analysis/cluster/traffic.ts";
-import { describeOutcome } from "../analysis/faults/outcome.ts";
-import { formatLatency } from "../analysis/figures/numbers.ts";
-import { findPeriods, notableSinceUs } from "../analysis/incident/harm.ts";
-import { explainHarm } from "../analysis/incident/measured-causes.ts";
-import { readIncident, readIncidents } from "../analysis/incident/read-incident.ts";
-import { resultCard } from "../analysis/incident/result-card.ts";
-import { actionText } from "../analysis/narration/action-descriptions.ts";
-import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import { Run } from "../analysis/run/run.ts";
-import { variableWords, withTitles } from "../analysis/narration/variable-wording.ts";
-import { incidentLines } from "../cli/summary-brief.ts";
-import { inputFacts } from "../worker/input-facts.ts";
-import { createView, loadView } from "../worker/views/index.ts";
+import { readNewestSecond } from "#analysis/cluster/traffic.ts";
+import { describeOutcome } from "#analysis/faults/outcome.ts";
+import { formatLatency } from "#analysis/figures/numbers.ts";
+import { findPeriods, notableSinceUs } from "#analysis/incident/harm.ts";
+import { explainHarm } from "#analysis/incident/measured-causes.ts";
+import { readIncident, readIncidents } from "#analysis/incident/read-incident.ts";
+import { resultCard } from "#analysis/incident/result-card.ts";
+import { actionText } from "#analysis/narration/action-descriptions.ts";
+import { variableWords, withTitles } from "#analysis/narration/variable-wording.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { Run } from "#analysis/run/run.ts";
+import { incidentLines } from "#cli/summary-brief.ts";
+import { readClientFigures, readOutcomeTotals, readStatus } from "#mabeam/platform/index.ts";
+import { inputFacts } from "#worker/input-facts.ts";
+import { createView, loadView } from "#worker/views/index.ts";
 import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
-import { readClientFigures, readOutcomeTotals, readStatus } from "../mabeam/platform/index.ts";
 import { settingsOf } from "./options.ts";
 import { definePlatform, recordMetric, recordOutcome } from "./platform.ts";
 

@@ -2,23 +2,23 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { incidentCards, incidentText } from "../analysis/incident/cards.ts";
-import { readIncident, readIncidents } from "../analysis/incident/read-incident.ts";
-import { tellEvent } from "../analysis/narration/narrate.ts";
-import { Run } from "../analysis/run/run.ts";
-import { briefLines, incidentLines } from "../cli/summary-brief.ts";
-import { describeIncident } from "../testing/testkit/incident-words.ts";
-import { runCommand } from "../testing/testkit/released.ts";
-import { inputRow } from "../worker/views/domain-rows.ts";
-import { createView, loadView, loadViewExtensions } from "../worker/views/index.ts";
-import { notableEvents } from "../worker/views/why-subject.ts";
-import { outcomeOf } from "../dashboard/pages/decisions/ui/proposals/outcome.ts";
-import { healthLineOf } from "../dashboard/pages/overview/ui/overview-words.ts";
-import { explainRequests } from "../dashboard/pages/shared/view/service-telemetry.ts";
-import { readOutcomeTotals, summarizePlatform } from "../mabeam/platform/index.ts";
+import { incidentCards, incidentText } from "#analysis/incident/cards.ts";
+import { readIncident, readIncidents } from "#analysis/incident/read-incident.ts";
+import { tellEvent } from "#analysis/narration/narrate.ts";
+import { Run } from "#analysis/run/run.ts";
+import { briefLines, incidentLines } from "#cli/summary-brief.ts";
+import { outcomeOf } from "#dashboard/pages/decisions/ui/proposals/outcome.ts";
+import { healthLineOf } from "#dashboard/pages/overview/ui/overview-words.ts";
+import { explainRequests } from "#dashboard/pages/shared/view/service-telemetry.ts";
+import { readOutcomeTotals, summarizePlatform } from "#mabeam/platform/index.ts";
+import { describeIncident } from "#testing/testkit/incident-words.ts";
+import { runCommand } from "#testing/testkit/released.ts";
+import { inputRow } from "#worker/views/domain-rows.ts";
+import { createView, loadView, loadViewExtensions } from "#worker/views/index.ts";
+import { notableEvents } from "#worker/views/why-subject.ts";
+import { settingsOf } from "./options.ts";
 import { scenarioOfElixir } from "./user-code/elixir/load-elixir.ts";
 import { loadCode } from "./user-code/load.ts";
-import { settingsOf } from "./options.ts";
 
 const example = (fileName) => ({ fileName, text: readFileSync(`examples/${fileName}`, "utf8") });
 

@@ -1,8 +1,8 @@
 /** Builds the result of a run, as `runScenario` returns it and `mabeam run --json` prints it. */
 
-import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import type { Run } from "../analysis/run/run.ts";
-import { describeExpectedFailure } from "../beam/world/checks.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { describeExpectedFailure } from "#beam/world/checks.ts";
 import type { RunReport } from "./run-scenario.ts";
 
 /**

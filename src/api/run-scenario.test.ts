@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { runCli } from "../testing/testkit/released.ts";
+import { runCli } from "#testing/testkit/released.ts";
 import {
   defineChecker,
   defineScenario,

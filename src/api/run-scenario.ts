@@ -1,8 +1,8 @@
 /** Public API: listing the built-in scenarios, and running one scenario once. */
 
-import { Run } from "../analysis/run/run.ts";
-import { SUMMARIES } from "../catalog/summaries.ts";
-import { prepareInputs } from "../worker/load-console.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { prepareInputs } from "#worker/load-console.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Scenario } from "./define-scenario.ts";
 import { openScenario, orThrow, settingsOf } from "./options.ts";

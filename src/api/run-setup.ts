@@ -1,17 +1,17 @@
 /** Validation of a run's settings, shared by the public API and the command line so that both accept the same. */
 
-import { allActionsFor } from "../catalog/actions.ts";
-import { CRITERION_BUG_LISTS } from "../catalog/generated/criterion-bugs.ts";
-import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
-import { err, type InputLimits, nearestName, ok, type Result } from "../beam/base/index.ts";
-import { compilePlan } from "../beam/world/faults/plan.ts";
-import { readPlan } from "../beam/world/faults/plan-text.ts";
-import { resolveTarget, whyImpossible } from "../beam/world/impossible-action.ts";
-import type { Action, InputRecord } from "../beam/world/input.ts";
-import { migrateSeededBugs } from "../beam/world/migration.ts";
-import type { Parameters, Scenario } from "../beam/world/scenario.ts";
-import { World } from "../beam/world/world.ts";
-import { readResources } from "../worker/node/resources.ts";
+import { err, type InputLimits, nearestName, ok, type Result } from "#beam/base/index.ts";
+import { compilePlan } from "#beam/world/faults/plan.ts";
+import { readPlan } from "#beam/world/faults/plan-text.ts";
+import { resolveTarget, whyImpossible } from "#beam/world/impossible-action.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import { migrateSeededBugs } from "#beam/world/migration.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
+import { World } from "#beam/world/world.ts";
+import { allActionsFor } from "#catalog/actions.ts";
+import { CRITERION_BUG_LISTS } from "#catalog/generated/criterion-bugs.ts";
+import { SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
+import { readResources } from "#worker/node/resources.ts";
 
 export const DEFAULT_SEED = 42;
 export const DEFAULT_UNTIL_US = 60_000_000;

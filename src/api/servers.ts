@@ -1,6 +1,6 @@
 /** Public API: gen_server. The declarations only attach public documentation to the engine's names. */
 
-import * as otp from "../beam/otp/index.ts";
+import * as otp from "#beam/otp/index.ts";
 
 /**
  * Defines a gen_server from its callbacks: `init`, `handleCall`, `handleCast`, `handleInfo`, `handleContinue` and

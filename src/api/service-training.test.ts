@@ -1,8 +1,8 @@
 // When the built-in agents train beside a user's service, and what a team's callbacks share.
 
 import { expect, test } from "vitest";
+import { readAgents, readStatus, summarizePlatform } from "#mabeam/platform/index.ts";
 import { defineFeature, defineServer, noreply, runScenario, started } from "../index.ts";
-import { readAgents, readStatus, summarizePlatform } from "../mabeam/platform/index.ts";
 import { definePlatform, recordMetric } from "./platform.ts";
 import { runPlatform } from "./testkit/platform.ts";
 

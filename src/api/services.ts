@@ -1,8 +1,8 @@
 /** Public API: service discovery, and calls that survive a failed service. */
 
-import { err, ok } from "../beam/base/index.ts";
-import { exitReasonOf, formatTerm, isBlocking, Raise } from "../beam/kernel/index.ts";
-import { lookupService } from "../foundation/service-discovery/index.ts";
+import { err, ok } from "#beam/base/index.ts";
+import { exitReasonOf, formatTerm, isBlocking, Raise } from "#beam/kernel/index.ts";
+import { lookupService } from "#foundation/service-discovery/index.ts";
 import { requireName, requirePlatform } from "./features/on-platform.ts";
 import { BACKGROUND } from "./features/runtime.ts";
 import type { Blocking, Context, Pid, Term } from "./processes.ts";

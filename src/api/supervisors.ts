@@ -1,6 +1,6 @@
 /** Public API: supervisors and their child specifications. */
 
-import * as otp from "../beam/otp/index.ts";
+import * as otp from "#beam/otp/index.ts";
 import { refuseUnknown } from "./arguments.ts";
 import type { Module, Term } from "./processes.ts";
 

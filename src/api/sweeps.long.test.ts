@@ -2,10 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { DEFAULT_SCENARIO } from "../catalog/provided.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { measureScenario } from "./measure-scenario.ts";
 import { scenarioOfElixir } from "./user-code/elixir/load-elixir.ts";
 import { loadCode } from "./user-code/load.ts";
-import { measureScenario } from "./measure-scenario.ts";
 
 const code = (path: string) => ({ fileName: path.split("/").at(-1) ?? "", text: readFileSync(path, "utf8") });
 const valuesOf = (points, id: string) =>

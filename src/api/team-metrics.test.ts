@@ -1,7 +1,7 @@
 /** What an agent reads of its node's metrics, and a team's variable that is bound to a setting. */
 
 import { describe, expect, it } from "vitest";
-import { Run } from "../analysis/run/run.ts";
+import { Run } from "#analysis/run/run.ts";
 import { defineFeature, defineServer, noreply, started } from "../index.ts";
 import { clusterOf } from "./define-checker.ts";
 import { openScenario, settingsOf } from "./options.ts";

@@ -2,11 +2,11 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { briefLines } from "../cli/summary-brief.ts";
-import { summarizePlatform } from "../mabeam/platform/index.ts";
-import { loadCode } from "./user-code/load.ts";
+import { briefLines } from "#cli/summary-brief.ts";
+import { summarizePlatform } from "#mabeam/platform/index.ts";
 import { runScenario } from "./run-scenario.ts";
 import { runTuning } from "./testkit/tuning.ts";
+import { loadCode } from "./user-code/load.ts";
 
 const scenario = loadCode({ fileName: "own.ts", text: readFileSync("examples/own-interests.ts", "utf8") });
 /** Three agents for `fresh` and two for `disk`, with training that is cheap to simulate. */

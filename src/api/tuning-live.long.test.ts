@@ -1,8 +1,8 @@
 // Live variables and settings: trials on running nodes, and probation.
 
 import { expect, test } from "vitest";
-import { featureWith, openTuned, workFeature } from "../testing/testkit/sim/tuned-platform.ts";
-import { readLeader } from "../foundation/consensus/index.ts";
+import { readLeader } from "#foundation/consensus/index.ts";
+import { featureWith, openTuned, workFeature } from "#testing/testkit/sim/tuned-platform.ts";
 
 const parameters = { nodes: 3 };
 const isSettled = ({ states }) => states[0] === "settled";

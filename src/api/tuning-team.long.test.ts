@@ -1,8 +1,8 @@
 // Pooled evidence under liars and every protocol, and the probation of measured and training variables.
 
 import { expect, test } from "vitest";
-import { featureWith, liars, openTuned, workFeature } from "../testing/testkit/sim/tuned-platform.ts";
-import { AGENT_BEHAVIOURS, PROTOCOLS } from "../mabeam/protocols/index.ts";
+import { AGENT_BEHAVIOURS, PROTOCOLS } from "#mabeam/protocols/index.ts";
+import { featureWith, liars, openTuned, workFeature } from "#testing/testkit/sim/tuned-platform.ts";
 
 const TEN_AGENTS = { nodes: 2, agentsPerNode: 5 };
 const searching = { trialEveryTasks: 2 };

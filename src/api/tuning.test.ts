@@ -1,7 +1,7 @@
 // The tuning loop, through plans and users' features. Further cases are in tuning-*.long.test.ts.
 
 import { expect, test } from "vitest";
-import { featureWith, openTuned, workFeature } from "../testing/testkit/sim/tuned-platform.ts";
+import { featureWith, openTuned, workFeature } from "#testing/testkit/sim/tuned-platform.ts";
 
 const parameters = { nodes: 3 };
 const sorted = (values) => values.toSorted((a, b) => a - b);

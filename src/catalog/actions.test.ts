@@ -1,22 +1,22 @@
 // The action registry: what scenarios declare, and an action that no shared file knows.
 
 import { describe, expect, it } from "vitest";
-import { Nemesis } from "../analysis/campaign/nemesis.ts";
-import { proposalAt } from "../analysis/campaign/proposal.ts";
-import { describeInput } from "../analysis/narration/action-descriptions.ts";
-import { nodeLanes } from "../testing/testkit/node-lanes.ts";
-import { openRun, scenarioNamed } from "../testing/testkit/sim/open-run.ts";
-import { exitFromOutside } from "../beam/kernel/index.ts";
-import { scriptOf } from "../beam/world/fault-script.ts";
-import type { Action } from "../beam/world/faults/action.ts";
-import { type ActionSpec, numberField } from "../beam/world/faults/action-spec.ts";
-import { faultsOf } from "../beam/world/faults/catalogue.ts";
-import { actionsOf, CORE_ACTIONS } from "../beam/world/faults/core-actions.ts";
-import { onProcess, whyNotAlive } from "../beam/world/faults/process-target.ts";
-import { findProcess } from "../beam/world/find-process.ts";
-import { describeAction } from "../beam/world/input.ts";
-import { whyInvalid } from "../beam/world/invalid-action.ts";
-import { journalOf, parseJournal } from "../beam/world/journal.ts";
+import { Nemesis } from "#analysis/campaign/nemesis.ts";
+import { proposalAt } from "#analysis/campaign/proposal.ts";
+import { describeInput } from "#analysis/narration/action-descriptions.ts";
+import { exitFromOutside } from "#beam/kernel/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import { type ActionSpec, numberField } from "#beam/world/faults/action-spec.ts";
+import { faultsOf } from "#beam/world/faults/catalogue.ts";
+import { actionsOf, CORE_ACTIONS } from "#beam/world/faults/core-actions.ts";
+import { onProcess, whyNotAlive } from "#beam/world/faults/process-target.ts";
+import { findProcess } from "#beam/world/find-process.ts";
+import { describeAction } from "#beam/world/input.ts";
+import { whyInvalid } from "#beam/world/invalid-action.ts";
+import { journalOf, parseJournal } from "#beam/world/journal.ts";
+import { nodeLanes } from "#testing/testkit/node-lanes.ts";
+import { openRun, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { ALL_ACTIONS } from "./actions.ts";
 import { ACTION_LISTS } from "./generated/actions.ts";
 import { SCENARIOS } from "./scenarios.ts";

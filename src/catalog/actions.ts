@@ -1,12 +1,12 @@
 /** Every action of the engine, the platform and the features, for parsers that have no scenario. Not for the first load. */
 
-import { ActionSet } from "../beam/world/faults/action-set.ts";
-import type { ActionSpec } from "../beam/world/faults/action-spec.ts";
-import { CORE_ACTIONS } from "../beam/world/faults/core-actions.ts";
-import type { Scenario } from "../beam/world/scenario.ts";
-import { ALERT_ACTIONS } from "../foundation/alerts/index.ts";
-import { CONSENSUS_ACTIONS } from "../foundation/consensus/index.ts";
-import { VARIABLE_ACTIONS } from "../mabeam/variables/index.ts";
+import { ActionSet } from "#beam/world/faults/action-set.ts";
+import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
+import { CORE_ACTIONS } from "#beam/world/faults/core-actions.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { ALERT_ACTIONS } from "#foundation/alerts/index.ts";
+import { CONSENSUS_ACTIONS } from "#foundation/consensus/index.ts";
+import { VARIABLE_ACTIONS } from "#mabeam/variables/index.ts";
 import { ACTION_LISTS } from "./generated/actions.ts";
 import { RESERVED_ACTIONS } from "./reserved-names.ts";
 

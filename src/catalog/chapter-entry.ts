@@ -1,6 +1,6 @@
 /** A chapter of the course in the catalog. */
 
-import type { ChapterOutline } from "../course/chapters/model/chapter.ts";
+import type { ChapterOutline } from "#course/chapters/model/chapter.ts";
 
 export interface ChapterEntry extends ChapterOutline {
   readonly text: () => Promise<string>;

@@ -1,14 +1,14 @@
 // Checkers can be captured and restored together with their world, in every scenario.
 
 import { expect, test } from "vitest";
-import { Run, type RunOptions } from "../analysis/run/run.ts";
-import { CheckedWorld } from "../testing/testkit/sim/checked-world.ts";
-import { optionsFor, scenarioNamed } from "../testing/testkit/sim/open-run.ts";
-import { drawFaults } from "../testing/testkit/sim/random-faults.ts";
-import { SECOND_US } from "../beam/base/index.ts";
-import { createChecks } from "../beam/world/checks.ts";
-import { scriptOf } from "../beam/world/fault-script.ts";
-import { TUNING_CHECKERS } from "../mabeam/platform/index.ts";
+import { Run, type RunOptions } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { createChecks } from "#beam/world/checks.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { TUNING_CHECKERS } from "#mabeam/platform/index.ts";
+import { CheckedWorld } from "#testing/testkit/sim/checked-world.ts";
+import { optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
+import { drawFaults } from "#testing/testkit/sim/random-faults.ts";
 import { SCENARIOS } from "./scenarios.ts";
 
 /** The cuts in the order of their replays. Each restore leaps backwards or forwards from where the last replay ended. */

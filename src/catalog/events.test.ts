@@ -1,29 +1,23 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { BOOT } from "../testing/testkit/boot.ts";
-import { type Context, createCode, Node, receive } from "../beam/kernel/index.ts";
-import { defineSupervisor, OTP_MODULES } from "../beam/otp/index.ts";
-import { CLIENT_EVENTS } from "../beam/world/client-events.ts";
-import { ALERT_EVENTS } from "../foundation/alerts/index.ts";
-import { FOUNDATION_EVENTS } from "../foundation/catalogue.ts";
-import { CIRCUIT_EVENTS } from "../foundation/circuit-breaker/index.ts";
-import { CONFIG_EVENTS } from "../foundation/config/index.ts";
-import { DETECTOR_EVENTS } from "../foundation/detectors/index.ts";
-import { PLACEMENT_EVENTS } from "../foundation/distributed-supervision/index.ts";
-import { ELECTION_EVENTS } from "../foundation/election/index.ts";
-import { eventStoreChild, eventStoreModule } from "../foundation/event-store/index.ts";
-import { HEALTH_EVENTS } from "../foundation/health/index.ts";
-import { MEMBERSHIP_EVENTS } from "../foundation/membership/index.ts";
-import { PRIMITIVE_EVENTS } from "../foundation/primitives/index.ts";
-import { MANAGED_REGISTRY_EVENTS } from "../foundation/registry/switching/index.ts";
-import {
-  REGISTRY_MODULES,
-  readRegistry,
-  register,
-  registryChild,
-} from "../foundation/registry/index.ts";
-import { SERVICE_EVENTS } from "../foundation/service/index.ts";
-import { SHARED_DATA_EVENTS } from "../foundation/shared-data/index.ts";
+import { type Context, createCode, Node, receive } from "#beam/kernel/index.ts";
+import { defineSupervisor, OTP_MODULES } from "#beam/otp/index.ts";
+import { CLIENT_EVENTS } from "#beam/world/client-events.ts";
+import { ALERT_EVENTS } from "#foundation/alerts/index.ts";
+import { FOUNDATION_EVENTS } from "#foundation/catalogue.ts";
+import { CIRCUIT_EVENTS } from "#foundation/circuit-breaker/index.ts";
+import { CONFIG_EVENTS } from "#foundation/config/index.ts";
+import { DETECTOR_EVENTS } from "#foundation/detectors/index.ts";
+import { PLACEMENT_EVENTS } from "#foundation/distributed-supervision/index.ts";
+import { ELECTION_EVENTS } from "#foundation/election/index.ts";
+import { eventStoreChild, eventStoreModule } from "#foundation/event-store/index.ts";
+import { HEALTH_EVENTS } from "#foundation/health/index.ts";
+import { MEMBERSHIP_EVENTS } from "#foundation/membership/index.ts";
+import { PRIMITIVE_EVENTS } from "#foundation/primitives/index.ts";
+import { REGISTRY_MODULES, readRegistry, register, registryChild } from "#foundation/registry/index.ts";
+import { MANAGED_REGISTRY_EVENTS } from "#foundation/registry/switching/index.ts";
+import { SERVICE_EVENTS } from "#foundation/service/index.ts";
+import { SHARED_DATA_EVENTS } from "#foundation/shared-data/index.ts";
 import {
   type Catalogue,
   composeCatalogue,
@@ -32,7 +26,8 @@ import {
   STANDARD_METRICS,
   telemetryChild,
   telemetryModule,
-} from "../foundation/telemetry/index.ts";
+} from "#foundation/telemetry/index.ts";
+import { BOOT } from "#testing/testkit/boot.ts";
 
 /** Events of the coordination services, which a platform starts as needed: membership, leadership and placement. */
 const COORDINATION_EVENTS: Catalogue = composeCatalogue(

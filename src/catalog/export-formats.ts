@@ -1,6 +1,6 @@
 /** Every export format, without the code that writes it. */
 
-import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../analysis/exports/formats.ts";
+import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "#analysis/exports/formats.ts";
 import { FEATURE_FORMATS } from "./generated/export-formats.ts";
 
 export const OF_FEATURES = Object.entries(FEATURE_FORMATS)

@@ -1,7 +1,7 @@
 // The pages of all features in a healthy run with two extra nodes, which are no members of the platform.
 
 import { expect, test } from "vitest";
-import { playFeatures, SMALL_SERVICE } from "../testing/testkit/sim/run-with-features.ts";
+import { playFeatures, SMALL_SERVICE } from "#testing/testkit/sim/run-with-features.ts";
 import { listExtenders } from "./folders.ts";
 import { FEATURE_VIEWS } from "./generated/views.ts";
 import { FEATURE_SUMMARIES } from "./summaries.ts";

@@ -2,10 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { Run } from "../analysis/run/run.ts";
-import { optionsFor } from "../testing/testkit/sim/open-run.ts";
-import { installTableReader } from "../worker/table-reader.ts";
-import { whyInConflict } from "../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { whyInConflict } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { installTableReader } from "#worker/table-reader.ts";
 import { FEATURE_SUMMARIES } from "./summaries.ts";
 
 installTableReader();
@@ -73,9 +73,7 @@ describe("features", { timeout: 300_000 }, () => {
     for (const one of FEATURE_SUMMARIES) if (one !== first && !whyInConflict([...set, one])) set.push(one);
     return set.map(({ id }) => id);
   });
-  const penguins = new Uint8Array(
-    readFileSync(new URL("../ml/learning/data/penguins.csv", import.meta.url)),
-  );
+  const penguins = new Uint8Array(readFileSync(new URL("../ml/learning/data/penguins.csv", import.meta.url)));
 
   it.each(largestSets.flatMap((ids) => ["species", "body_mass_g"].map((target) => [target, ids])))(
     "all work on a user's table, predicting %s: %j",

@@ -1,6 +1,6 @@
 /** Which folders of `scenarios/` a run is made of. Workers use this instead of the manifests, which they do not load. */
 
-import { CODE_PARAMETER } from "../beam/world/attachments.ts";
+import { CODE_PARAMETER } from "#beam/world/attachments.ts";
 import { PAGE_FOLDERS, PLATFORM_FEATURE_FOLDERS, SCENARIO_FOLDERS } from "./generated/folders.ts";
 
 export interface RunOutline {

@@ -4,14 +4,14 @@
 
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { type FigureReading, openFigure } from "../testing/testkit/figure-run.ts";
-import { SECOND_US } from "../beam/base/index.ts";
-import { scriptOf } from "../beam/world/fault-script.ts";
-import type { AssignsByView } from "../worker/assigns/views.ts";
-import type { Parameters } from "../worker/protocol.ts";
-import { PictureWidth } from "../dashboard/parts/picture/picture.tsx";
-import { lanesOf } from "../dashboard/parts/picture/supervision/restart-lanes.ts";
-import { RestartPicture } from "../dashboard/parts/picture/supervision/restart-picture.tsx";
+import { SECOND_US } from "#beam/base/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { PictureWidth } from "#dashboard/parts/picture/picture.tsx";
+import { lanesOf } from "#dashboard/parts/picture/supervision/restart-lanes.ts";
+import { RestartPicture } from "#dashboard/parts/picture/supervision/restart-picture.tsx";
+import { type FigureReading, openFigure } from "#testing/testkit/figure-run.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
+import type { Parameters } from "#worker/protocol.ts";
 import { ALL_ACTIONS } from "./actions.ts";
 
 const plain = (text: string): string => text.replace(/\s+/g, " ").trim();

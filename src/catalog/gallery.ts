@@ -1,8 +1,8 @@
 /** The scenarios as the gallery, `mabeam list` and docs/reference/scenarios.md present them. */
 
-import { GALLERY_SECTIONS, type GallerySectionId, type ScenarioEntry } from "../analysis/catalog.ts";
-import { matching, type Searchable } from "../analysis/search/match.ts";
-import { ensure } from "../beam/base/index.ts";
+import { GALLERY_SECTIONS, type GallerySectionId, type ScenarioEntry } from "#analysis/catalog.ts";
+import { matching, type Searchable } from "#analysis/search/match.ts";
+import { ensure } from "#beam/base/index.ts";
 import { releasedTopicOf } from "./released-topics.ts";
 import { SUMMARIES } from "./summaries.ts";
 

@@ -1,7 +1,7 @@
 // The glossary: no word belongs to two terms, and the pieces of a sentence concatenate back to it.
 
 import { describe, expect, it } from "vitest";
-import { createFinder, formsOf } from "../analysis/glossary/find-terms.ts";
+import { createFinder, formsOf } from "#analysis/glossary/find-terms.ts";
 import { GLOSSARY } from "./glossary.ts";
 
 describe("the glossary", () => {

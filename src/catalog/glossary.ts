@@ -1,8 +1,8 @@
 /** The whole glossary: the general terms, then those of the features. */
 
-import type { GlossaryTerm } from "../analysis/glossary/term.ts";
-import { CLUSTER_TERMS } from "../analysis/glossary/terms-cluster.ts";
-import { RUNTIME_TERMS } from "../analysis/glossary/terms-runtime.ts";
+import type { GlossaryTerm } from "#analysis/glossary/term.ts";
+import { CLUSTER_TERMS } from "#analysis/glossary/terms-cluster.ts";
+import { RUNTIME_TERMS } from "#analysis/glossary/terms-runtime.ts";
 import { FEATURE_GLOSSARIES } from "./generated/glossaries.ts";
 
 export const GLOSSARY: readonly GlossaryTerm[] = [

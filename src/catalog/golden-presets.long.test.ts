@@ -2,11 +2,11 @@
 // `npm run generate -- golden` rewrites the files; commit a difference only if you know what caused it.
 
 import { expect, test } from "vitest";
+import { Run } from "#analysis/run/run.ts";
+import { goldenTrace } from "#testing/testkit/sim/golden-trace.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { SCENARIO_IDS } from "#testing/testkit/sim/under-test.ts";
 import { topicFolders } from "../../tools/generate/topic-folders.mjs";
-import { Run } from "../analysis/run/run.ts";
-import { goldenTrace } from "../testing/testkit/sim/golden-trace.ts";
-import { optionsFor } from "../testing/testkit/sim/open-run.ts";
-import { SCENARIO_IDS } from "../testing/testkit/sim/under-test.ts";
 import { featureOf } from "./folders.ts";
 import { SUMMARIES } from "./summaries.ts";
 

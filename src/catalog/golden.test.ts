@@ -2,10 +2,10 @@
 // `npm run generate -- golden` rewrites the files; commit a difference only if you know what caused it.
 
 import { expect, test } from "vitest";
+import { goldenTrace } from "#testing/testkit/sim/golden-trace.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
+import { SCENARIO_IDS } from "#testing/testkit/sim/under-test.ts";
 import { topicFolders } from "../../tools/generate/topic-folders.mjs";
-import { goldenTrace } from "../testing/testkit/sim/golden-trace.ts";
-import { openRun } from "../testing/testkit/sim/open-run.ts";
-import { SCENARIO_IDS } from "../testing/testkit/sim/under-test.ts";
 import { featureOf } from "./folders.ts";
 
 test.each(SCENARIO_IDS)("golden trace of %s, seed 42", async (id) => {

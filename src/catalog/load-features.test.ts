@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { platform } from "../scenarios/platform/scenarios/platform.ts";
+import { platform } from "#scenarios/platform/scenarios/platform.ts";
 import { FEATURE_LOADERS } from "./generated/feature-loaders.ts";
 import { loadFeatures } from "./load-features.ts";
 

@@ -1,8 +1,8 @@
 /** Fetches the code of the features that a run adds to its scenario, and of no others. */
 
-import { ensure, type Result } from "../beam/base/index.ts";
-import type { Parameters, Scenario } from "../beam/world/scenario.ts";
-import { loadCode } from "../worker/load-code.ts";
+import { ensure, type Result } from "#beam/base/index.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
+import { loadCode } from "#worker/load-code.ts";
 import { FEATURE_LOADERS } from "./generated/feature-loaders.ts";
 import { PLATFORM_FEATURE_FOLDERS } from "./generated/folders.ts";
 import { addFeatures, requestedFeatures } from "./with-features.ts";

@@ -1,8 +1,8 @@
 /** Fetches the writer of a feature's export format when that format is asked for. */
 
-import type { ExportFormat } from "../analysis/exports/export-format.ts";
-import { ensure } from "../beam/base/index.ts";
-import { loadCode } from "../worker/load-code.ts";
+import type { ExportFormat } from "#analysis/exports/export-format.ts";
+import { ensure } from "#beam/base/index.ts";
+import { loadCode } from "#worker/load-code.ts";
 import { OF_FEATURES } from "./export-formats.ts";
 import { WRITER_LOADERS } from "./generated/export-writers.ts";
 

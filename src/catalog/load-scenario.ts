@@ -1,9 +1,9 @@
 /** Loads a scenario's code on demand: only the feature that it belongs to is fetched. */
 
-import { err, ok, type Result } from "../beam/base/index.ts";
-import type { Parameters, Scenario } from "../beam/world/scenario.ts";
-import { loadCode } from "../worker/load-code.ts";
-import type { PlatformParameters } from "../mabeam/platform/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import { loadCode } from "#worker/load-code.ts";
 import { featureOf } from "./folders.ts";
 import { SCENARIO_FOLDERS } from "./generated/folders.ts";
 import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";
@@ -22,7 +22,7 @@ export function providedScenario(id: string): Scenario | undefined {
 /** Give the parameters of a run that is about to open: the CSV reader and further features are fetched only if they name them. */
 export async function loadScenario(id: string, parameters: Parameters = {}): Promise<Result<Scenario>> {
   if (parameters["data" satisfies keyof PlatformParameters])
-    (await loadCode(() => import("../worker/table-reader.ts"))).installTableReader();
+    (await loadCode(() => import("#worker/table-reader.ts"))).installTableReader();
   const scenario =
     providedScenario(id) ??
     (await loadCode(async () => SCENARIO_LOADERS[featureOf(id) ?? ""]?.()))?.find((known) => known.id === id);

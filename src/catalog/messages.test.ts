@@ -4,13 +4,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";
+import { PLATFORM_MESSAGES } from "#analysis/narration/english/index.ts";
+import { LEVELS } from "#analysis/narration/level.ts";
+import { isNarrated, tellEvent } from "#analysis/narration/narrate.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { Messages } from "#beam/world/messages.ts";
+import type { Catalogue } from "#foundation/telemetry/index.ts";
 import { topicFolders } from "../../tools/generate/topic-folders.mjs";
-import { PLATFORM_MESSAGES } from "../analysis/narration/english/index.ts";
-import { LEVELS } from "../analysis/narration/level.ts";
-import { isNarrated, tellEvent } from "../analysis/narration/narrate.ts";
-import type { DomainEvent } from "../beam/world/domain-log.ts";
-import type { Messages } from "../beam/world/messages.ts";
-import type { Catalogue } from "../foundation/telemetry/index.ts";
 import { PLATFORM_FEATURES } from "./generated/features.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { SCENARIO_LOADERS } from "./generated/scenario-loaders.ts";
@@ -32,7 +32,12 @@ function messagesOfFeature(id: string | undefined): Messages["en"] {
   return PLATFORM_FEATURES.find((feature) => feature.id === id)?.messages;
 }
 
-const platform = Object.assign({}, ...(await Promise.all(["beam/otp", "ml", "foundation", "mabeam"].map((folder) => declaredIn(`src/${folder}`)))));
+const platform = Object.assign(
+  {},
+  ...(await Promise.all(
+    ["beam/otp", "ml", "foundation", "mabeam"].map((folder) => declaredIn(`src/${folder}`)),
+  )),
+);
 const features = await Promise.all(
   MANIFESTS.map(async ({ id, platformFeature }) => {
     const scenarios = (await SCENARIO_LOADERS[id]?.()) ?? [];

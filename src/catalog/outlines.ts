@@ -3,7 +3,7 @@
  * descriptions and search terms are fetched with the menus. It may therefore export plain data only.
  */
 
-import type { FeatureManifest, ListedScenario, PageEntry } from "../analysis/catalog.ts";
+import type { FeatureManifest, ListedScenario, PageEntry } from "#analysis/catalog.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 import { PAGE_MANIFESTS } from "./generated/page-manifests.ts";
 import { SUMMARIES } from "./summaries.ts";

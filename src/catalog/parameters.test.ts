@@ -1,7 +1,7 @@
 /** A fraction in a scenario parameter is refused for a count, and accepted for anything else. */
 
 import { expect, test } from "vitest";
-import { resolveParameters } from "../beam/world/scenario.ts";
+import { resolveParameters } from "#beam/world/scenario.ts";
 import { SCENARIOS } from "./scenarios.ts";
 
 const CONTINUOUS =

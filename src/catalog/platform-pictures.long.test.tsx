@@ -3,9 +3,9 @@
 
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { type FigureReading, openFigure } from "../testing/testkit/figure-run.ts";
-import { SECOND_US } from "../beam/base/index.ts";
-import { PictureWidth } from "../dashboard/parts/picture/picture.tsx";
+import { SECOND_US } from "#beam/base/index.ts";
+import { PictureWidth } from "#dashboard/parts/picture/picture.tsx";
+import { type FigureReading, openFigure } from "#testing/testkit/figure-run.ts";
 
 const LONG = { timeout: 120_000 };
 

@@ -1,7 +1,7 @@
 /** The default scenario, and what a run provides. Both are known in the first load. */
 
-import { ensure } from "../beam/base/index.ts";
-import { ELIXIR_APPLICATION, isProjectScenario } from "../worker/user-code.ts";
+import { ensure } from "#beam/base/index.ts";
+import { ELIXIR_APPLICATION, isProjectScenario } from "#worker/user-code.ts";
 import { findCatalogId, foldersOf, hasOwnTeam, type RunOutline } from "./folders.ts";
 import { FEATURE_OUTLINES, SCENARIO_OUTLINES, type ScenarioOutline } from "./outlines.ts";
 

@@ -1,11 +1,11 @@
 // Random requests among random faults, in every scenario whose own actions go through the Raft log.
 
 import { expect, test } from "vitest";
-import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import { testSeeds } from "../testing/testkit/seeds.ts";
-import { openRun, scenarioNamed } from "../testing/testkit/sim/open-run.ts";
-import { createPrng } from "../beam/base/index.ts";
-import { scriptOf } from "../beam/world/fault-script.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { openRun, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 
 const PLATFORM = ["stop agent_02 for 300 ms", "suspend agent_01 for 900 ms", "freeze momentum for 700 ms"];
 

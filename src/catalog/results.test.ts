@@ -2,10 +2,10 @@
 
 import Papa from "papaparse";
 import { expect, test } from "vitest";
-import { writeSamplesCsv } from "../analysis/exports/telemetry.ts";
-import { readResults } from "../analysis/run/results.ts";
-import { Run } from "../analysis/run/run.ts";
-import { optionsFor } from "../testing/testkit/sim/open-run.ts";
+import { writeSamplesCsv } from "#analysis/exports/telemetry.ts";
+import { readResults } from "#analysis/run/results.ts";
+import { Run } from "#analysis/run/run.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 function play(id: string, seconds: number, parameters = {}, more = {}): Run {

@@ -1,7 +1,7 @@
 /** Every scenario with its code, for the command line and tests. The page uses `load-scenario.ts` instead. */
 
-import { ensure, err, ok, type Result } from "../beam/base/index.ts";
-import type { Parameters, Scenario } from "../beam/world/scenario.ts";
+import { ensure, err, ok, type Result } from "#beam/base/index.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
 import { PLATFORM_FEATURES } from "./generated/features.ts";
 import { SCENARIO_LISTS } from "./generated/scenarios.ts";
 import { noSuchScenario, providedScenario } from "./load-scenario.ts";

@@ -1,8 +1,8 @@
 /** What seeded bugs add to a campaign. Kept apart from the list of bugs, which the page loads without the plan parser. */
 
-import { scriptOf } from "../beam/world/fault-script.ts";
-import type { InputRecord } from "../beam/world/input.ts";
-import type { Parameters, Scenario } from "../beam/world/scenario.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 
 export interface CampaignSetup {

@@ -2,12 +2,12 @@
 // checker's violation survives time travel, and that checking incrementally misses nothing.
 
 import { describe, expect, test } from "vitest";
-import { runSeed, type SeedOutcome } from "../analysis/campaign/seed-run.ts";
-import { type FoundBug, runThatFinds } from "../testing/testkit/sim/bug-seeds.ts";
-import { CheckedWorld } from "../testing/testkit/sim/checked-world.ts";
-import { scenarioNamed } from "../testing/testkit/sim/open-run.ts";
-import { DirtyProcesses } from "../beam/kernel/dirty-processes.ts";
-import { type Checks, createChecks } from "../beam/world/checks.ts";
+import { runSeed, type SeedOutcome } from "#analysis/campaign/seed-run.ts";
+import { DirtyProcesses } from "#beam/kernel/dirty-processes.ts";
+import { type Checks, createChecks } from "#beam/world/checks.ts";
+import { type FoundBug, runThatFinds } from "#testing/testkit/sim/bug-seeds.ts";
+import { CheckedWorld } from "#testing/testkit/sim/checked-world.ts";
+import { scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 
 /** Replays continue past the first violation, so that more checkers fail. */

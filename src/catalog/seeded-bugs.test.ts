@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { CONVERGENCE_CHECKS } from "../analysis/campaign/convergence.ts";
-import { scenarioNamed } from "../testing/testkit/sim/open-run.ts";
-import { resolveParameters } from "../beam/world/scenario.ts";
+import { CONVERGENCE_CHECKS } from "#analysis/campaign/convergence.ts";
+import { resolveParameters } from "#beam/world/scenario.ts";
+import { scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { SCENARIO_LISTS } from "./generated/scenarios.ts";
 import { campaignSetup } from "./seeded-bug-setup.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";

@@ -1,7 +1,7 @@
 /** The seeded bugs of all features. */
 
-import type { SeededBug } from "../analysis/seeded-bug.ts";
-import { err, nearestName, ok, type Result } from "../beam/base/index.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
+import { err, nearestName, ok, type Result } from "#beam/base/index.ts";
 import { SEEDED_BUG_LISTS } from "./generated/seeded-bugs.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = SEEDED_BUG_LISTS.flat();

@@ -1,11 +1,11 @@
 // Sends nonsense messages to every process of every scenario. A process may ignore them or crash, but the simulator must keep running.
 
 import { expect, it } from "vitest";
-import { Run } from "../analysis/run/run.ts";
-import { openRun, optionsFor } from "../testing/testkit/sim/open-run.ts";
-import { SCENARIO_IDS } from "../testing/testkit/sim/under-test.ts";
-import { SECOND_US } from "../beam/base/index.ts";
-import { giveInput } from "../beam/world/give-input.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { SCENARIO_IDS } from "#testing/testkit/sim/under-test.ts";
 import { SUMMARIES } from "./summaries.ts";
 
 /** Limits the number of processes tested in large worlds. */

@@ -1,7 +1,7 @@
 /** What there is to open, in menu order: known without loading the code of any scenario. */
 
-import type { ScenarioEntry } from "../analysis/catalog.ts";
-import type { FeatureSummary } from "../mabeam/platform/index.ts";
+import type { ScenarioEntry } from "#analysis/catalog.ts";
+import type { FeatureSummary } from "#mabeam/platform/index.ts";
 import { MANIFESTS } from "./generated/manifests.ts";
 
 export const SUMMARIES: readonly ScenarioEntry[] = MANIFESTS.flatMap(({ scenarios }) => scenarios).sort(

@@ -1,8 +1,8 @@
 /** Reads the parameter `with`, and adds the features that it names to a scenario. */
 
-import { err, ok, type Result } from "../beam/base/index.ts";
-import type { Parameters, Scenario } from "../beam/world/scenario.ts";
-import { featureIdsIn, type PlatformFeature, WITH_PARAMETER } from "../mabeam/platform/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
+import { featureIdsIn, type PlatformFeature, WITH_PARAMETER } from "#mabeam/platform/index.ts";
 import { PLATFORM_FEATURE_FOLDERS } from "./generated/folders.ts";
 
 export function requestedFeatures(scenario: Scenario, parameters: Parameters): Result<readonly string[]> {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { captureOutput } from "../testing/testkit/capture-output.ts";
+import { captureOutput } from "#testing/testkit/capture-output.ts";
 import { alertsCommand } from "./alerts.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-alerts-"));

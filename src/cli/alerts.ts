@@ -1,20 +1,20 @@
 /** `alerts SCENARIO --rules FILE`: when Prometheus rules would fire in a run. */
 
-import { inBaseUnit } from "../analysis/exports/prometheus-names.ts";
-import { scrape } from "../analysis/exports/scrape.ts";
-import type { FiredAlert, PendingAlert, RuleEvaluator } from "../analysis/promql/evaluator.ts";
-import { formatLabels } from "../analysis/promql/labels.ts";
-import type { RefusedRule, RulesFile } from "../analysis/promql/rules-file.ts";
-import { DEFAULT_VERSION, PROMETHEUS_VERSIONS, type PrometheusVersion } from "../analysis/promql/version.ts";
-import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import type { Run } from "../analysis/run/run.ts";
-import { decodeText, err, pluralize, type Result, SECOND_US } from "../beam/base/index.ts";
-import { readBytes } from "../worker/node/files.ts";
-import { startProgress } from "../worker/node/progress.ts";
-import { PLAN_USAGE, type RunPlan } from "../worker/node/run-options.ts";
-import { type CommandBody, fail, note, parseOptions } from "../worker/node/subcommand.ts";
-import { tableNotesField } from "../worker/node/table-text.ts";
-import { PROMETHEUS_RULES } from "../mabeam/platform/index.ts";
+import { inBaseUnit } from "#analysis/exports/prometheus-names.ts";
+import { scrape } from "#analysis/exports/scrape.ts";
+import type { FiredAlert, PendingAlert, RuleEvaluator } from "#analysis/promql/evaluator.ts";
+import { formatLabels } from "#analysis/promql/labels.ts";
+import type { RefusedRule, RulesFile } from "#analysis/promql/rules-file.ts";
+import { DEFAULT_VERSION, PROMETHEUS_VERSIONS, type PrometheusVersion } from "#analysis/promql/version.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { decodeText, err, pluralize, type Result, SECOND_US } from "#beam/base/index.ts";
+import { PROMETHEUS_RULES } from "#mabeam/platform/index.ts";
+import { readBytes } from "#worker/node/files.ts";
+import { startProgress } from "#worker/node/progress.ts";
+import { PLAN_USAGE, type RunPlan } from "#worker/node/run-options.ts";
+import { type CommandBody, fail, note, parseOptions } from "#worker/node/subcommand.ts";
+import { tableNotesField } from "#worker/node/table-text.ts";
 import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";
 import { reportFailure } from "./run-verdict.ts";
 
@@ -58,7 +58,7 @@ export const alertsCommand: CommandBody = {
     const isNamed = positional.length > 0 || values.has("input") || values.has("tree");
     const plan = await planOf({ ...parsed.value, positional: isNamed ? positional : ["platform"] });
     if (!plan.ok) return fail(plan.error);
-    const { RuleEvaluator } = await import("../analysis/promql/evaluator.ts");
+    const { RuleEvaluator } = await import("#analysis/promql/evaluator.ts");
     const evaluator = new RuleEvaluator(file.value);
     const run = evaluateOn(plan.value, evaluator);
     const statuses = evaluator.statuses();
@@ -91,7 +91,7 @@ export const alertsCommand: CommandBody = {
 };
 
 async function rulesOf(path: string | undefined, version: PrometheusVersion): Promise<Result<RulesFile>> {
-  const { RULES_BYTES_MAX, readRules } = await import("../analysis/promql/rules-file.ts");
+  const { RULES_BYTES_MAX, readRules } = await import("#analysis/promql/rules-file.ts");
   if (path === undefined) return readRules(PROMETHEUS_RULES, version);
   const bytes = readBytes(path, RULES_BYTES_MAX);
   if (!bytes.ok)

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { runCommand } from "../testing/testkit/released.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 
 const RUN = "run examples/request-service.ts --set nodes=3,agentsPerNode=1 --no-checks --json --until 8.5s";
 const run = (words: string) => runCommand(process.cwd(), words.split(" "));

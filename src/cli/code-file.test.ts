@@ -2,11 +2,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
-import { provideScenario } from "../catalog/load-scenario.ts";
+import { check, echoLab, elixirEcho } from "#api/user-code/labs/testkit/small-lab.ts";
+import { loadCode } from "#api/user-code/load.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import { journalOfFailure } from "#worker/labs/lab-files.ts";
 import { runScenario } from "../index.ts";
-import { journalOfFailure } from "../worker/labs/lab-files.ts";
-import { check, echoLab, elixirEcho } from "../api/user-code/labs/testkit/small-lab.ts";
-import { loadCode } from "../api/user-code/load.ts";
 import { main } from "./main.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-code-"));

@@ -1,22 +1,22 @@
 /** A user's TypeScript or Python file, or Elixir project, on the command line. There is no sandbox here: the file runs with the user's own rights. */
 
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { findScenario } from "../catalog/scenarios.ts";
-import { bundleOf } from "../elixir/project/bundle.ts";
-import { isElixirFile, isErlangFile } from "../elixir/project/files.ts";
-import { err, ok, type Result } from "../beam/base/index.ts";
-import { fileNameOf } from "../beam/world/attachments.ts";
-import type { Journal } from "../beam/world/journal.ts";
-import { listLeftOutFiles } from "../beam/world/private-files.ts";
-import type { Scenario } from "../beam/world/scenario.ts";
-import { namesFolder } from "../worker/node/files.ts";
-import { attachText, hasResource } from "../worker/node/resources.ts";
-import { parseSettings } from "../worker/node/run-options.ts";
-import { note, type ParsedOptions } from "../worker/node/subcommand.ts";
-import { sessionFileName } from "../worker/session-file.ts";
-import { codeIn, isPython, type UserCode } from "../worker/user-code.ts";
-import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../worker/labs/lab-files.ts";
-import { CodeError } from "../api/user-code/code-error.ts";
+import { CodeError } from "#api/user-code/code-error.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import type { Journal } from "#beam/world/journal.ts";
+import { listLeftOutFiles } from "#beam/world/private-files.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { findScenario } from "#catalog/scenarios.ts";
+import { bundleOf } from "#elixir/project/bundle.ts";
+import { isElixirFile, isErlangFile } from "#elixir/project/files.ts";
+import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "#worker/labs/lab-files.ts";
+import { namesFolder } from "#worker/node/files.ts";
+import { attachText, hasResource } from "#worker/node/resources.ts";
+import { parseSettings } from "#worker/node/run-options.ts";
+import { note, type ParsedOptions } from "#worker/node/subcommand.ts";
+import { sessionFileName } from "#worker/session-file.ts";
+import { codeIn, isPython, type UserCode } from "#worker/user-code.ts";
 import { readCheckout } from "./elixir-project.ts";
 import { attachEmbedded, attachFile, codeOf } from "./file-parameters.ts";
 import { attachWithIgnoredFiles } from "./private-files.ts";
@@ -114,7 +114,7 @@ export async function adoptCode(loaded: string): Promise<Scenario> {
 async function builtInLabOf({ fileName, text }: UserCode): Promise<string | undefined> {
   const id = labIdIn(text);
   if (id === undefined) return undefined;
-  const { LABS } = await import("../catalog/labs.ts");
+  const { LABS } = await import("#catalog/labs.ts");
   const entry = LABS.find((one) => one.id === id);
   if (entry !== undefined) return attachText(labFileName(id), await entry.lab());
   const ids = LABS.map((one) => one.id).join(", ");

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { captureOutput } from "../testing/testkit/capture-output.ts";
+import { captureOutput } from "#testing/testkit/capture-output.ts";
 import { main } from "./main.ts";
 import { SUBCOMMANDS } from "./subcommands.ts";
 

@@ -12,8 +12,8 @@ import { dirname, join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
-import { provideScenario } from "../catalog/load-scenario.ts";
-import { runCli } from "../testing/testkit/released.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import { runCli } from "#testing/testkit/released.ts";
 import { runIex } from "./iex/iex.ts";
 
 vi.setConfig({ testTimeout: 60_000 });

@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { provideScenario } from "../catalog/load-scenario.ts";
-import { runCommand } from "../testing/testkit/released.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-cluster-"));
 afterAll(() => rmSync(folder, { recursive: true }));

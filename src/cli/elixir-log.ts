@@ -1,11 +1,11 @@
 /** What `run` prints while an Elixir application runs: its output, the faults on its processes, and the crashes and restarts. On the platform, whose summary tells the rest, it prints only the output. */
 
-import { describeInput } from "../analysis/narration/action-descriptions.ts";
-import { narrate } from "../analysis/narration/narrate.ts";
-import type { Run } from "../analysis/run/run.ts";
-import { nodeName } from "../beam/base/index.ts";
-import { parsePid } from "../beam/world/faults/targets.ts";
-import { namesOf } from "../worker/views/names.ts";
+import { describeInput } from "#analysis/narration/action-descriptions.ts";
+import { narrate } from "#analysis/narration/narrate.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { parsePid } from "#beam/world/faults/targets.ts";
+import { namesOf } from "#worker/views/names.ts";
 
 const LINES_MAX = 200;
 
@@ -18,7 +18,7 @@ export async function printLog(
   write: (text: string) => void,
   isVerbose: boolean,
 ): Promise<() => void> {
-  const { OUTPUT_EVENT, outputTextOf } = await import("../elixir/index.ts");
+  const { OUTPUT_EVENT, outputTextOf } = await import("#elixir/index.ts");
   let count = 0;
   const print = (atUs: number, node: number, text: string): void => {
     if (++count > LINES_MAX && !isVerbose) return;

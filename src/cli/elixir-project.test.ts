@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
-import { provideScenario } from "../catalog/load-scenario.ts";
-import { runCli } from "../testing/testkit/released.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import { runCli } from "#testing/testkit/released.ts";
 import { readProject } from "./elixir-project.ts";
 
 const top = mkdtempSync(join(tmpdir(), "mabeam-project-"));

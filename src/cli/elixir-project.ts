@@ -12,8 +12,9 @@ import {
 } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
-import type { ProjectFile } from "../elixir/project/bundle.ts";
-import type { Manifest } from "../elixir/project/checkout.ts";
+import { decodeBytes, err, ok, type Result } from "#beam/base/index.ts";
+import type { ProjectFile } from "#elixir/project/bundle.ts";
+import type { Manifest } from "#elixir/project/checkout.ts";
 import {
   inPathOrder,
   isErlangFile,
@@ -23,13 +24,12 @@ import {
   PROJECT_LIMITS,
   type ProjectLimits,
   whyTooLarge,
-} from "../elixir/project/files.ts";
-import { createIgnoreTest, GITIGNORE, markIgnored } from "../elixir/project/git-ignore.ts";
-import { type Entry, type Folder, readCheckout as readRest } from "../elixir/project/read-checkout.ts";
-import { decodeBytes, err, ok, type Result } from "../beam/base/index.ts";
-import { claimInput } from "../worker/node/file-claims.ts";
-import { isFolder, readText, userPath, whyUnreadable } from "../worker/node/files.ts";
-import { messageOf } from "../worker/node/subcommand.ts";
+} from "#elixir/project/files.ts";
+import { createIgnoreTest, GITIGNORE, markIgnored } from "#elixir/project/git-ignore.ts";
+import { type Entry, type Folder, readCheckout as readRest } from "#elixir/project/read-checkout.ts";
+import { claimInput } from "#worker/node/file-claims.ts";
+import { isFolder, readText, userPath, whyUnreadable } from "#worker/node/files.ts";
+import { messageOf } from "#worker/node/subcommand.ts";
 
 /** A home folder that was named by mistake is refused before it has been searched. */
 const ENTRIES_MAX = 100_000;

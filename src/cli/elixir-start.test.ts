@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { afterAll, afterEach, expect, it } from "vitest";
-import { provideScenario } from "../catalog/load-scenario.ts";
-import { runCli } from "../testing/testkit/released.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import { runCli } from "#testing/testkit/released.ts";
 import { runIex } from "./iex/iex.ts";
 
 const top = mkdtempSync(join(tmpdir(), "mabeam-start-"));

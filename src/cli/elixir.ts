@@ -1,10 +1,10 @@
 /** `mabeam elixir`: runs a script on one simulated node, and prints what Elixir would. */
 
 import { writeSync } from "node:fs";
-import { err, INPUT_LIMITS, ok, type Result } from "../beam/base/index.ts";
-import { warningText } from "../beam/world/console.ts";
-import { readText } from "../worker/node/files.ts";
-import { type CommandBody, fail, parseOptions, wholeNumbers } from "../worker/node/subcommand.ts";
+import { err, INPUT_LIMITS, ok, type Result } from "#beam/base/index.ts";
+import { warningText } from "#beam/world/console.ts";
+import { readText } from "#worker/node/files.ts";
+import { type CommandBody, fail, parseOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { readLandingScript } from "./iex/landing-script.ts";
 
 const USAGE = `usage: mabeam elixir FILE.exs [--seed N]
@@ -63,7 +63,7 @@ export async function runElixir(args: readonly string[], write: typeof writeNow)
       write(device, Buffer.from(text).toString("latin1")),
     );
   }
-  const { CompileError, loadElixir, runScript } = await import("../elixir/index.ts");
+  const { CompileError, loadElixir, runScript } = await import("#elixir/index.ts");
   try {
     const compiled = (await loadElixir()).compile(source.value);
     for (const one of [...compiled.lints, ...compiled.warnings]) process.stderr.write(warningText(one));

@@ -2,16 +2,16 @@
 
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type ExportFormat, fileNameOf } from "../analysis/exports/export-format.ts";
-import { type FormatFacts, isModelFormat } from "../analysis/exports/formats.ts";
-import { mlflowFiles } from "../analysis/exports/mlflow.ts";
-import { exportMlflow, mlflowFolderName, whyNoModel } from "../analysis/exports/model-exports.ts";
-import { RunArchive } from "../analysis/exports/run-archive.ts";
-import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import type { Run } from "../analysis/run/run.ts";
-import { ALL_FORMATS } from "../catalog/export-formats.ts";
-import { loadFeatureFormat } from "../catalog/load-format.ts";
-import { err, type Result } from "../beam/base/index.ts";
+import { type ExportFormat, fileNameOf } from "#analysis/exports/export-format.ts";
+import { type FormatFacts, isModelFormat } from "#analysis/exports/formats.ts";
+import { mlflowFiles } from "#analysis/exports/mlflow.ts";
+import { exportMlflow, mlflowFolderName, whyNoModel } from "#analysis/exports/model-exports.ts";
+import { RunArchive } from "#analysis/exports/run-archive.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { err, type Result } from "#beam/base/index.ts";
+import { ALL_FORMATS } from "#catalog/export-formats.ts";
+import { loadFeatureFormat } from "#catalog/load-format.ts";
 import {
   claimFilesIn,
   isFolder,
@@ -19,8 +19,8 @@ import {
   outputFolder,
   outputPath,
   userPath,
-} from "../worker/node/files.ts";
-import { PLAN_USAGE } from "../worker/node/run-options.ts";
+} from "#worker/node/files.ts";
+import { PLAN_USAGE } from "#worker/node/run-options.ts";
 import {
   type CommandBody,
   durationOption,
@@ -29,8 +29,8 @@ import {
   note,
   type ParsedOptions,
   parseOptions,
-} from "../worker/node/subcommand.ts";
-import { exportOf } from "../worker/run-export.ts";
+} from "#worker/node/subcommand.ts";
+import { exportOf } from "#worker/run-export.ts";
 import { INCLUDE_PRIVATE, noteExportLeavesOut } from "./private-files.ts";
 import { notesOf, openPlan, planOf, planOptions, runPlan } from "./run-plan.ts";
 import { reportFailure } from "./run-verdict.ts";

@@ -1,6 +1,6 @@
 /** Elixir source that declares nothing to start is started by a guess. When that fails, the guess is to blame, not the code. */
 
-import type { Scenario } from "../beam/world/scenario.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 
 /** The texts of `application_runs` about a start that fails or hangs. */
 const FAILED_START =

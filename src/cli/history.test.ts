@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { captureOutput } from "../testing/testkit/capture-output.ts";
-import { readHistory } from "../testing/testkit/linearizability/read-history.ts";
+import { captureOutput } from "#testing/testkit/capture-output.ts";
+import { readHistory } from "#testing/testkit/linearizability/read-history.ts";
 import { historyCommand } from "./history.ts";
 
 /** Checks the exit code, and returns what was printed. */

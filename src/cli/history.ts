@@ -3,16 +3,16 @@
  * checks them itself.
  */
 
-import { judgeHistory, LAG_US } from "../analysis/linearizability/judge.ts";
-import { writeHistory } from "../analysis/linearizability/operation-lines.ts";
-import { recordHistory } from "../analysis/linearizability/recorded-run.ts";
-import { verdictLine } from "../analysis/linearizability/verdict.ts";
-import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import { SCENARIOS } from "../catalog/scenarios.ts";
-import { err, ok, type Result } from "../beam/base/index.ts";
-import type { Scenario } from "../beam/world/scenario.ts";
-import { startProgress } from "../worker/node/progress.ts";
-import { PLAN_USAGE } from "../worker/node/run-options.ts";
+import { judgeHistory, LAG_US } from "#analysis/linearizability/judge.ts";
+import { writeHistory } from "#analysis/linearizability/operation-lines.ts";
+import { recordHistory } from "#analysis/linearizability/recorded-run.ts";
+import { verdictLine } from "#analysis/linearizability/verdict.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
+import { startProgress } from "#worker/node/progress.ts";
+import { PLAN_USAGE } from "#worker/node/run-options.ts";
 import {
   type CommandBody,
   durationOption,
@@ -20,8 +20,8 @@ import {
   note,
   noteUnused,
   parseOptions,
-} from "../worker/node/subcommand.ts";
-import { tableNotesField } from "../worker/node/table-text.ts";
+} from "#worker/node/subcommand.ts";
+import { tableNotesField } from "#worker/node/table-text.ts";
 import { askInPage } from "./browser/workers-in-page.ts";
 import type { Judged, JudgeOrder } from "./history.worker.ts";
 import { notesOf, openPlan, planOf, planOptions } from "./run-plan.ts";

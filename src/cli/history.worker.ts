@@ -1,6 +1,6 @@
 /** A browser worker that checks a history and reports how long that took. */
 
-import { judgeHistory } from "../analysis/linearizability/judge.ts";
+import { judgeHistory } from "#analysis/linearizability/judge.ts";
 
 export type JudgeOrder = Parameters<typeof judgeHistory>;
 

@@ -1,14 +1,14 @@
 /** Compiles a user's attached file and makes it this thread's scenario. A built-in scenario runs without this module. */
 
-import { isElixirFile } from "../elixir/project/files.ts";
-import type { Scenario } from "../beam/world/scenario.ts";
-import { isPython, type UserCode } from "../worker/user-code.ts";
-import { loadLab, loadSolution } from "../api/user-code/labs/load-lab.ts";
-import { restrictBuiltIns } from "../api/user-code/built-ins.ts";
-import { checkCode } from "../api/user-code/check.ts";
-import { installScenario } from "../api/user-code/install.ts";
-import { loadCode } from "../api/user-code/load.ts";
-import { loadPython } from "../api/user-code/python/load-python.ts";
+import { restrictBuiltIns } from "#api/user-code/built-ins.ts";
+import { checkCode } from "#api/user-code/check.ts";
+import { installScenario } from "#api/user-code/install.ts";
+import { loadLab, loadSolution } from "#api/user-code/labs/load-lab.ts";
+import { loadCode } from "#api/user-code/load.ts";
+import { loadPython } from "#api/user-code/python/load-python.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { isPython, type UserCode } from "#worker/user-code.ts";
 import { codeOf } from "./file-parameters.ts";
 import { pythonThread } from "./python/python-thread.ts";
 
@@ -35,6 +35,6 @@ async function load(
     return (await loadSolution(loadLab(codeOf(lab)), code)).scenario;
   }
   if (isElixirFile(code.fileName))
-    return (await import("../api/user-code/elixir/load-elixir.ts")).scenarioOfElixir(code);
+    return (await import("#api/user-code/elixir/load-elixir.ts")).scenarioOfElixir(code);
   return isPython(code.fileName) ? loadPython(code, pythonThread) : loadTypeScript(code);
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { SUMMARIES } from "../catalog/summaries.ts";
-import { captureOutput } from "../testing/testkit/capture-output.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { captureOutput } from "#testing/testkit/capture-output.ts";
 import { listCommand } from "./list.ts";
 
 const list = (...args: string[]) => captureOutput(() => listCommand.run(args));

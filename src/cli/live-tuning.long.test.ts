@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { runCommand } from "../testing/testkit/released.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-live-tuning-"));
 afterAll(() => rmSync(folder, { recursive: true }));

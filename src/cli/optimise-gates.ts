@@ -20,7 +20,7 @@ import {
   search,
   standingOf,
   suggestAfter,
-} from "../ml/samplers/index.ts";
+} from "#ml/samplers/index.ts";
 
 interface Row {
   readonly objective: string;

@@ -1,9 +1,7 @@
 /** The searches of `optimise`, one for each sampler and seed: in this thread, or on workers. */
 
-import { ensure } from "../beam/base/index.ts";
-import type { NatsServer } from "../worker/node/nats-options.ts";
-import { startProgress } from "../worker/node/progress.ts";
-import { messageOf } from "../worker/node/subcommand.ts";
+import { FatalCodeError } from "#api/user-code/code-error.ts";
+import { ensure } from "#beam/base/index.ts";
 import {
   type Found,
   OBJECTIVES,
@@ -12,8 +10,10 @@ import {
   SAMPLERS,
   type Sampler,
   search,
-} from "../ml/samplers/index.ts";
-import { FatalCodeError } from "../api/user-code/code-error.ts";
+} from "#ml/samplers/index.ts";
+import type { NatsServer } from "#worker/node/nats-options.ts";
+import { startProgress } from "#worker/node/progress.ts";
+import { messageOf } from "#worker/node/subcommand.ts";
 import { runOnWorkers } from "./nats/remote.ts";
 
 export interface SearchJob {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { captureOutput } from "../testing/testkit/capture-output.ts";
+import { captureOutput } from "#testing/testkit/capture-output.ts";
 import { optimiseCommand } from "./optimise.ts";
 
 const optimise = (args: string[]) => captureOutput(() => optimiseCommand.run(args));

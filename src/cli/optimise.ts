@@ -1,18 +1,12 @@
 /** `optimise`: samplers on objectives with a known optimum; the best found after each trial, over many seeds. */
 
 import { writeFileSync } from "node:fs";
-import { trialsCsv } from "../analysis/exports/trials.ts";
-import { err, ok, pluralize, type Result } from "../beam/base/index.ts";
-import { outputPath } from "../worker/node/files.ts";
-import { NATS_OPTIONS, natsServerOf, natsUsage } from "../worker/node/nats-options.ts";
-import { type CommandBody, fail, noteUnused, parseOptions, wholeNumbers } from "../worker/node/subcommand.ts";
-import {
-  type Found,
-  OBJECTIVES,
-  type Objective,
-  pointAt,
-  SAMPLERS,
-} from "../ml/samplers/index.ts";
+import { trialsCsv } from "#analysis/exports/trials.ts";
+import { err, ok, pluralize, type Result } from "#beam/base/index.ts";
+import { type Found, OBJECTIVES, type Objective, pointAt, SAMPLERS } from "#ml/samplers/index.ts";
+import { outputPath } from "#worker/node/files.ts";
+import { NATS_OPTIONS, natsServerOf, natsUsage } from "#worker/node/nats-options.ts";
+import { type CommandBody, fail, noteUnused, parseOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { isCodeFile } from "./code-file.ts";
 import { type OwnObjective, ownObjective, reportOwn } from "./optimise-file.ts";
 import { holdToGates } from "./optimise-gates.ts";

@@ -14,10 +14,10 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { Run } from "../analysis/run/run.ts";
-import { captureOutput } from "../testing/testkit/capture-output.ts";
-import { asTypedIn, runCli } from "../testing/testkit/released.ts";
-import { ENGINE_VERSION } from "../beam/world/engine.ts";
+import { Run } from "#analysis/run/run.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import { captureOutput } from "#testing/testkit/capture-output.ts";
+import { asTypedIn, runCli } from "#testing/testkit/released.ts";
 import { main } from "./main.ts";
 import { SUBCOMMANDS } from "./subcommands.ts";
 

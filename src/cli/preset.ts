@@ -1,12 +1,12 @@
 /** `--preset`: the parameters with which the gallery opens a scenario, with the user's settings on top. */
 
-import { providedScenario } from "../catalog/load-scenario.ts";
-import { withFeaturesOf } from "../catalog/scenarios.ts";
-import { SUMMARIES } from "../catalog/summaries.ts";
-import { err, ok, type Result } from "../beam/base/index.ts";
-import { overridesIn } from "../beam/world/parameter-defaults.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../beam/world/scenario.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../mabeam/platform/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { overridesIn } from "#beam/world/parameter-defaults.ts";
+import { type Parameters, resolveParameters, type Scenario } from "#beam/world/scenario.ts";
+import { providedScenario } from "#catalog/load-scenario.ts";
+import { withFeaturesOf } from "#catalog/scenarios.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { featureIdsIn, WITH_PARAMETER } from "#mabeam/platform/index.ts";
 
 /**
  * Features in `settings` are added to the preset's, and an empty list removes those. As in the page's features menu, a value

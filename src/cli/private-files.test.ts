@@ -5,9 +5,9 @@ import { PassThrough, Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
-import { provideScenario } from "../catalog/load-scenario.ts";
-import { runCli } from "../testing/testkit/released.ts";
-import { contentHashOf, referencesIn } from "../beam/world/attachments.ts";
+import { contentHashOf, referencesIn } from "#beam/world/attachments.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import { runCli } from "#testing/testkit/released.ts";
 import { runIex } from "./iex/iex.ts";
 
 vi.setConfig({ testTimeout: 120_000 });

@@ -1,19 +1,19 @@
 /** Tables and git-ignored files on the command line: what a journal leaves out, and how its replay gets them back. */
 
-import { hasReadIgnoredFiles } from "../analysis/exports/private-values.ts";
-import { filesOfBundle, type ProjectFile } from "../elixir/project/bundle.ts";
-import { manifestOf } from "../elixir/project/checkout.ts";
-import { err, ok, type Result } from "../beam/base/index.ts";
-import { fileNameOf, givenNameOf, referencesIn } from "../beam/world/attachments.ts";
-import { type Journal, journalOf } from "../beam/world/journal.ts";
-import type { World } from "../beam/world/world.ts";
+import { hasReadIgnoredFiles } from "#analysis/exports/private-values.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { fileNameOf, givenNameOf, referencesIn } from "#beam/world/attachments.ts";
+import { type Journal, journalOf } from "#beam/world/journal.ts";
+import type { World } from "#beam/world/world.ts";
+import { filesOfBundle, type ProjectFile } from "#elixir/project/bundle.ts";
+import { manifestOf } from "#elixir/project/checkout.ts";
 import {
   completeProject,
   describeLeftOutFiles,
   matchesReference,
-} from "../worker/attachments/left-out-files.ts";
-import { attachText } from "../worker/node/resources.ts";
-import { note } from "../worker/node/subcommand.ts";
+} from "#worker/attachments/left-out-files.ts";
+import { attachText } from "#worker/node/resources.ts";
+import { note } from "#worker/node/subcommand.ts";
 import { readCheckout } from "./elixir-project.ts";
 
 export const INCLUDE_PRIVATE = "include-private";

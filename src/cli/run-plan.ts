@@ -1,18 +1,15 @@
 /** Resolves the run that a command refers to: scenario, seed, parameters and inputs, from its options or from a journal. */
 
 import { existsSync } from "node:fs";
-import type { Outcome } from "../analysis/run/input-outcomes.ts";
-import { Run, type RunOptions } from "../analysis/run/run.ts";
+import type { Outcome } from "#analysis/run/input-outcomes.ts";
+import { Run, type RunOptions } from "#analysis/run/run.ts";
 import {
   checkSeededBugs,
   DEFAULT_SEED,
   DEFAULT_UNTIL_US,
   inputsOfPlan,
   type RunSetup,
-} from "../api/run-setup.ts";
-import { ALL_ACTIONS, allActionsFor } from "../catalog/actions.ts";
-import { findScenario } from "../catalog/scenarios.ts";
-import { isElixirFile } from "../elixir/project/files.ts";
+} from "#api/run-setup.ts";
 import {
   err,
   INPUT_LIMITS,
@@ -21,31 +18,28 @@ import {
   normaliseText,
   ok,
   type Result,
-} from "../beam/base/index.ts";
-import { contentHashOf, fileNameOf } from "../beam/world/attachments.ts";
-import { needsConsole } from "../beam/world/console.ts";
-import { tryReading } from "../beam/world/console-errors.ts";
-import { describeOtherVersion, isEarlierEngine } from "../beam/world/engine.ts";
-import { describeAction, type InputRecord } from "../beam/world/input.ts";
-import {
-  isOfOtherEngine,
-  type Journal,
-  parseInputs,
-  parseJournal,
-  parseSeed,
-} from "../beam/world/journal.ts";
-import { retiredSeededBugsNote } from "../beam/world/migration.ts";
-import { type Parameters, type Scenario, settled } from "../beam/world/scenario.ts";
-import { prepareInputs } from "../worker/load-console.ts";
-import { readText, userPath } from "../worker/node/files.ts";
-import { startProgress } from "../worker/node/progress.ts";
-import { readResources } from "../worker/node/resources.ts";
-import type { Configured, RunPlan } from "../worker/node/run-options.ts";
-import { durationOption, note, type OptionSpec, type ParsedOptions } from "../worker/node/subcommand.ts";
-import { LINE_OPTIONS } from "../worker/node/table-text.ts";
-import { codeIn } from "../worker/user-code.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../mabeam/platform/index.ts";
-import { labIn } from "../worker/labs/lab-files.ts";
+} from "#beam/base/index.ts";
+import { contentHashOf, fileNameOf } from "#beam/world/attachments.ts";
+import { needsConsole } from "#beam/world/console.ts";
+import { tryReading } from "#beam/world/console-errors.ts";
+import { describeOtherVersion, isEarlierEngine } from "#beam/world/engine.ts";
+import { describeAction, type InputRecord } from "#beam/world/input.ts";
+import { isOfOtherEngine, type Journal, parseInputs, parseJournal, parseSeed } from "#beam/world/journal.ts";
+import { retiredSeededBugsNote } from "#beam/world/migration.ts";
+import { type Parameters, type Scenario, settled } from "#beam/world/scenario.ts";
+import { ALL_ACTIONS, allActionsFor } from "#catalog/actions.ts";
+import { findScenario } from "#catalog/scenarios.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { featureIdsIn, WITH_PARAMETER } from "#mabeam/platform/index.ts";
+import { labIn } from "#worker/labs/lab-files.ts";
+import { prepareInputs } from "#worker/load-console.ts";
+import { readText, userPath } from "#worker/node/files.ts";
+import { startProgress } from "#worker/node/progress.ts";
+import { readResources } from "#worker/node/resources.ts";
+import type { Configured, RunPlan } from "#worker/node/run-options.ts";
+import { durationOption, note, type OptionSpec, type ParsedOptions } from "#worker/node/subcommand.ts";
+import { LINE_OPTIONS } from "#worker/node/table-text.ts";
+import { codeIn } from "#worker/user-code.ts";
 import {
   type ConsoleKind,
   isCodeFile,

@@ -1,17 +1,24 @@
 /** `run SCENARIO`: one run at full speed; prints its result, as text or JSON. */
 
-import { outcomesOf } from "../analysis/run/input-outcomes.ts";
-import type { Run } from "../analysis/run/run.ts";
-import { isTrainingObjectiveBesideService } from "../analysis/trials/in-play.ts";
-import { isTuningUnhelpful } from "../analysis/variants/tuning-verdict.ts";
-import { reportOf } from "../api/run-report.ts";
-import type { RunReport } from "../api/run-scenario.ts";
-import { isElixirFile } from "../elixir/project/files.ts";
-import { listed, ok, pluralize, type Result } from "../beam/base/index.ts";
-import { sumBy } from "../beam/numeric/index.ts";
-import { fileNameOf } from "../beam/world/attachments.ts";
-import { tryReading } from "../beam/world/console-errors.ts";
-import { PLAN_USAGE, type RunPlan } from "../worker/node/run-options.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { isTrainingObjectiveBesideService } from "#analysis/trials/in-play.ts";
+import { isTuningUnhelpful } from "#analysis/variants/tuning-verdict.ts";
+import { reportOf } from "#api/run-report.ts";
+import type { RunReport } from "#api/run-scenario.ts";
+import { listed, ok, pluralize, type Result } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { tryReading } from "#beam/world/console-errors.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import {
+  hasRangesParameter,
+  isAboutOwnSystem,
+  type PlatformParameters,
+  readClientFigures,
+} from "#mabeam/platform/index.ts";
+import { labIn } from "#worker/labs/lab-files.ts";
+import { PLAN_USAGE, type RunPlan } from "#worker/node/run-options.ts";
 import {
   type CommandBody,
   fail,
@@ -19,16 +26,9 @@ import {
   type ParsedOptions,
   parseOptions,
   shellWord,
-} from "../worker/node/subcommand.ts";
-import { tableNotesField } from "../worker/node/table-text.ts";
-import { codeIn, ELIXIR_APPLICATION } from "../worker/user-code.ts";
-import {
-  hasRangesParameter,
-  isAboutOwnSystem,
-  type PlatformParameters,
-  readClientFigures,
-} from "../mabeam/platform/index.ts";
-import { labIn } from "../worker/labs/lab-files.ts";
+} from "#worker/node/subcommand.ts";
+import { tableNotesField } from "#worker/node/table-text.ts";
+import { codeIn, ELIXIR_APPLICATION } from "#worker/user-code.ts";
 import {
   compareUntuned,
   comparisonLines,

@@ -1,8 +1,8 @@
 /** `serve`: the dashboard on a local web server. */
 
 import { resolve } from "node:path";
-import { type CommandBody, fail, messageOf, parseOptions, wholeNumbers } from "../worker/node/subcommand.ts";
-import type { ServerExtension } from "../course/class/relay/class-site.ts";
+import type { ServerExtension } from "#course/class/relay/class-site.ts";
+import { type CommandBody, fail, messageOf, parseOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { loadTool } from "./browser/load-tool.ts";
 import { isCheckout } from "./checkout.ts";
 
@@ -43,7 +43,7 @@ export const serveCommand: CommandBody = {
     if (wrong !== undefined)
       return fail(`--origin needs a site's address, like https://example.org; got "${wrong}"`);
     const extension = flags.has("class")
-      ? (await import("../course/class/relay/class-site.ts")).classSite(
+      ? (await import("#course/class/relay/class-site.ts")).classSite(
           origins.map((origin) => new URL(origin).origin),
         )
       : undefined;

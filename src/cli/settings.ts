@@ -1,24 +1,20 @@
 /** The options that set a run's parameters: `--preset`, `--set`, `--with` and those that name files. */
 
-import { readFactors } from "../analysis/experiments/factors.ts";
-import { findFactor } from "../analysis/experiments/sweep.ts";
-import { PLATFORM_FEATURES } from "../catalog/generated/features.ts";
-import { withFeaturesOf } from "../catalog/scenarios.ts";
-import { err, ok, type Result } from "../beam/base/index.ts";
-import { isOfOtherEngine, type Journal } from "../beam/world/journal.ts";
-import {
-  type DeclaredParameters,
-  migrateParameters,
-  retiredParametersNote,
-} from "../beam/world/migration.ts";
-import { overridesIn } from "../beam/world/parameter-defaults.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../beam/world/scenario.ts";
-import { readResources } from "../worker/node/resources.ts";
-import { type Configured, parseSettings } from "../worker/node/run-options.ts";
-import { note, type ParsedOptions } from "../worker/node/subcommand.ts";
-import { CODE_PARAMETER } from "../worker/user-code.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../mabeam/platform/index.ts";
-import { LAB_PARAMETER, labIn } from "../worker/labs/lab-files.ts";
+import { readFactors } from "#analysis/experiments/factors.ts";
+import { findFactor } from "#analysis/experiments/sweep.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { isOfOtherEngine, type Journal } from "#beam/world/journal.ts";
+import { type DeclaredParameters, migrateParameters, retiredParametersNote } from "#beam/world/migration.ts";
+import { overridesIn } from "#beam/world/parameter-defaults.ts";
+import { type Parameters, resolveParameters, type Scenario } from "#beam/world/scenario.ts";
+import { PLATFORM_FEATURES } from "#catalog/generated/features.ts";
+import { withFeaturesOf } from "#catalog/scenarios.ts";
+import { featureIdsIn, WITH_PARAMETER } from "#mabeam/platform/index.ts";
+import { LAB_PARAMETER, labIn } from "#worker/labs/lab-files.ts";
+import { readResources } from "#worker/node/resources.ts";
+import { type Configured, parseSettings } from "#worker/node/run-options.ts";
+import { note, type ParsedOptions } from "#worker/node/subcommand.ts";
+import { CODE_PARAMETER } from "#worker/user-code.ts";
 import { attachEmbedded, attachSettings, FILE_OPTIONS, fileProblem } from "./file-parameters.ts";
 import { withPreset } from "./preset.ts";
 

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { bundleFolder, runBinary } from "../testing/testkit/binary.ts";
+import { bundleFolder, runBinary } from "#testing/testkit/binary.ts";
 
 /** The source files in the chunks that Node has loaded, from their source maps. */
 async function loadedBy(command: string): Promise<{ stdout: string; sources: string[] }> {

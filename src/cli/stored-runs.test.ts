@@ -4,9 +4,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import { definePlatform } from "../api/define-platform.ts";
-import { runScenario } from "../api/run-scenario.ts";
-import { releasedPath, runCommand } from "../testing/testkit/released.ts";
+import { definePlatform } from "#api/define-platform.ts";
+import { runScenario } from "#api/run-scenario.ts";
+import { releasedPath, runCommand } from "#testing/testkit/released.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-stored-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,20 +1,20 @@
 /** What `run --summary` prints for a run on the platform: its main results on about one screen, or all of them with `--details`. */
 
-import { formatNumber, formatSeconds, NBSP } from "../analysis/figures/numbers.ts";
-import { cardText } from "../analysis/incident/card.ts";
-import { incidentCards } from "../analysis/incident/cards.ts";
-import { readTimedProposals } from "../analysis/incident/decisions.ts";
-import { countsHarm, type Incident } from "../analysis/incident/incident.ts";
-import { readIncidents } from "../analysis/incident/read-incident.ts";
-import { listTimeline } from "../analysis/incident/timeline-text.ts";
-import type { Run } from "../analysis/run/run.ts";
-import { isTrainingBesideService, listedObjectives } from "../analysis/trials/in-play.ts";
-import { missesText } from "../analysis/variants/objective-costs.ts";
-import { missedAt } from "../analysis/trials/returns.ts";
-import { variableLabel, withTitles } from "../analysis/narration/variable-wording.ts";
-import { percentText } from "../beam/base/index.ts";
-import { sum } from "../beam/numeric/index.ts";
-import type { World } from "../beam/world/world.ts";
+import { formatNumber, formatSeconds, NBSP } from "#analysis/figures/numbers.ts";
+import { cardText } from "#analysis/incident/card.ts";
+import { incidentCards } from "#analysis/incident/cards.ts";
+import { readTimedProposals } from "#analysis/incident/decisions.ts";
+import { countsHarm, type Incident } from "#analysis/incident/incident.ts";
+import { readIncidents } from "#analysis/incident/read-incident.ts";
+import { listTimeline } from "#analysis/incident/timeline-text.ts";
+import { variableLabel, withTitles } from "#analysis/narration/variable-wording.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { isTrainingBesideService, listedObjectives } from "#analysis/trials/in-play.ts";
+import { missedAt } from "#analysis/trials/returns.ts";
+import { missesText } from "#analysis/variants/objective-costs.ts";
+import { percentText } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   breachTimeText,
   featureSections,
@@ -33,7 +33,7 @@ import {
   readVariableValues,
   summaryWithoutModel,
   type TeamSummary,
-} from "../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import { teamLines } from "./summary-team.ts";
 import {
   compactLines,

@@ -1,8 +1,8 @@
 /** Writes the lines of the command line's run summary about a user's own agents: their results, fields and messages. */
 
-import { formatSeconds } from "../analysis/figures/numbers.ts";
-import { SECOND_US } from "../beam/base/index.ts";
-import type { ModelResult, TeamSummary } from "../mabeam/platform/index.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { ModelResult, TeamSummary } from "#mabeam/platform/index.ts";
 import { wrappedLines } from "./summary-text.ts";
 
 /** The largest team for which each agent's value is listed. A larger one gets only statistics; `--details` has every agent. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { openOnTable } from "../testing/testkit/sim/run-on-table.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
 import { summaryLines, tableResultLines } from "./summary-text.ts";
 
 it("writes facts, times, lists and tables", () => {

@@ -1,7 +1,7 @@
 /** Writes a scenario's summary for people: one fact a line, lists of records as tables, times in seconds. */
 
-import type { PlatformFeature } from "../mabeam/platform/index.ts";
-import { type ModelReport, reportLines, scoreLines } from "../ml/scoring/index.ts";
+import type { PlatformFeature } from "#mabeam/platform/index.ts";
+import { type ModelReport, reportLines, scoreLines } from "#ml/scoring/index.ts";
 import { withTuningTables } from "./summary-tuning.ts";
 
 const ROWS_MAX = 20;

@@ -1,7 +1,7 @@
 /** Shortens the platform's `trials`, `rollbacks` and ballots to tables that fit a terminal. */
 
-import type { BallotRow, InterestRow, RollbackRow, TrialRow } from "../mabeam/platform/index.ts";
-import { readableUnit } from "../mabeam/tuning/model/index.ts";
+import type { BallotRow, InterestRow, RollbackRow, TrialRow } from "#mabeam/platform/index.ts";
+import { readableUnit } from "#mabeam/tuning/model/index.ts";
 
 const TRIALS_SHOWN = 12;
 const VALUE_LENGTH_MAX = 40;

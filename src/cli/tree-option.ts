@@ -2,12 +2,12 @@
 
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
-import { isElixirFile } from "../elixir/project/files.ts";
-import { err, ok, type Result } from "../beam/base/index.ts";
-import { DUMP_ADVICE, TREE_LIMITS, treeSourceOf } from "../worker/elixir/tree-source.ts";
-import { isFolder, readText, userPath } from "../worker/node/files.ts";
-import { attachText } from "../worker/node/resources.ts";
-import { note, type ParsedOptions } from "../worker/node/subcommand.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { DUMP_ADVICE, TREE_LIMITS, treeSourceOf } from "#worker/elixir/tree-source.ts";
+import { isFolder, readText, userPath } from "#worker/node/files.ts";
+import { attachText } from "#worker/node/resources.ts";
+import { note, type ParsedOptions } from "#worker/node/subcommand.ts";
 import { type Project, readProject } from "./elixir-project.ts";
 
 /** A shell makes `--tree a.ex b.ex` of `--tree *.ex`. */
@@ -52,7 +52,7 @@ export async function attachTree(list: string, flips: readonly string[]): Promis
     return flips.length > 0
       ? err("--flip needs Elixir code; a JSON tree has nothing to flip")
       : ok(attachText(name, source.value.json));
-  const tree = await (await import("../elixir/load-tree.ts")).evaluateTree(source.value.files, flips);
+  const tree = await (await import("#elixir/load-tree.ts")).evaluateTree(source.value.files, flips);
   if (!tree.ok) return err(tree.error.startsWith(`${name}:`) ? tree.error : `${list}: ${tree.error}`);
   const { json, assumptions, switches } = tree.value;
   for (const text of assumptions) {

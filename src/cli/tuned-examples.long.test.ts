@@ -5,8 +5,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { runCommand } from "../testing/testkit/released.ts";
-import { testSeeds } from "../testing/testkit/seeds.ts";
+import { runCommand } from "#testing/testkit/released.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-tuned-"));
 afterAll(() => rmSync(folder, { recursive: true }));

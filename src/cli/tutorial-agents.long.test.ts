@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { runCommand } from "../testing/testkit/released.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 
 const page = readFileSync("docs/tutorial-agents.md", "utf8");
 const blocksOf = (language: string): string[] =>

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { runCommand } from "../testing/testkit/released.ts";
-import type { summarizePlatform } from "../mabeam/platform/index.ts";
+import type { summarizePlatform } from "#mabeam/platform/index.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-tutorial-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { COMMAND_LISTS } from "../catalog/generated/commands.ts";
-import { runCli } from "../testing/testkit/released.ts";
+import { COMMAND_LISTS } from "#catalog/generated/commands.ts";
+import { runCli } from "#testing/testkit/released.ts";
 import { findFailingSeed, measureScenario, runScenario } from "../index.ts";
 import { SUBCOMMANDS } from "./subcommands.ts";
 

@@ -9,8 +9,8 @@
  */
 
 import type { ComponentType } from "react";
-import type { AssignsByView, RunAssigns, ViewName } from "../worker/assigns/views.ts";
-import type { Action } from "../worker/protocol.ts";
+import type { AssignsByView, RunAssigns, ViewName } from "#worker/assigns/views.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { TopicOf } from "./parts/picture/contract.ts";
 
 export interface PageProps<V extends ViewName> {

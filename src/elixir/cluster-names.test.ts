@@ -1,9 +1,9 @@
 /** `:global` and `:pg` on three nodes, through partitions and crashes. */
 
 import { describe, expect, it } from "vitest";
-import { SECOND_US } from "../beam/base/index.ts";
-import { scriptOf } from "../beam/world/fault-script.ts";
-import { World } from "../beam/world/world.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { World } from "#beam/world/world.ts";
 import { loadElixir } from "./index.ts";
 import { externalFun } from "./runtime/closures.ts";
 import { CALLS_MAX } from "./runtime/execution.ts";

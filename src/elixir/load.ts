@@ -2,8 +2,8 @@
 
 import { Language, Parser, type TreeCursor } from "web-tree-sitter";
 import runtimeUrl from "web-tree-sitter/web-tree-sitter.wasm?url&inline";
-import { installElixirPrinter } from "../beam/kernel/index.ts";
-import type { ConsoleRuntime } from "../beam/world/console.ts";
+import { installElixirPrinter } from "#beam/kernel/index.ts";
+import type { ConsoleRuntime } from "#beam/world/console.ts";
 import { type Compiled, compileSource } from "./compiler/compile-source.ts";
 import { createLibrary } from "./compiler/library.ts";
 import { consoleNatives } from "./console/natives.ts";

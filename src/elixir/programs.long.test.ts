@@ -1,7 +1,7 @@
 /** Every script in `programs/` prints its recorded output also when its node is restored from a snapshot again and again. */
 
 import { expect, it } from "vitest";
-import { restoreSnapshot, takeSnapshot } from "../beam/kernel/index.ts";
+import { restoreSnapshot, takeSnapshot } from "#beam/kernel/index.ts";
 import { OUTPUT_EVENT } from "./runtime/output.ts";
 import { bootScript } from "./script.ts";
 import { compileRecorded, decoded, RECORDED_SCRIPTS } from "./testkit/recorded-scripts.ts";

@@ -1,7 +1,7 @@
 /** Runs a script on one node, as the command `elixir` does. */
 
-import { Node, type Term } from "../beam/kernel/index.ts";
-import { DeadlockLog, describeDeadlock } from "../beam/world/deadlock.ts";
+import { Node, type Term } from "#beam/kernel/index.ts";
+import { DeadlockLog, describeDeadlock } from "#beam/world/deadlock.ts";
 import type { Compiled } from "./compiler/compile-source.ts";
 import { HALT_EVENT } from "./natives/processes.ts";
 import { SCRIPT_SCHEDULERS } from "./natives/time.ts";

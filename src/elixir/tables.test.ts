@@ -1,7 +1,7 @@
 /** Access rights, and what no recording of Elixir can show: `:telemetry`, which is not installed beside it, virtual time, and costs. */
 
 import { describe, expect, it } from "vitest";
-import { otpWorld } from "../testing/testkit/otp-world.ts";
+import { otpWorld } from "#testing/testkit/otp-world.ts";
 import { loadElixir, runScript } from "./index.ts";
 import { ETS_COUNTERS } from "./natives/tables/ets-counters.ts";
 import { ETS_OBJECTS } from "./natives/tables/ets-objects.ts";

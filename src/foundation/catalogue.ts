@@ -1,6 +1,6 @@
 /** The combined event catalogue of the foundation's modules and the OTP behaviours. */
 
-import { OTP_EVENTS } from "../beam/otp/index.ts";
+import { OTP_EVENTS } from "#beam/otp/index.ts";
 import { RAFT_EVENTS } from "./consensus/index.ts";
 import { EVENT_STORE_EVENTS } from "./event-store/index.ts";
 import { REGISTRY_EVENTS } from "./registry/index.ts";

@@ -1,9 +1,9 @@
 /** Carries a run's parameters over to the same scenario with other features. */
 
-import { loadScenario } from "../catalog/load-scenario.ts";
-import { defaultsOf } from "../beam/world/parameter-defaults.ts";
-import { type Parameters, type ParameterValue, resolveParameters } from "../beam/world/scenario.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../mabeam/platform/index.ts";
+import { defaultsOf } from "#beam/world/parameter-defaults.ts";
+import { type Parameters, type ParameterValue, resolveParameters } from "#beam/world/scenario.ts";
+import { loadScenario } from "#catalog/load-scenario.ts";
+import { featureIdsIn, WITH_PARAMETER } from "#mabeam/platform/index.ts";
 import type { CarriedParameters, FeatureChange, Reply } from "./protocol.ts";
 import { CODE_PARAMETER } from "./user-code.ts";
 

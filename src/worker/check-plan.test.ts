@@ -1,7 +1,7 @@
 // The worker's check of a plan from the page.
 
 import { expect, it } from "vitest";
-import { openRun } from "../testing/testkit/sim/open-run.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { acceptPlan } from "./check-plan.ts";
 
 function problemOf(...args: Parameters<typeof acceptPlan>): string | undefined {

@@ -1,11 +1,11 @@
 /** The worker's check of the inputs that the page wants to schedule: only the worker knows the scenario's names. */
 
-import { err, INPUT_LIMITS, ok, pluralize, type Result } from "../beam/base/index.ts";
-import { resolveTarget, whyImpossible } from "../beam/world/impossible-action.ts";
-import { describeAction, type InputRecord } from "../beam/world/input.ts";
-import { unsupported } from "../beam/world/invalid-action.ts";
-import { parseInputs } from "../beam/world/journal.ts";
-import type { World } from "../beam/world/world.ts";
+import { err, INPUT_LIMITS, ok, pluralize, type Result } from "#beam/base/index.ts";
+import { resolveTarget, whyImpossible } from "#beam/world/impossible-action.ts";
+import { describeAction, type InputRecord } from "#beam/world/input.ts";
+import { unsupported } from "#beam/world/invalid-action.ts";
+import { parseInputs } from "#beam/world/journal.ts";
+import type { World } from "#beam/world/world.ts";
 
 /** An input with the line of the plan that it came from, if it came from one. */
 export interface PlannedInput extends InputRecord {

@@ -1,8 +1,8 @@
 // The client against a worker made of a message channel: answers, deadlines, silence, death and reopening.
 import { expose } from "comlink";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { timelineFixture } from "../testing/testkit/assigns/timeline.ts";
-import { openHost } from "../testing/testkit/host-fixture.ts";
+import { timelineFixture } from "#testing/testkit/assigns/timeline.ts";
+import { openHost } from "#testing/testkit/host-fixture.ts";
 import { type ClientStatus, createClient } from "./client.ts";
 import {
   type Action,

@@ -8,10 +8,10 @@
  *   in a new worker. A worker that fails while rebuilding branches does not lose them.
  */
 
-import { formatSeconds } from "../analysis/figures/numbers.ts";
-import { SECOND_US } from "../beam/base/index.ts";
-import type { InputRecord } from "../beam/world/input.ts";
-import { migrateParameters, migrateSeededBugs } from "../beam/world/migration.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { migrateParameters, migrateSeededBugs } from "#beam/world/migration.ts";
 import type { RunAssigns, TimelineAssigns, ViewName } from "./assigns/views.ts";
 import type { Client, ClientOptions, ClientStatus } from "./client-types.ts";
 import { applyPatch } from "./diff.ts";

@@ -5,7 +5,7 @@
  */
 
 import { type Remote, releaseProxy, wrap } from "comlink";
-import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
+import { SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
 import type { CompareApi, Variations } from "./compare-protocol.ts";
 import type { Reply } from "./protocol.ts";
 import type { WorkerLike } from "./worker-link.ts";

@@ -6,19 +6,19 @@
  * - The series come from the same views that the pages use.
  */
 
-import { readTrafficSeconds } from "../analysis/cluster/traffic.ts";
-import { differenceOf } from "../analysis/compare/difference.ts";
-import { type Divergence, Lockstep } from "../analysis/compare/divergence.ts";
-import { firstFieldDifference } from "../analysis/compare/field-difference.ts";
-import type { Run } from "../analysis/run/run.ts";
-import type { Target } from "../analysis/timeline/target.ts";
-import { Timeline } from "../analysis/timeline/timeline.ts";
-import { type BandSubject, readBandSubject } from "../analysis/variants/band-subject.ts";
-import { openVariant } from "../analysis/variants/open-variant.ts";
-import { type VariantRecord, VariantRecorder } from "../analysis/variants/recorder.ts";
-import { describeError, labelNode, ok } from "../beam/base/index.ts";
-import { sumBy } from "../beam/numeric/index.ts";
-import { readVariables, variablesOf } from "../mabeam/variables/index.ts";
+import { readTrafficSeconds } from "#analysis/cluster/traffic.ts";
+import { differenceOf } from "#analysis/compare/difference.ts";
+import { type Divergence, Lockstep } from "#analysis/compare/divergence.ts";
+import { firstFieldDifference } from "#analysis/compare/field-difference.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Target } from "#analysis/timeline/target.ts";
+import { Timeline } from "#analysis/timeline/timeline.ts";
+import { type BandSubject, readBandSubject } from "#analysis/variants/band-subject.ts";
+import { openVariant } from "#analysis/variants/open-variant.ts";
+import { type VariantRecord, VariantRecorder } from "#analysis/variants/recorder.ts";
+import { describeError, labelNode, ok } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { readVariables, variablesOf } from "#mabeam/variables/index.ts";
 import type { MetricSeries, RunAssigns, ViewName } from "./assigns/views.ts";
 import { withMeasurementSeries } from "./board/measurement-board.ts";
 import { changeFeatures } from "./change-features.ts";

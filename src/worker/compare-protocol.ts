@@ -5,12 +5,12 @@
  * Invariant: plain, structured-cloneable data; every reply is a `Reply`.
  */
 
-import type { DifferenceRow } from "../analysis/compare/difference.ts";
-import type { FieldDifference } from "../analysis/compare/field-difference.ts";
-import type { BandSubject } from "../analysis/variants/band-subject.ts";
-import type { VariantRecord } from "../analysis/variants/recorder.ts";
-import type { RunSpec, Variant } from "../analysis/variants/variation.ts";
-import type { ParameterSpec } from "../beam/world/scenario.ts";
+import type { DifferenceRow } from "#analysis/compare/difference.ts";
+import type { FieldDifference } from "#analysis/compare/field-difference.ts";
+import type { BandSubject } from "#analysis/variants/band-subject.ts";
+import type { VariantRecord } from "#analysis/variants/recorder.ts";
+import type { RunSpec, Variant } from "#analysis/variants/variation.ts";
+import type { ParameterSpec } from "#beam/world/scenario.ts";
 import type { AssignsByView, EventRow, TelemetryAssigns, ViewName } from "./assigns/views.ts";
 import type { CarriedParameters, FeatureChange, Parameters, Reply } from "./protocol.ts";
 

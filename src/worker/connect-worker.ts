@@ -1,7 +1,7 @@
 /** Calls a worker that has a script of its own, with failures as sentences for the user. */
 
 import type { Remote } from "comlink";
-import { err, type Result } from "../beam/base/index.ts";
+import { err, type Result } from "#beam/base/index.ts";
 import { isLoadFailure, naming, reasonOf } from "./load-code.ts";
 import { connect, threadOf } from "./remote-worker.ts";
 

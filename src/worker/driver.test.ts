@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { openRun } from "../testing/testkit/sim/open-run.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { Driver } from "./driver.ts";
 
 /** A driver over a run with a seeded bug that a checker sees within the first second. */

@@ -11,12 +11,12 @@
  *   need not wait for it.
  */
 
-import type { Run } from "../analysis/run/run.ts";
-import type { Target } from "../analysis/timeline/target.ts";
-import { Timeline } from "../analysis/timeline/timeline.ts";
-import { type EventPattern, matches } from "../beam/world/domain-log.ts";
-import { compilePlan } from "../beam/world/faults/plan.ts";
-import type { Action, InputRecord } from "../beam/world/input.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Target } from "#analysis/timeline/target.ts";
+import { Timeline } from "#analysis/timeline/timeline.ts";
+import { type EventPattern, matches } from "#beam/world/domain-log.ts";
+import { compilePlan } from "#beam/world/faults/plan.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
 import { limitsOfPlay } from "./holds.ts";
 import type { Driving } from "./live-view.ts";
 import { createMeter, createRate, type Meter, type Rate } from "./meter.ts";

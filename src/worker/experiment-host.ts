@@ -3,19 +3,14 @@
  * and code, so any worker can take any request, and a dead worker loses only its own.
  */
 
-import type { ExperimentOrder, ExperimentOutcome, JobOrder } from "../analysis/experiments/order.ts";
-import { searchSeed } from "../analysis/experiments/seed-search.ts";
-import { openTrial, type Trial } from "../analysis/experiments/trial.ts";
-import { JOB_RUNNER_LOADERS } from "../catalog/generated/job-runners.ts";
-import { loadScenario } from "../catalog/load-scenario.ts";
-import { describeError, err, type Result } from "../beam/base/index.ts";
-import { resourceNamesOf } from "../beam/world/attachments.ts";
-import {
-  type Parameters,
-  type Resources,
-  resolveParameters,
-  type Scenario,
-} from "../beam/world/scenario.ts";
+import type { ExperimentOrder, ExperimentOutcome, JobOrder } from "#analysis/experiments/order.ts";
+import { searchSeed } from "#analysis/experiments/seed-search.ts";
+import { openTrial, type Trial } from "#analysis/experiments/trial.ts";
+import { describeError, err, type Result } from "#beam/base/index.ts";
+import { resourceNamesOf } from "#beam/world/attachments.ts";
+import { type Parameters, type Resources, resolveParameters, type Scenario } from "#beam/world/scenario.ts";
+import { JOB_RUNNER_LOADERS } from "#catalog/generated/job-runners.ts";
+import { loadScenario } from "#catalog/load-scenario.ts";
 import { loadCode } from "./load-code.ts";
 import { prepareInputs } from "./load-console.ts";
 import { bugProblem } from "./variations.ts";

@@ -1,7 +1,7 @@
 /** The worker pool as experiments use it: each order ends in a `Reply`, and no worker runs two users' files of code. */
 
-import type { ExperimentOrder, ExperimentOutcome } from "../analysis/experiments/order.ts";
-import { err } from "../beam/base/index.ts";
+import type { ExperimentOrder, ExperimentOutcome } from "#analysis/experiments/order.ts";
+import { err } from "#beam/base/index.ts";
 import type { Progress } from "./experiment-host.ts";
 import { explained, reasonOf } from "./load-code.ts";
 import type { Parameters, Reply } from "./protocol.ts";

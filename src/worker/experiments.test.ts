@@ -2,10 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { summarise } from "../analysis/experiments/summary.ts";
-import { planSeeds } from "../analysis/experiments/sweep.ts";
-import { fakeWorker } from "../testing/testkit/fake-worker.ts";
-import { SECOND_US } from "../beam/base/index.ts";
+import { summarise } from "#analysis/experiments/summary.ts";
+import { planSeeds } from "#analysis/experiments/sweep.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { fakeWorker } from "#testing/testkit/fake-worker.ts";
 import { attachmentOf } from "./attachments/reference.ts";
 import { createExperimentHost } from "./experiment-host.ts";
 import { createExperimentPool, type ExperimentWorker, poolSizeFor } from "./experiment-pool.ts";
@@ -13,9 +13,7 @@ import { runSweep, searchSeeds, shrinkFound } from "./experiments.ts";
 import { CANCELLED } from "./worker-pool.ts";
 
 async function loadResource(): Promise<Uint8Array> {
-  return new Uint8Array(
-    readFileSync(new URL("../ml/learning/data/digits.bin", import.meta.url)),
-  );
+  return new Uint8Array(readFileSync(new URL("../ml/learning/data/digits.bin", import.meta.url)));
 }
 
 /** Waits some microtask turns, which reorders the workers' replies without a clock. */

@@ -11,21 +11,21 @@ import type {
   SeedOrder,
   SeedResult,
   TrialOutcome,
-} from "../analysis/experiments/order.ts";
-import { SeedSearch, type SeedSearchPlan } from "../analysis/experiments/seed-search-order.ts";
+} from "#analysis/experiments/order.ts";
+import { SeedSearch, type SeedSearchPlan } from "#analysis/experiments/seed-search-order.ts";
 import {
   type ShrinkState,
   settleShrink,
   shrinkCandidates,
   shrinkHorizonUs,
   startShrink,
-} from "../analysis/experiments/shrink-steps.ts";
-import type { SweepJob, SweepPlan } from "../analysis/experiments/sweep.ts";
-import { answerSweep } from "../analysis/experiments/sweep-answer.ts";
-import { refineSweep } from "../analysis/experiments/sweep-refinement.ts";
-import { type SweepRun, sweepRunOf } from "../analysis/experiments/sweep-runs.ts";
-import { sum } from "../beam/numeric/index.ts";
-import type { InputRecord } from "../beam/world/input.ts";
+} from "#analysis/experiments/shrink-steps.ts";
+import type { SweepJob, SweepPlan } from "#analysis/experiments/sweep.ts";
+import { answerSweep } from "#analysis/experiments/sweep-answer.ts";
+import { refineSweep } from "#analysis/experiments/sweep-refinement.ts";
+import { type SweepRun, sweepRunOf } from "#analysis/experiments/sweep-runs.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import type { ExperimentPool } from "./experiment-pool.ts";
 import type { Reply } from "./protocol.ts";
 

@@ -1,19 +1,19 @@
 /** The fault palette and the plan language, for the page. Load it on demand. */
 
-import { ALL_ACTIONS, addOwnActions } from "../catalog/actions.ts";
-import { decodeText, err, INPUT_LIMITS, ok, type Result } from "../beam/base/index.ts";
-import type { Action } from "../beam/world/faults/action.ts";
-import type { ActionSet } from "../beam/world/faults/action-set.ts";
-import type { ActionSpec } from "../beam/world/faults/action-spec.ts";
-import { type FaultFacts, faultsOf, makeFault } from "../beam/world/faults/catalogue.ts";
-import { bridge, chain, deafOrMute, majoritiesRing } from "../beam/world/faults/partition-shapes.ts";
-import { compilePlan, type FaultPlan, type PlannedFault } from "../beam/world/faults/plan.ts";
-import { planTooLarge, readPlanLines, writeFault } from "../beam/world/faults/plan-text.ts";
-import { parseNumber, parseTime } from "../beam/world/faults/quantities.ts";
+import { decodeText, err, INPUT_LIMITS, ok, type Result } from "#beam/base/index.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import type { ActionSet } from "#beam/world/faults/action-set.ts";
+import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
+import { type FaultFacts, faultsOf, makeFault } from "#beam/world/faults/catalogue.ts";
+import { bridge, chain, deafOrMute, majoritiesRing } from "#beam/world/faults/partition-shapes.ts";
+import { compilePlan, type FaultPlan, type PlannedFault } from "#beam/world/faults/plan.ts";
+import { planTooLarge, readPlanLines, writeFault } from "#beam/world/faults/plan-text.ts";
+import { parseNumber, parseTime } from "#beam/world/faults/quantities.ts";
+import { ALL_ACTIONS, addOwnActions } from "#catalog/actions.ts";
 import type { PlannedInput } from "./check-plan.ts";
 import type { CustomAction } from "./input-facts.ts";
 
-export type { FaultFacts, FaultParameter } from "../beam/world/faults/catalogue.ts";
+export type { FaultFacts, FaultParameter } from "#beam/world/faults/catalogue.ts";
 
 /** Partial partitions by name: the links to cut among these nodes. */
 const SHAPES = {

@@ -7,9 +7,9 @@
  * - Big fields travel as transferables: a typed array handed over is never used again here.
  */
 
-import type { Run } from "../analysis/run/run.ts";
-import type { Timeline } from "../analysis/timeline/timeline.ts";
-import { tryReading } from "../beam/world/console-errors.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
+import { tryReading } from "#beam/world/console-errors.ts";
 import type { ViewName } from "./assigns/views.ts";
 import type { Background } from "./background.ts";
 import { diff, type Patch } from "./diff.ts";

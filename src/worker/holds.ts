@@ -1,6 +1,6 @@
 /** Where a playing run pauses so that people have time to give inputs. */
 
-import type { Timeline } from "../analysis/timeline/timeline.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
 
 /** How far ahead a scenario knows its `nextHoldUs`. */
 const NOTICE_US = 100_000;

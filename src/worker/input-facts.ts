@@ -1,12 +1,12 @@
 /** Run data for the fault panel: how inputs ended, and the variables that can be proposed. */
 
-import { type InputOutcome, outcomesOf } from "../analysis/run/input-outcomes.ts";
-import type { Run } from "../analysis/run/run.ts";
-import type { Action } from "../beam/world/faults/action.ts";
-import type { ActionSpec } from "../beam/world/faults/action-spec.ts";
-import { actionsOf } from "../beam/world/faults/core-actions.ts";
-import { describeAction } from "../beam/world/input.ts";
-import { variablesIn } from "../beam/world/scenario.ts";
+import { type InputOutcome, outcomesOf } from "#analysis/run/input-outcomes.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
+import { actionsOf } from "#beam/world/faults/core-actions.ts";
+import { describeAction } from "#beam/world/input.ts";
+import { variablesIn } from "#beam/world/scenario.ts";
 
 /** The page lists this many past inputs, so it needs no more of any kind. */
 const ROWS_MAX = 100;

@@ -1,9 +1,9 @@
 // Branches survive the loss of the worker: the page knows enough to rebuild them in another host.
 
 import { describe, expect, test } from "vitest";
-import { timelineFixture } from "../testing/testkit/assigns/timeline.ts";
-import { openHost } from "../testing/testkit/host-fixture.ts";
-import { SECOND_US } from "../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { timelineFixture } from "#testing/testkit/assigns/timeline.ts";
+import { openHost } from "#testing/testkit/host-fixture.ts";
 import type { TimelineAssigns } from "./assigns/views.ts";
 import { applyPatch } from "./diff.ts";
 import { knownBranches } from "./known-branches.ts";

@@ -1,8 +1,8 @@
 /** The last events of a world as lines of text, for the report of a run that stopped. */
 
-import { formatTime } from "../analysis/figures/numbers.ts";
-import type { TraceRecord } from "../beam/kernel/index.ts";
-import type { World } from "../beam/world/world.ts";
+import { formatTime } from "#analysis/figures/numbers.ts";
+import type { TraceRecord } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 import { eventRow } from "./views/event-rows.ts";
 
 const PER_NODE = 40;

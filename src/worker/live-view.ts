@@ -11,8 +11,8 @@
  * - `params` come from the page: unknown or wrong ones are ignored, never fatal.
  */
 
-import type { Run } from "../analysis/run/run.ts";
-import type { Timeline } from "../analysis/timeline/timeline.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
 import type { AssignsByView, ViewName } from "./assigns/views.ts";
 import type { Background } from "./background.ts";
 import type { InputFacts } from "./input-facts.ts";

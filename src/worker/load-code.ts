@@ -7,7 +7,7 @@
  * handlers use `lazyComponent` and `withCode` (dashboard/shell/loading/), which also show the failure.
  */
 
-import { err, ok, type Result } from "../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 
 export type LoadProblem = "offline" | "new-version" | "left-out" | "failed";
 

@@ -1,16 +1,16 @@
 // The console as hosts use it: entries are inputs, and the transcript is read from the nodes.
 
 import { beforeAll, describe, expect, test } from "vitest";
-import { readTranscript } from "../analysis/console/transcript.ts";
-import type { Run } from "../analysis/run/run.ts";
-import { markPlace } from "../analysis/timeline/checkpoint.ts";
-import { Timeline } from "../analysis/timeline/timeline.ts";
-import { runScenario } from "../api/run-scenario.ts";
-import { openHost } from "../testing/testkit/host-fixture.ts";
-import { openRun } from "../testing/testkit/sim/open-run.ts";
-import { isConsoleProcess } from "../beam/kernel/index.ts";
-import { consoleRuntime, ENTRY_LENGTH_MAX } from "../beam/world/console.ts";
-import { giveInput } from "../beam/world/give-input.ts";
+import { readTranscript } from "#analysis/console/transcript.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { markPlace } from "#analysis/timeline/checkpoint.ts";
+import { Timeline } from "#analysis/timeline/timeline.ts";
+import { runScenario } from "#api/run-scenario.ts";
+import { isConsoleProcess } from "#beam/kernel/index.ts";
+import { consoleRuntime, ENTRY_LENGTH_MAX } from "#beam/world/console.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openHost } from "#testing/testkit/host-fixture.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { DiskCache } from "./checkpoint-cache/disk-cache.ts";
 import { loadConsole } from "./load-console.ts";
 import { openTemporaryFile } from "./node/temporary-file.ts";

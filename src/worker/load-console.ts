@@ -1,15 +1,15 @@
 /** Loads Elixir on demand, and installs its console for this thread. */
 
-import { err, ok, type Result } from "../beam/base/index.ts";
-import { type ConsoleRuntime, installConsole, needsConsole } from "../beam/world/console.ts";
-import type { InputRecord } from "../beam/world/input.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { type ConsoleRuntime, installConsole, needsConsole } from "#beam/world/console.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import { loadCode, NOT_LOADED } from "./load-code.ts";
 
 let loading: Promise<Result<ConsoleRuntime>> | undefined;
 
 async function load(): Promise<Result<ConsoleRuntime>> {
   try {
-    const runtime = await (await loadCode(() => import("../elixir/platform/index.ts"))).loadPlatformConsole();
+    const runtime = await (await loadCode(() => import("#elixir/platform/index.ts"))).loadPlatformConsole();
     installConsole(runtime);
     return ok(runtime);
   } catch (error) {

@@ -1,7 +1,7 @@
 /** The experiments of the page: what can be measured, and the pool that measures it. Fetched when first asked for. */
 
-import type { SeededBug } from "../analysis/seeded-bug.ts";
-import { SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
+import { SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
 import { createExperimentPool, type ExperimentPool, poolSizeFor } from "./experiment-pool.ts";
 import { runSweep, searchSeeds, shrinkFound } from "./experiments.ts";
 import { startExperimentWorker } from "./start-experiment-worker.ts";

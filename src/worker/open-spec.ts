@@ -1,15 +1,15 @@
 /** Opens a run from its specification, or reports what is invalid in it. */
 
-import type { Run } from "../analysis/run/run.ts";
-import { type Observation, openVariant, type RunSource } from "../analysis/variants/open-variant.ts";
-import type { Variant } from "../analysis/variants/variation.ts";
-import { loadScenario } from "../catalog/load-scenario.ts";
-import { describeError } from "../beam/base/index.ts";
-import { resourceNamesOf } from "../beam/world/attachments.ts";
-import { actionsOf } from "../beam/world/faults/core-actions.ts";
-import { parseInputs, parseSeed } from "../beam/world/journal.ts";
-import { migrateSeededBugs } from "../beam/world/migration.ts";
-import { resolveParameters } from "../beam/world/scenario.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { type Observation, openVariant, type RunSource } from "#analysis/variants/open-variant.ts";
+import type { Variant } from "#analysis/variants/variation.ts";
+import { describeError } from "#beam/base/index.ts";
+import { resourceNamesOf } from "#beam/world/attachments.ts";
+import { actionsOf } from "#beam/world/faults/core-actions.ts";
+import { parseInputs, parseSeed } from "#beam/world/journal.ts";
+import { migrateSeededBugs } from "#beam/world/migration.ts";
+import { resolveParameters } from "#beam/world/scenario.ts";
+import { loadScenario } from "#catalog/load-scenario.ts";
 import { loadCode } from "./load-code.ts";
 import { prepareInputs } from "./load-console.ts";
 import type { Reply } from "./protocol.ts";
@@ -43,7 +43,7 @@ export async function loadSpec(
   let inputs = parseInputs(spec.inputs, knownActions);
   if (!inputs.ok) {
     // A link or journal may hold another scenario's action, which is then reported as skipped.
-    knownActions = (await loadCode(() => import("../catalog/actions.ts"))).allActionsFor(scenario);
+    knownActions = (await loadCode(() => import("#catalog/actions.ts"))).allActionsFor(scenario);
     inputs = parseInputs(spec.inputs, knownActions);
   }
   if (!inputs.ok) return inputs;

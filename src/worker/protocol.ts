@@ -10,15 +10,15 @@
  * - `protocolVersion` is checked in `hello`; a mismatch is refused before anything runs.
  */
 
-import type { InputInContext } from "../analysis/console/input-context.ts";
-import type { ExportFile } from "../analysis/exports/export-format.ts";
-import type { BranchPlan } from "../analysis/timeline/regrow.ts";
-import type { Completions } from "../beam/world/console.ts";
-import type { EventPattern } from "../beam/world/domain-log.ts";
-import type { Action, InputRecord } from "../beam/world/input.ts";
-import type { Journal } from "../beam/world/journal.ts";
-import type { DeclaredParameters } from "../beam/world/migration.ts";
-import type { Parameters } from "../beam/world/scenario.ts";
+import type { InputInContext } from "#analysis/console/input-context.ts";
+import type { ExportFile } from "#analysis/exports/export-format.ts";
+import type { BranchPlan } from "#analysis/timeline/regrow.ts";
+import type { Completions } from "#beam/world/console.ts";
+import type { EventPattern } from "#beam/world/domain-log.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import type { Journal } from "#beam/world/journal.ts";
+import type { DeclaredParameters } from "#beam/world/migration.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import type { ViewName } from "./assigns/views.ts";
 import type { Patch } from "./diff.ts";
 

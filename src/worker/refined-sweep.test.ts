@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { pickValueBetween, suggestedValues } from "../analysis/experiments/suggested-values.ts";
-import { planSweep } from "../analysis/experiments/sweep.ts";
-import { answerSweep } from "../analysis/experiments/sweep-answer.ts";
+import { pickValueBetween, suggestedValues } from "#analysis/experiments/suggested-values.ts";
+import { planSweep } from "#analysis/experiments/sweep.ts";
+import { answerSweep } from "#analysis/experiments/sweep-answer.ts";
 import { runRefinedSweep } from "./experiments.ts";
 
 const RANGE = { current: 5, min: 1, max: 100, isWhole: true };

@@ -3,8 +3,8 @@
  * so the page works from any folder of a static host.
  */
 
-import { isReference, referencesIn } from "../beam/world/attachments.ts";
-import type { Parameters } from "../beam/world/scenario.ts";
+import { isReference, referencesIn } from "#beam/world/attachments.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import { requestAttachment } from "./attachments/request.ts";
 import { storedBytes } from "./attachments/store.ts";
 import { loadBytes } from "./load-code.ts";

@@ -1,14 +1,14 @@
 /** Writes a run as a file of some format. Apart from the host, so that its code is fetched when it is first asked for. */
 
 import { zipSync } from "fflate";
-import { type ExportFormat, fileNameOf } from "../analysis/exports/export-format.ts";
-import { exportRun } from "../analysis/exports/exports.ts";
-import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../analysis/exports/formats.ts";
-import { exportMlflow, exportOnnx } from "../analysis/exports/model-exports.ts";
-import { needsArchive, RunArchive } from "../analysis/exports/run-archive.ts";
-import { Run } from "../analysis/run/run.ts";
-import { loadFeatureFormat } from "../catalog/load-format.ts";
-import { err, ok, type Result } from "../beam/base/index.ts";
+import { type ExportFormat, fileNameOf } from "#analysis/exports/export-format.ts";
+import { exportRun } from "#analysis/exports/exports.ts";
+import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "#analysis/exports/formats.ts";
+import { exportMlflow, exportOnnx } from "#analysis/exports/model-exports.ts";
+import { needsArchive, RunArchive } from "#analysis/exports/run-archive.ts";
+import { Run } from "#analysis/run/run.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { loadFeatureFormat } from "#catalog/load-format.ts";
 import type { ExportFile, Reply } from "./protocol.ts";
 
 /** A zip stores local time. A fixed one gives the same bytes at any time and in any zone. */

@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { openHost } from "../testing/testkit/host-fixture.ts";
+import { openHost } from "#testing/testkit/host-fixture.ts";
 import { Background } from "./background.ts";
 import { NOT_LOADED } from "./load-code.ts";
 import { type OpenRequest, PROTOCOL_VERSION } from "./protocol.ts";

@@ -10,15 +10,15 @@
  * - A programmer error inside the run stops that run and is reported with seed, time and last events; the host lives.
  */
 
-import type { InputInContext } from "../analysis/console/input-context.ts";
-import { roleOf } from "../analysis/run/action-role.ts";
-import type { Run } from "../analysis/run/run.ts";
-import { whyMissed } from "../analysis/run/successor.ts";
-import { describeError } from "../beam/base/index.ts";
-import { consoleSessionOf, needsConsole } from "../beam/world/console.ts";
-import { parseAction } from "../beam/world/input.ts";
-import { journalOf } from "../beam/world/journal.ts";
-import { retiredParametersNote } from "../beam/world/migration.ts";
+import type { InputInContext } from "#analysis/console/input-context.ts";
+import { roleOf } from "#analysis/run/action-role.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { whyMissed } from "#analysis/run/successor.ts";
+import { describeError } from "#beam/base/index.ts";
+import { consoleSessionOf, needsConsole } from "#beam/world/console.ts";
+import { parseAction } from "#beam/world/input.ts";
+import { journalOf } from "#beam/world/journal.ts";
+import { retiredParametersNote } from "#beam/world/migration.ts";
 import type { ViewName } from "./assigns/views.ts";
 import type { PlannedInput } from "./check-plan.ts";
 import { Driver } from "./driver.ts";

@@ -1,14 +1,14 @@
 // The search on made-up services, whose runs are functions of their values and seed. cli/measure/search.long.test.ts has real ones.
 
 import { describe, expect, test } from "vitest";
-import { answerSearch } from "../analysis/experiments/search-answer.ts";
-import { explainEnds } from "../analysis/experiments/search-ends.ts";
-import { listGrid } from "../analysis/experiments/search-grid.ts";
-import { planSearch } from "../analysis/experiments/search-plan.ts";
-import { listCorners } from "../analysis/experiments/search-ranges.ts";
-import { searchCsv } from "../analysis/experiments/search-table.ts";
-import { createPrng, err, ok } from "../beam/base/index.ts";
-import { nextOpenUnit } from "../beam/numeric/index.ts";
+import { answerSearch } from "#analysis/experiments/search-answer.ts";
+import { explainEnds } from "#analysis/experiments/search-ends.ts";
+import { listGrid } from "#analysis/experiments/search-grid.ts";
+import { planSearch } from "#analysis/experiments/search-plan.ts";
+import { listCorners } from "#analysis/experiments/search-ranges.ts";
+import { searchCsv } from "#analysis/experiments/search-table.ts";
+import { createPrng, err, ok } from "#beam/base/index.ts";
+import { nextOpenUnit } from "#beam/numeric/index.ts";
 import { runSearch } from "./run-search.ts";
 
 const REQUESTS = 10_000;

@@ -1,10 +1,10 @@
 /** Runs a search for good values round by round, wherever its jobs run. The result depends only on the plan. */
 
-import type { ExperimentOutcome } from "../analysis/experiments/order.ts";
-import { searchSteps } from "../analysis/experiments/search.ts";
-import type { SearchJob, SearchPlan, SearchRun, SearchState } from "../analysis/experiments/search-types.ts";
-import { sweepRunOf } from "../analysis/experiments/sweep-runs.ts";
-import type { Result } from "../beam/base/index.ts";
+import type { ExperimentOutcome } from "#analysis/experiments/order.ts";
+import { searchSteps } from "#analysis/experiments/search.ts";
+import type { SearchJob, SearchPlan, SearchRun, SearchState } from "#analysis/experiments/search-types.ts";
+import { sweepRunOf } from "#analysis/experiments/sweep-runs.ts";
+import type { Result } from "#beam/base/index.ts";
 
 /** Runs the jobs of one round, in any order, and calls `hear` for each. */
 export type RunRound = (

@@ -1,11 +1,11 @@
 /** Playback commands that seek to another time or branch of the timeline. */
 
-import { formatDuration } from "../analysis/figures/numbers.ts";
-import { parseEventId } from "../analysis/narration/why.ts";
-import { joinInputs } from "../analysis/timeline/joined-inputs.ts";
-import { regrow } from "../analysis/timeline/regrow.ts";
-import type { Target } from "../analysis/timeline/target.ts";
-import type { Move, Timeline } from "../analysis/timeline/timeline.ts";
+import { formatDuration } from "#analysis/figures/numbers.ts";
+import { parseEventId } from "#analysis/narration/why.ts";
+import { joinInputs } from "#analysis/timeline/joined-inputs.ts";
+import { regrow } from "#analysis/timeline/regrow.ts";
+import type { Target } from "#analysis/timeline/target.ts";
+import type { Move, Timeline } from "#analysis/timeline/timeline.ts";
 import type { BranchesRequest, Reply, Transport } from "./protocol.ts";
 
 /** A seek's target, and a callback for when it is reached. */

@@ -3,8 +3,8 @@
  * reference, so links, journals, sandboxes and threads all load it in the same way.
  */
 
-import { fileNameOf } from "../beam/world/attachments.ts";
-import type { Parameters } from "../beam/world/scenario.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import { codeIn } from "./user-code.ts";
 
 /** The name that the user knows: `chat.exs` for `chat.iex.exs`. Any other name stays as it is. */

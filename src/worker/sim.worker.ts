@@ -4,7 +4,7 @@
  */
 
 import { expose } from "comlink";
-import type { Timeline } from "../analysis/timeline/timeline.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
 import { loadCode, prefetchCode } from "./load-code.ts";
 import { loadSimd } from "./load-simd.ts";
 import { loadResource } from "./resources.ts";

@@ -4,12 +4,12 @@
  * what an action did to it.
  */
 
-import type { FIGURES } from "../analysis/figures/named-figures.ts";
-import type { Incident } from "../analysis/incident/incident.ts";
-import type { Run } from "../analysis/run/run.ts";
-import type { Sample } from "../analysis/run/samples.ts";
-import type { DomainEvent } from "../beam/world/domain-log.ts";
-import type { Action } from "../beam/world/input.ts";
+import type { FIGURES } from "#analysis/figures/named-figures.ts";
+import type { Incident } from "#analysis/incident/incident.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { Action } from "#beam/world/input.ts";
 
 /** A whole second, or the present. Of the present, a feature finds only `atUs` and `telemetry` newer than the last whole second. */
 export interface Moment extends Sample {

@@ -1,6 +1,6 @@
 /** Runs work in slices, so that the worker can answer requests in between: one per frame, or without a pause while work is overdue. */
 
-import type { Timeline } from "../analysis/timeline/timeline.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
 
 export interface HostOptions {
   /** Wall clock in milliseconds; only budgets and rates read it. */

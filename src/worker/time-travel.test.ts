@@ -1,8 +1,8 @@
 // Time-travel commands as a user gives them: their effects, and their messages when refused.
 
 import { describe, expect, test } from "vitest";
-import { openRun } from "../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import type { TimelineAssigns } from "./assigns/views.ts";
 import { Driver } from "./driver.ts";
 import type { Transport } from "./protocol.ts";

@@ -1,7 +1,7 @@
 /** A user's TypeScript, Python or Elixir file in a run: the file parameter `code`. A run that has it takes its scenario from that file. */
 
-import { CODE_PARAMETER, fileNameOf, isReference, referencesIn } from "../beam/world/attachments.ts";
-import type { Parameters } from "../beam/world/scenario.ts";
+import { CODE_PARAMETER, fileNameOf, isReference, referencesIn } from "#beam/world/attachments.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 
 export { CODE_PARAMETER };
 

@@ -1,9 +1,9 @@
 /** What a comparison may change in a scenario, and whether a seeded bug is known. */
 
-import { loadScenario } from "../catalog/load-scenario.ts";
-import { findSeededBug, SEEDED_BUGS } from "../catalog/seeded-bugs.ts";
-import { belongsToFile, type Parameters } from "../beam/world/scenario.ts";
-import { WITH_PARAMETER } from "../mabeam/platform/index.ts";
+import { belongsToFile, type Parameters } from "#beam/world/scenario.ts";
+import { loadScenario } from "#catalog/load-scenario.ts";
+import { findSeededBug, SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
+import { WITH_PARAMETER } from "#mabeam/platform/index.ts";
 import type { Variations } from "./compare-protocol.ts";
 import type { Reply } from "./protocol.ts";
 

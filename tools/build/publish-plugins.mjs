@@ -2,8 +2,8 @@
 // the removal of private notes from a course in public/.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { decodeText } from "../../src/beam/base/index.ts";
 import { CHAPTER_ENDING, LIST_FILE } from "../../src/analysis/chapter-file.ts";
+import { decodeText } from "../../src/beam/base/index.ts";
 import { TEMPLATE_FILE } from "../../src/course/chapters/model/published-site.ts";
 import { publicText } from "../../src/course/chapters/model/read-chapter.ts";
 import { projectPath } from "../project.mjs";

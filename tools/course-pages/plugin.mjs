@@ -3,9 +3,13 @@ import { execFile } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { decodeText } from "../../src/beam/base/index.ts";
 import { LIST_FILE } from "../../src/analysis/chapter-file.ts";
-import { parseCoursePlace, staticAddressOf, writeCoursePlace } from "../../src/dashboard/shell/state/course-place.ts";
+import { decodeText } from "../../src/beam/base/index.ts";
+import {
+  parseCoursePlace,
+  staticAddressOf,
+  writeCoursePlace,
+} from "../../src/dashboard/shell/state/course-place.ts";
 import { metadataTags } from "../build/page-metadata.mjs";
 import { relayOfBuild, withPolicy } from "../build/page-plugins.mjs";
 import { styleSheetsInOrder, usedRules } from "../first-screen/plugin.mjs";

@@ -7,7 +7,11 @@ import { contentTypeOf } from "../static-server.mjs";
 import { NOT_FOUND_FILE, notFoundPage } from "./not-found.mjs";
 import { buildManual } from "./site.mjs";
 
-const STYLE_SHEETS = ["src/dashboard/parts/theme/tokens.css", "src/dashboard/parts/theme/brand.css", "tools/manual/manual.css"];
+const STYLE_SHEETS = [
+  "src/dashboard/parts/theme/tokens.css",
+  "src/dashboard/parts/theme/brand.css",
+  "tools/manual/manual.css",
+];
 
 /** @returns {Promise<typeof import("./catalog-documents.ts")>} */
 async function loadCatalog() {

@@ -47,7 +47,14 @@ export function affectedTests(changed, tests) {
  */
 function folderOf(file) {
   if (file.startsWith("docs/")) return "tools/manual";
-  return topicOf(file) ?? posix.dirname(file).split("/").slice(0, file.startsWith("src/dashboard/") ? 4 : 3).join("/");
+  return (
+    topicOf(file) ??
+    posix
+      .dirname(file)
+      .split("/")
+      .slice(0, file.startsWith("src/dashboard/") ? 4 : 3)
+      .join("/")
+  );
 }
 
 /**

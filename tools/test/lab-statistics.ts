@@ -1,6 +1,5 @@
 /** The part of lab-report.mjs that is bundled: how often each solution fails each stage, why, and what a run costs. */
 
-import { LABS } from "../../src/catalog/labs.ts";
 import { loadLab, loadSolution } from "../../src/api/user-code/labs/load-lab.ts";
 import {
   labFileOf,
@@ -8,6 +7,7 @@ import {
   referencesOf,
   startersOf,
 } from "../../src/api/user-code/labs/testkit/solutions.ts";
+import { LABS } from "../../src/catalog/labs.ts";
 import { runSeed } from "../../src/worker/labs/model/check.ts";
 import { type LabSession, stageOf } from "../../src/worker/labs/model/lab.ts";
 

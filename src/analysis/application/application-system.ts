@@ -1,10 +1,10 @@
 /** An Elixir application on the platform, as its pages and its summary see it. */
 
-import { groupBy, SECOND_US } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import type { StateField, StateReader } from "../../beam/world/state-field.ts";
-import type { World } from "../../beam/world/world.ts";
-import { isAboutOwnSystem, memberNodes } from "../../mabeam/platform/index.ts";
+import { groupBy, SECOND_US } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { StateField, StateReader } from "#beam/world/state-field.ts";
+import type { World } from "#beam/world/world.ts";
+import { isAboutOwnSystem, memberNodes } from "#mabeam/platform/index.ts";
 import { findResponse, type Incident } from "../incident/incident.ts";
 import { readIncident } from "../incident/read-incident.ts";
 import type { Run } from "../run/run.ts";

@@ -1,7 +1,7 @@
 /** The sentences for the states that have changed since a fault. They name no cause. */
 
-import { listedUpTo, pluralize } from "../../beam/base/index.ts";
-import type { StateField } from "../../beam/world/state-field.ts";
+import { listedUpTo, pluralize } from "#beam/base/index.ts";
+import type { StateField } from "#beam/world/state-field.ts";
 import { formatNumber } from "../figures/numbers.ts";
 import { nodesText } from "../incident/words.ts";
 import { FIELD, type StateChange } from "./states.ts";

@@ -3,7 +3,7 @@
  * row above it. Paths cannot serve as keys, because children of one specification share a path.
  */
 
-import type { Tree, TreeRow } from "../../beam/world/read-tree.ts";
+import type { Tree, TreeRow } from "#beam/world/read-tree.ts";
 
 export class Family {
   readonly #parents = new Map<TreeRow, TreeRow>();

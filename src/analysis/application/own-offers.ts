@@ -1,10 +1,10 @@
 /** Aims the fault buttons at a user's system: its own faults come first, and a kill hits one of its processes. */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
-import type { Action } from "../../beam/world/input.ts";
-import { isAboutOwnSystem } from "../../mabeam/platform/index.ts";
-import type { Hook } from "../../foundation/hooks/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
+import type { Action } from "#beam/world/input.ts";
+import type { Hook } from "#foundation/hooks/index.ts";
+import { isAboutOwnSystem } from "#mabeam/platform/index.ts";
 import type { Offer, Offers, Toggle } from "../cluster/offers.ts";
 import type { ClusterPictureData } from "../cluster/picture-data.ts";
 import { listStanding } from "../faults/fault.ts";

@@ -1,7 +1,7 @@
 /** What observers know of a user's own system on the platform. The scenario supplies the code, so that other runs do not load it. */
 
-import type { Node, Process } from "../../beam/kernel/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 import type { Offers } from "../cluster/offers.ts";
 import type { ClusterPictureData } from "../cluster/picture-data.ts";
 import type { Incident } from "../incident/incident.ts";
@@ -26,7 +26,7 @@ export interface OwnSystem {
   };
 }
 
-declare module "../../beam/world/scenario.ts" {
+declare module "#beam/world/scenario.ts" {
   interface Scenario {
     /** Present if the platform runs a user's service or application. */
     readonly ownSystem?: OwnSystem;

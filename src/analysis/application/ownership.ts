@@ -1,10 +1,10 @@
 /** Tells the processes of a user's application from those of the platform and the runtime beside them. */
 
-import type { Node, Process } from "../../beam/kernel/index.ts";
-import { callbackStateOf, isSupervisor } from "../../beam/otp/index.ts";
-import { isRuntimeProcess } from "../../beam/world/process-name.ts";
-import { readTree } from "../../beam/world/read-tree.ts";
-import { isExtraNode } from "../../mabeam/platform/index.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import { callbackStateOf, isSupervisor } from "#beam/otp/index.ts";
+import { isRuntimeProcess } from "#beam/world/process-name.ts";
+import { readTree } from "#beam/world/read-tree.ts";
+import { isExtraNode } from "#mabeam/platform/index.ts";
 
 /** The platform's tree, and the processes that start the application and stand for its clients. */
 const HOST_NAMES: ReadonlySet<string | undefined> = new Set(["root", "application_init", "workload"]);

@@ -1,15 +1,15 @@
 /** What a process of an Elixir program holds and waits for. The Playground's tree and the Overview's both show it. */
 
-import { groupBy, SECOND_US } from "../../beam/base/index.ts";
+import { groupBy, SECOND_US } from "#beam/base/index.ts";
 import {
   type Node,
   type Process,
   readElixirTable,
   type TableContents,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { callbackStateOf, isSupervisor, PARTITION_SUFFIX, serverModuleOf } from "../../beam/otp/index.ts";
-import type { TreeRow } from "../../beam/world/read-tree.ts";
+} from "#beam/kernel/index.ts";
+import { callbackStateOf, isSupervisor, PARTITION_SUFFIX, serverModuleOf } from "#beam/otp/index.ts";
+import type { TreeRow } from "#beam/world/read-tree.ts";
 
 /** Fewer messages are a backlog only once the oldest has waited this long, so that ordinary traffic does not flicker. */
 const BACKLOG = { messages: 10, waitUs: SECOND_US / 4 } as const;

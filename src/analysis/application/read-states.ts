@@ -1,12 +1,12 @@
 /** Reads the processes of a user's application on every node, without the platform's. */
 
-import { groupBy } from "../../beam/base/index.ts";
-import { formatTerm, type Node, type Process, type TableContents } from "../../beam/kernel/index.ts";
-import { callbackStateOf } from "../../beam/otp/index.ts";
-import { hasRegistryKey, processName } from "../../beam/world/process-name.ts";
-import { readTree, type Tree, type TreeRow } from "../../beam/world/read-tree.ts";
-import type { StateField, StateReader } from "../../beam/world/state-field.ts";
-import type { World } from "../../beam/world/world.ts";
+import { groupBy } from "#beam/base/index.ts";
+import { formatTerm, type Node, type Process, type TableContents } from "#beam/kernel/index.ts";
+import { callbackStateOf } from "#beam/otp/index.ts";
+import { hasRegistryKey, processName } from "#beam/world/process-name.ts";
+import { readTree, type Tree, type TreeRow } from "#beam/world/read-tree.ts";
+import type { StateField, StateReader } from "#beam/world/state-field.ts";
+import type { World } from "#beam/world/world.ts";
 import { Family } from "./family.ts";
 import { isOfApplication, runsApplication } from "./ownership.ts";
 import {

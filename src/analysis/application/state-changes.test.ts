@@ -1,7 +1,7 @@
 /** Which differences from before a fault are changes and which are noise, and their sentences. */
 
 import { describe, expect, it } from "vitest";
-import type { StateField } from "../../beam/world/state-field.ts";
+import type { StateField } from "#beam/world/state-field.ts";
 import { describeChanges } from "./change-text.ts";
 import { compareStates } from "./state-changes.ts";
 import type { ApplicationStates, ProcessState } from "./states.ts";

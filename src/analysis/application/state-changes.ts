@@ -5,8 +5,8 @@
  * Invariant: it reads only the run's samples and `actionEffects`, which checkpoints hold, so it is the same after a seek.
  */
 
-import { groupBy, SECOND_US } from "../../beam/base/index.ts";
-import type { StateField } from "../../beam/world/state-field.ts";
+import { groupBy, SECOND_US } from "#beam/base/index.ts";
+import type { StateField } from "#beam/world/state-field.ts";
 import { readLiveTrials } from "../incident/decisions.ts";
 import type { Incident } from "../incident/incident.ts";
 import type { Run } from "../run/run.ts";

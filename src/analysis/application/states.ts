@@ -1,6 +1,6 @@
 /** A user's application as plain data: its processes at one moment, what has changed in them, and its picture. */
 
-import type { StateField } from "../../beam/world/state-field.ts";
+import type { StateField } from "#beam/world/state-field.ts";
 
 /** One line of the application's tree. It is the same on every node and across restarts. */
 export interface TreeLine {

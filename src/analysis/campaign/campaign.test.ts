@@ -1,28 +1,23 @@
 import { describe, expect, it } from "vitest";
-import { findScenario, withFeaturesOf } from "../../catalog/scenarios.ts";
-import { findSeededBug, SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
-import { runThatFinds } from "../../testing/testkit/sim/bug-seeds.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import * as alertBugs from "../../foundation/alerts/bugs.ts";
-import { RAFT_BUGS } from "../../foundation/consensus/index.ts";
-import { DETECTOR_BUGS } from "../../foundation/detectors/index.ts";
-import { PLACEMENT_BUGS } from "../../foundation/distributed-supervision/index.ts";
-import { ELECTION_BUGS } from "../../foundation/election/index.ts";
-import { SWIM_BUGS } from "../../foundation/membership/index.ts";
-import { LOCK_IGNORES_LEASE } from "../../foundation/primitives/index.ts";
-import { DEAD_HOLDERS, TWO_HOLDERS } from "../../foundation/registry/index.ts";
-import { KEEPS_LOST_NAME, MISSES_CHANGE } from "../../foundation/registry/backends/replicated/index.ts";
-import {
-  FORGETS_INCARNATION,
-  KEEPS_OLD_VERSION,
-  MACHINE_BUGS,
-  READS_COPY,
-} from "../../mabeam/variables/bugs.ts";
-import { AGREEMENT_BUGS } from "../../scenarios/replication/model/index.ts";
-import * as auctionBugs from "../../scenarios/auctions/auction/bugs.ts";
-import * as exchangeBugs from "../../scenarios/auctions/exchange/bugs.ts";
-import * as studyBugs from "../../scenarios/studies/model/bugs.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { findScenario, withFeaturesOf } from "#catalog/scenarios.ts";
+import { findSeededBug, SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
+import * as alertBugs from "#foundation/alerts/bugs.ts";
+import { RAFT_BUGS } from "#foundation/consensus/index.ts";
+import { DETECTOR_BUGS } from "#foundation/detectors/index.ts";
+import { PLACEMENT_BUGS } from "#foundation/distributed-supervision/index.ts";
+import { ELECTION_BUGS } from "#foundation/election/index.ts";
+import { SWIM_BUGS } from "#foundation/membership/index.ts";
+import { LOCK_IGNORES_LEASE } from "#foundation/primitives/index.ts";
+import { KEEPS_LOST_NAME, MISSES_CHANGE } from "#foundation/registry/backends/replicated/index.ts";
+import { DEAD_HOLDERS, TWO_HOLDERS } from "#foundation/registry/index.ts";
+import { FORGETS_INCARNATION, KEEPS_OLD_VERSION, MACHINE_BUGS, READS_COPY } from "#mabeam/variables/bugs.ts";
+import * as auctionBugs from "#scenarios/auctions/auction/bugs.ts";
+import * as exchangeBugs from "#scenarios/auctions/exchange/bugs.ts";
+import { AGREEMENT_BUGS } from "#scenarios/replication/model/index.ts";
+import * as studyBugs from "#scenarios/studies/model/bugs.ts";
+import { runThatFinds } from "#testing/testkit/sim/bug-seeds.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { CONVERGENCE_CHECKS } from "./convergence.ts";
 import { Nemesis } from "./nemesis.ts";
 import { replaySeed, runSeed, type SeedOptions } from "./seed-run.ts";

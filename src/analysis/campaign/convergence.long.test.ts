@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { SUMMARIES } from "../../catalog/summaries.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { readPlan } from "../../beam/world/faults/plan-text.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import type { Action } from "../../beam/world/input.ts";
-import { readDirectory } from "../../mabeam/agents/core/index.ts";
-import { readVariables } from "../../mabeam/variables/read-cluster-variables.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { readPlan } from "#beam/world/faults/plan-text.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { readDirectory } from "#mabeam/agents/core/index.ts";
+import { readVariables } from "#mabeam/variables/read-cluster-variables.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { Run } from "../run/run.ts";
 import { Convergence, LOOK_EVERY_US } from "./convergence.ts";
 

@@ -8,25 +8,19 @@
  * Source: invariants R23, V12, N11, S2, S3 and Z4.
  */
 
-import { nodeName, pluralize } from "../../beam/base/index.ts";
-import { type Node, Pid, type Process } from "../../beam/kernel/index.ts";
-import { isStoppedOnPurpose } from "../../beam/otp/index.ts";
-import { type Action, describeAction } from "../../beam/world/input.ts";
-import { QUEUE_MAX_US } from "../../beam/world/link-bandwidth.ts";
-import { readTree } from "../../beam/world/read-tree.ts";
-import { readTraffic } from "../../beam/world/traffic.ts";
-import type { World } from "../../beam/world/world.ts";
-import { wouldForfeitVote } from "../../mabeam/platform/index.ts";
-import { readServices } from "../../foundation/checkers/index.ts";
-import {
-  consensusModule,
-  isQuorum,
-  isVoter,
-  readLeader,
-  readServer,
-} from "../../foundation/consensus/index.ts";
-import { readAgent, readDirectory } from "../../mabeam/agents/core/index.ts";
-import { TICK_US } from "../../mabeam/coordination/index.ts";
+import { nodeName, pluralize } from "#beam/base/index.ts";
+import { type Node, Pid, type Process } from "#beam/kernel/index.ts";
+import { isStoppedOnPurpose } from "#beam/otp/index.ts";
+import { type Action, describeAction } from "#beam/world/input.ts";
+import { QUEUE_MAX_US } from "#beam/world/link-bandwidth.ts";
+import { readTree } from "#beam/world/read-tree.ts";
+import { readTraffic } from "#beam/world/traffic.ts";
+import type { World } from "#beam/world/world.ts";
+import { readServices } from "#foundation/checkers/index.ts";
+import { consensusModule, isQuorum, isVoter, readLeader, readServer } from "#foundation/consensus/index.ts";
+import { readAgent, readDirectory } from "#mabeam/agents/core/index.ts";
+import { TICK_US } from "#mabeam/coordination/index.ts";
+import { wouldForfeitVote } from "#mabeam/platform/index.ts";
 import {
   awaitsProbation,
   changeOf,
@@ -35,7 +29,7 @@ import {
   readVariables,
   variableOf,
   variablesOf,
-} from "../../mabeam/variables/index.ts";
+} from "#mabeam/variables/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
 

@@ -5,17 +5,12 @@
  * Invariant: all random draws are made when the injection is planned; while it waits, it only reads.
  */
 
-import type { Prng } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import { deafOrMute } from "../../beam/world/faults/partition-shapes.ts";
-import type { Action } from "../../beam/world/input.ts";
-import type { World } from "../../beam/world/world.ts";
-import {
-  META_KEY,
-  readLeader,
-  readServer,
-  type ServerReading,
-} from "../../foundation/consensus/index.ts";
+import type { Prng } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { deafOrMute } from "#beam/world/faults/partition-shapes.ts";
+import type { Action } from "#beam/world/input.ts";
+import type { World } from "#beam/world/world.ts";
+import { META_KEY, readLeader, readServer, type ServerReading } from "#foundation/consensus/index.ts";
 import { atOnce, type Injection, type Step } from "./injection.ts";
 import { bounce, companionOf, ELECTION_US, HEAL, nameOf, onSuccession, proposals, wait } from "./steps.ts";
 

@@ -5,10 +5,10 @@
  * A damaged server counts against the budget until it has recovered everything committed at the time of the damage.
  */
 
-import type { Node, StorageFate } from "../../beam/kernel/index.ts";
-import { clusterNodes } from "../../beam/world/scenario.ts";
-import type { World } from "../../beam/world/world.ts";
-import { readServer } from "../../foundation/consensus/index.ts";
+import type { Node, StorageFate } from "#beam/kernel/index.ts";
+import { clusterNodes } from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
+import { readServer } from "#foundation/consensus/index.ts";
 
 /** The outcomes of a crash that lose no synced data. */
 const HARMLESS: readonly StorageFate[] = ["lost_unsynced", "kept"];

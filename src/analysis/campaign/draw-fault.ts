@@ -3,18 +3,18 @@
  * default, within the allowed bounds.
  */
 
-import { nodeName, type Prng } from "../../beam/base/index.ts";
-import type { Node, Process, StorageFate } from "../../beam/kernel/index.ts";
-import { readSupervisor } from "../../beam/otp/index.ts";
-import type { Action } from "../../beam/world/faults/action.ts";
-import type { ActionSet } from "../../beam/world/faults/action-set.ts";
-import type { FieldType, TargetKind } from "../../beam/world/faults/action-spec.ts";
-import { type FaultFacts, type FaultParameter, makeFault } from "../../beam/world/faults/catalogue.ts";
-import { bridge, chain, deafOrMute, majoritiesRing } from "../../beam/world/faults/partition-shapes.ts";
-import { writeSetting } from "../../beam/world/faults/settings.ts";
-import { findProcess } from "../../beam/world/find-process.ts";
-import type { World } from "../../beam/world/world.ts";
-import { readLeader } from "../../foundation/consensus/index.ts";
+import { nodeName, type Prng } from "#beam/base/index.ts";
+import type { Node, Process, StorageFate } from "#beam/kernel/index.ts";
+import { readSupervisor } from "#beam/otp/index.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import type { ActionSet } from "#beam/world/faults/action-set.ts";
+import type { FieldType, TargetKind } from "#beam/world/faults/action-spec.ts";
+import { type FaultFacts, type FaultParameter, makeFault } from "#beam/world/faults/catalogue.ts";
+import { bridge, chain, deafOrMute, majoritiesRing } from "#beam/world/faults/partition-shapes.ts";
+import { writeSetting } from "#beam/world/faults/settings.ts";
+import { findProcess } from "#beam/world/find-process.ts";
+import type { World } from "#beam/world/world.ts";
+import { readLeader } from "#foundation/consensus/index.ts";
 import type { DiskFaultBudget } from "./disk-fault-budget.ts";
 import { drawLevel, proposalAt, proposedVariable } from "./proposal.ts";
 

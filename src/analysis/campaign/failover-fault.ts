@@ -5,10 +5,10 @@
  * Invariant: it draws from a stream of its own, so the other seeds of a campaign do not depend on it.
  */
 
-import { createPrng } from "../../beam/base/index.ts";
-import type { Action } from "../../beam/world/input.ts";
-import { clusterNodes } from "../../beam/world/scenario.ts";
-import type { World } from "../../beam/world/world.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Action } from "#beam/world/input.ts";
+import { clusterNodes } from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
 import { atOnce, type Injection } from "./injection.ts";
 import { nameOf, wait } from "./steps.ts";
 

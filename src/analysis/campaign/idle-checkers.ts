@@ -1,6 +1,6 @@
 /** Finds the user's invariants that compared nothing in any seed of a search, which must then not count as passed. */
 
-import type { CheckState } from "../../beam/world/checks.ts";
+import type { CheckState } from "#beam/world/checks.ts";
 
 export interface IdleChecker {
   readonly id: string;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { readLeader } from "#foundation/consensus/readings/cluster.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { atOnce, carryOut, type Step } from "./injection.ts";
 
 /** A step that waits for a condition that never holds. */

@@ -3,9 +3,9 @@
  * condition, such as a vote. Steps are ordinary timed inputs, so they replay without the nemesis.
  */
 
-import { giveInput } from "../../beam/world/give-input.ts";
-import type { Action } from "../../beam/world/input.ts";
-import type { World } from "../../beam/world/world.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import type { World } from "#beam/world/world.ts";
 import type { Run } from "../run/run.ts";
 import { INSTANT_EVENTS_MAX, passTime } from "./pass-time.ts";
 

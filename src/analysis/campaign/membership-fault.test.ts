@@ -1,9 +1,9 @@
 /** Campaigns interrupt removals, demotions and joint changes; only the seeded bug leaves the cluster without a leader. */
 
 import { expect, test } from "vitest";
-import { PHASES } from "../../testing/testkit/sim/bug-seeds.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { membershipChanges } from "../../scenarios/raft/scenarios/membership-changes.ts";
+import { membershipChanges } from "#scenarios/raft/scenarios/membership-changes.ts";
+import { PHASES } from "#testing/testkit/sim/bug-seeds.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { runSeed } from "./seed-run.ts";
 
 function violationOf(seed: number, defects: readonly string[]): string | undefined {

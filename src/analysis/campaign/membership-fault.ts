@@ -5,15 +5,15 @@
  * Invariant: it draws from a stream of its own, so the other seeds of a campaign do not depend on it.
  */
 
-import { createPrng } from "../../beam/base/index.ts";
-import type { Action } from "../../beam/world/input.ts";
-import type { World } from "../../beam/world/world.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Action } from "#beam/world/input.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   LIVENESS_TIMEOUTS,
   readLeader,
   readServer,
   type ServerReading,
-} from "../../foundation/consensus/index.ts";
+} from "#foundation/consensus/index.ts";
 import { atOnce, type Injection, type Step } from "./injection.ts";
 import { ELECTION_US, HEAL, nameOf, wait } from "./steps.ts";
 

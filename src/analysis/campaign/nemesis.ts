@@ -7,14 +7,14 @@
  * Its faults are ordinary inputs, so a run replays from its journal without the nemesis.
  */
 
-import { createPrng, type Prng } from "../../beam/base/index.ts";
-import type { Action } from "../../beam/world/faults/action.ts";
-import type { ActionSet } from "../../beam/world/faults/action-set.ts";
-import type { ActionSpec, FaultFamily } from "../../beam/world/faults/action-spec.ts";
-import { type FaultFacts, faultsOf } from "../../beam/world/faults/catalogue.ts";
-import { CORE_ACTIONS } from "../../beam/world/faults/core-actions.ts";
-import type { World } from "../../beam/world/world.ts";
-import { VARIABLE_ACTIONS } from "../../mabeam/variables/index.ts";
+import { createPrng, type Prng } from "#beam/base/index.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import type { ActionSet } from "#beam/world/faults/action-set.ts";
+import type { ActionSpec, FaultFamily } from "#beam/world/faults/action-spec.ts";
+import { type FaultFacts, faultsOf } from "#beam/world/faults/catalogue.ts";
+import { CORE_ACTIONS } from "#beam/world/faults/core-actions.ts";
+import type { World } from "#beam/world/world.ts";
+import { VARIABLE_ACTIONS } from "#mabeam/variables/index.ts";
 import { DIRECTED_FAULTS, type DirectedFault, plan } from "./directed-fault.ts";
 import { DiskFaultBudget } from "./disk-fault-budget.ts";
 import { drawFault } from "./draw-fault.ts";

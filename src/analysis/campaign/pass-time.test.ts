@@ -1,8 +1,8 @@
 // A campaign either advances virtual time or reports a livelock.
 
 import { describe, expect, it } from "vitest";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { become, type Module, receive } from "../../beam/kernel/index.ts";
+import { become, type Module, receive } from "#beam/kernel/index.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { passTime } from "./pass-time.ts";
 import { runSeed } from "./seed-run.ts";
 

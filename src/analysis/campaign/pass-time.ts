@@ -1,6 +1,6 @@
 /** Advances a run while guarding against livelock: a million events at one virtual instant count as a violation. */
 
-import type { FirstViolation } from "../../beam/world/checks.ts";
+import type { FirstViolation } from "#beam/world/checks.ts";
 import type { Run } from "../run/run.ts";
 
 /** More than the largest world that campaigns run handles at one instant. */

@@ -1,8 +1,8 @@
 /** Draws a campaign's random proposal: one of the scenario's variables, with a value of the right type. */
 
-import type { Prng } from "../../beam/base/index.ts";
-import type { ProposalValue } from "../../beam/world/faults/action.ts";
-import type { Scenario, ScenarioVariable } from "../../beam/world/scenario.ts";
+import type { Prng } from "#beam/base/index.ts";
+import type { ProposalValue } from "#beam/world/faults/action.ts";
+import type { Scenario, ScenarioVariable } from "#beam/world/scenario.ts";
 
 const LEARNING_RATE: ScenarioVariable = { name: "learning_rate", example: 0.01 };
 

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { PHASES } from "../../testing/testkit/sim/bug-seeds.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { readVariables } from "../../mabeam/variables/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
+import { readVariables } from "#mabeam/variables/index.ts";
+import { PHASES } from "#testing/testkit/sim/bug-seeds.ts";
+import { openRun, optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
 import { Run } from "../run/run.ts";
 import { Convergence, unansweredIn } from "./convergence.ts";

@@ -7,15 +7,15 @@
  * Invariant: it draws from a stream of its own, and only in some seeds, so the others have faults alone.
  */
 
-import { createPrng, type Prng } from "../../beam/base/index.ts";
-import { checkAction } from "../../beam/world/check-action.ts";
-import type { Action } from "../../beam/world/faults/action.ts";
-import type { ActionSpec, FieldSpec } from "../../beam/world/faults/action-spec.ts";
-import { parseAction } from "../../beam/world/faults/parse-action.ts";
-import { variablesIn } from "../../beam/world/scenario.ts";
-import type { World } from "../../beam/world/world.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../../mabeam/platform/index.ts";
-import { readDirectory } from "../../mabeam/agents/core/index.ts";
+import { createPrng, type Prng } from "#beam/base/index.ts";
+import { checkAction } from "#beam/world/check-action.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import type { ActionSpec, FieldSpec } from "#beam/world/faults/action-spec.ts";
+import { parseAction } from "#beam/world/faults/parse-action.ts";
+import { variablesIn } from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
+import { readDirectory } from "#mabeam/agents/core/index.ts";
+import { featureIdsIn, WITH_PARAMETER } from "#mabeam/platform/index.ts";
 import { drawNumber, fitted } from "./draw-fault.ts";
 import { atOnce, type Injection } from "./injection.ts";
 

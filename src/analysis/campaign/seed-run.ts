@@ -1,12 +1,12 @@
 /** Runs one seed of a campaign: a fault phase that checks safety, then a healthy phase that checks liveness. */
 
-import type { Node, Process } from "../../beam/kernel/index.ts";
-import type { Warning } from "../../beam/world/checkers/checker.ts";
-import type { FirstViolation } from "../../beam/world/checks.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { type Action, endOfInputUs, type InputRecord } from "../../beam/world/input.ts";
-import type { Parameters, Resources, Scenario } from "../../beam/world/scenario.ts";
-import type { World } from "../../beam/world/world.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import type { Warning } from "#beam/world/checkers/checker.ts";
+import type { FirstViolation } from "#beam/world/checks.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { type Action, endOfInputUs, type InputRecord } from "#beam/world/input.ts";
+import type { Parameters, Resources, Scenario } from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
 import { readMistakes, type WithMistakes } from "../run/mistakes.ts";
 import { retainRun } from "../run/retained-runs.ts";
 import { Run } from "../run/run.ts";

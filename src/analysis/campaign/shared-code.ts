@@ -1,6 +1,6 @@
 /** Shares one scenario's code between its worlds: it is stateless, and building it costs more than a short run. */
 
-import type { Scenario } from "../../beam/world/scenario.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 
 /** Returns the scenario with its code cached for the most recent parameters. */
 export function withSharedCode(scenario: Scenario): Scenario {

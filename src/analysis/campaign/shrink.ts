@@ -1,6 +1,6 @@
 /** Shrinks a failing run to fewer faults, as long as the same invariant is still violated. */
 
-import type { InputRecord } from "../../beam/world/input.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import { shrinkList } from "./delta-debugging.ts";
 import { replaySeed, type SeedOptions, type SeedOutcome } from "./seed-run.ts";
 

@@ -1,10 +1,10 @@
 /** Building blocks of directed faults: wait for a leader, wait for a duration, pick a target. */
 
-import type { Prng } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import type { Action } from "../../beam/world/input.ts";
-import type { World } from "../../beam/world/world.ts";
-import { readLeader, type ServerReading } from "../../foundation/consensus/index.ts";
+import type { Prng } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Action } from "#beam/world/input.ts";
+import type { World } from "#beam/world/world.ts";
+import { readLeader, type ServerReading } from "#foundation/consensus/index.ts";
 import { atOnce, type Step } from "./injection.ts";
 import { drawLevel, proposalAt } from "./proposal.ts";
 

@@ -15,7 +15,7 @@
  * - Events are identified by ordinals, which keep increasing when old events are evicted.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 
 /** Stands for "no such event" where an ordinal is expected. */
 export const NO_EVENT = -1;

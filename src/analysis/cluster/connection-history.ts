@@ -3,8 +3,8 @@
  * of its hash.
  */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 
 export interface NodeState {
   /** A node of a test is `absent` until it has been started and has a name. */

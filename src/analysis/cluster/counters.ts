@@ -1,9 +1,9 @@
 /** The counters of a user's features. They show the effect of a team's changes on a service that has no `requests`. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { ScenarioChart } from "../../beam/world/scenario.ts";
-import type { World } from "../../beam/world/world.ts";
-import { type CurvePoint, isAboutOwnSystem, readOwnService } from "../../mabeam/platform/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { ScenarioChart } from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
+import { type CurvePoint, isAboutOwnSystem, readOwnService } from "#mabeam/platform/index.ts";
 import type { Run } from "../run/run.ts";
 
 export interface CounterSeries {

@@ -1,9 +1,9 @@
 /** What a run has lost: its clients' late or failed requests or, without clients, the bad events of its service's objectives. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { sumBy } from "../../beam/numeric/index.ts";
-import type { World } from "../../beam/world/world.ts";
-import { listServiceObjectives, readClientFigures, readOutcomeTotals } from "../../mabeam/platform/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { listServiceObjectives, readClientFigures, readOutcomeTotals } from "#mabeam/platform/index.ts";
 import type { Losses, Sample } from "../run/samples.ts";
 
 /** The requests or events of one second, and those that were lost in it. */

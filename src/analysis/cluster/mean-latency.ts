@@ -1,6 +1,6 @@
 /** The page computes this too, so it stays apart from traffic.ts, which imports the platform. */
 
-import { sumBy } from "../../beam/numeric/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import type { TrafficSecond } from "./traffic.ts";
 
 /** The mean response time of the answers in these seconds, or null without any. */

@@ -1,6 +1,6 @@
 /** What the fault buttons offer at one moment, as plain data. */
 
-import type { Action } from "../../beam/world/input.ts";
+import type { Action } from "#beam/world/input.ts";
 
 export interface Offer {
   readonly title: string;

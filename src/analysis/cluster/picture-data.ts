@@ -1,8 +1,8 @@
 /** What the cluster picture draws: one moment of a platform run, as plain data. Nodes are named by their index. */
 
-import type { ClientLoad, NodeQueue } from "../../mabeam/platform/index.ts";
-import type { AgentStatus } from "../../mabeam/agents/core/index.ts";
-import type { Metric } from "../../ml/learning/index.ts";
+import type { AgentStatus } from "#mabeam/agents/core/index.ts";
+import type { ClientLoad, NodeQueue } from "#mabeam/platform/index.ts";
+import type { Metric } from "#ml/learning/index.ts";
 
 export interface ClusterPictureData {
   readonly nowUs: number;

@@ -1,9 +1,16 @@
 /** Reads the cluster picture from a platform run. It walks over every process, so views call it at most ten times a second. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import type { Flight } from "../../beam/world/flights.ts";
-import type { World } from "../../beam/world/world.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { Flight } from "#beam/world/flights.ts";
+import type { World } from "#beam/world/world.ts";
+import {
+  type RaftMessage,
+  readQuorumStatus,
+  readRaft,
+  readServer,
+  type ServerReading,
+} from "#foundation/consensus/index.ts";
 import {
   type AgentReading,
   extraNodeIndex,
@@ -12,15 +19,8 @@ import {
   readCensus,
   readMetric,
   readStatus,
-} from "../../mabeam/platform/index.ts";
-import {
-  type RaftMessage,
-  readQuorumStatus,
-  readRaft,
-  readServer,
-  type ServerReading,
-} from "../../foundation/consensus/index.ts";
-import { readBehaviour } from "../../mabeam/protocols/index.ts";
+} from "#mabeam/platform/index.ts";
+import { readBehaviour } from "#mabeam/protocols/index.ts";
 import { listMarksOn } from "../faults/fault.ts";
 import { eventsOfNames } from "../run/event-index.ts";
 import type { Run } from "../run/run.ts";

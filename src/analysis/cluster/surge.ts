@@ -1,8 +1,8 @@
 /** The traffic surge that the traffic button starts, and that a search tests under when a run has no plan. */
 
-import type { Action } from "../../beam/world/input.ts";
-import type { World } from "../../beam/world/world.ts";
-import { readClientFigures } from "../../mabeam/platform/index.ts";
+import type { Action } from "#beam/world/input.ts";
+import type { World } from "#beam/world/world.ts";
+import { readClientFigures } from "#mabeam/platform/index.ts";
 
 /** The preset's own traffic stays below this multiple of the normal rate. */
 const SURGE_FACTOR = 2;

@@ -1,8 +1,8 @@
 /** Traffic, capacity and what the clients got, second by second. Charts, incidents and comparisons all read this series. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { World } from "../../beam/world/world.ts";
-import { type ClientSecond, readClientFigures } from "../../mabeam/platform/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { type ClientSecond, readClientFigures } from "#mabeam/platform/index.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";
 

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { Run } from "../run/run.ts";
 import { differenceOf, rowOf } from "./difference.ts";
 import { type Divergence, Lockstep } from "./divergence.ts";

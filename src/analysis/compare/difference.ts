@@ -4,8 +4,8 @@
  * Invariant: a row exists if at least one run has a value; a missing value is null, never zero.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { quantilesOf } from "../../foundation/telemetry/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { quantilesOf } from "#foundation/telemetry/index.ts";
 import { readTrafficSeconds } from "../cluster/traffic.ts";
 import { countCost } from "../incident/impact.ts";
 import type { Run } from "../run/run.ts";

@@ -9,8 +9,8 @@
  * - Among simultaneous events the lower node index comes first, as in the world's order.
  */
 
-import { Pid, Ref, type Term, type TraceRecord } from "../../beam/kernel/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import { Pid, Ref, type Term, type TraceRecord } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 import type { Run } from "../run/run.ts";
 
 /** The first event that differs. One of the two is missing where it happens in one run only. */

@@ -1,6 +1,6 @@
 /** The first place at which two terms differ, as a path and the two values there. */
 
-import { formatTerm, Pid, Ref, type Term } from "../../beam/kernel/index.ts";
+import { formatTerm, Pid, Ref, type Term } from "#beam/kernel/index.ts";
 
 export interface FieldDifference {
   /** For example `payload[1].specs[0].initial`. */

@@ -1,6 +1,6 @@
 /** What the calls and casts of a console entry came to, as data and as the Playground's headline. */
 
-import { listed, pluralize } from "../../beam/base/index.ts";
+import { listed, pluralize } from "#beam/base/index.ts";
 import { formatRoundedDuration } from "../figures/numbers.ts";
 
 /** Times count from the first request. Those that have not come yet are the moment shown. */

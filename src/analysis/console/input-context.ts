@@ -1,9 +1,9 @@
 /** Records the context of a Playground input (a console entry, a kill), so that a run of edited code can repeat it at the matching moment. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { parsePid } from "../../beam/world/faults/targets.ts";
-import { findProcess } from "../../beam/world/find-process.ts";
-import type { Action, InputRecord } from "../../beam/world/input.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { parsePid } from "#beam/world/faults/targets.ts";
+import { findProcess } from "#beam/world/find-process.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
 import { type ProcessPlace, placeOf } from "./process-place.ts";
 import { readTranscript } from "./transcript.ts";
 

@@ -1,8 +1,8 @@
 /** Describes a process without its pid, so that its counterpart can be found in another run of the same or an edited program. */
 
-import type { Node, Process } from "../../beam/kernel/index.ts";
-import { processName } from "../../beam/world/process-name.ts";
-import { readTree } from "../../beam/world/read-tree.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import { processName } from "#beam/world/process-name.ts";
+import { readTree } from "#beam/world/read-tree.ts";
 
 export interface ProcessPlace {
   readonly node: string;

@@ -1,6 +1,6 @@
 /** The data of a sequence diagram, and how a message is named in one. */
 
-import { isTagged, Pid, readTagRef, type Term } from "../../beam/kernel/index.ts";
+import { isTagged, Pid, readTagRef, type Term } from "#beam/kernel/index.ts";
 import type { CausalRelation } from "../causality/relation.ts";
 
 export interface Sequence {

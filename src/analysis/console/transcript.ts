@@ -1,6 +1,6 @@
 /** Reads what a node's console has been given and has answered. It is rewound with the run, and outlasts a crash of the node. */
 
-import type { Node, ObservationLog } from "../../beam/kernel/index.ts";
+import type { Node, ObservationLog } from "#beam/kernel/index.ts";
 import {
   CELL_LOG,
   type CellDependencies,
@@ -17,7 +17,7 @@ import {
   REMARK_LOG,
   type SourceWarning,
   warningText,
-} from "../../beam/world/console.ts";
+} from "#beam/world/console.ts";
 
 export interface TranscriptLine {
   /** Unique in a transcript, and the same on each reading. */

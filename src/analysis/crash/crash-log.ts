@@ -4,13 +4,13 @@
  * Invariants: bounded; a capture never changes; restoring one and handling the same events gives the same crashes.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { EVENT_KIND, type Node, Pid, type Process, type Term } from "../../beam/kernel/index.ts";
-import { isSupervisor, readSupervisor, serverModuleOf } from "../../beam/otp/index.ts";
-import { EVALUATOR_LABEL } from "../../beam/world/console.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import { processName } from "../../beam/world/process-name.ts";
-import type { World } from "../../beam/world/world.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { EVENT_KIND, type Node, Pid, type Process, type Term } from "#beam/kernel/index.ts";
+import { isSupervisor, readSupervisor, serverModuleOf } from "#beam/otp/index.ts";
+import { EVALUATOR_LABEL } from "#beam/world/console.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import { processName } from "#beam/world/process-name.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   type ChildSpec,
   type Crash,

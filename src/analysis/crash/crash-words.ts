@@ -1,8 +1,8 @@
 /** Puts the exits of a crash into words: as three cards, as a forecast, and in full. */
 
-import { groupBy, listedUpTo, nodeName, pluralize } from "../../beam/base/index.ts";
-import { formatTerm, type Pid, type Term } from "../../beam/kernel/index.ts";
-import { decideRestart, PARTITION_SUFFIX } from "../../beam/otp/index.ts";
+import { groupBy, listedUpTo, nodeName, pluralize } from "#beam/base/index.ts";
+import { formatTerm, type Pid, type Term } from "#beam/kernel/index.ts";
+import { decideRestart, PARTITION_SUFFIX } from "#beam/otp/index.ts";
 import { formatCount, formatNumber } from "../figures/numbers.ts";
 import { type Budget, EXITS_MAX, type Exit, failedRestartIn, isTruncated } from "./crash.ts";
 import { failedRestartText } from "./failed-restart.ts";

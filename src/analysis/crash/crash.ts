@@ -1,9 +1,9 @@
 /** The record of a crash: one exit, every exit that it caused, and the processes that replaced them. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { Pid, Process, Term } from "../../beam/kernel/index.ts";
-import { isSupervisor, type SupervisedChild } from "../../beam/otp/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Pid, Process, Term } from "#beam/kernel/index.ts";
+import { isSupervisor, type SupervisedChild } from "#beam/otp/index.ts";
+import type { World } from "#beam/world/world.ts";
 import type { FailedRestart } from "./failed-restart.ts";
 
 /**

@@ -4,7 +4,7 @@
  * Invariant: it reads only the trace records that every checkpoint brings along, so a replay decides alike.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import {
   EVENT_KIND,
   type EventId,
@@ -12,10 +12,10 @@ import {
   type Process,
   type Term,
   type TraceRecord,
-} from "../../beam/kernel/index.ts";
-import { decideRestart, isRpcResult, isSupervisor } from "../../beam/otp/index.ts";
-import { traceCapacityOf } from "../../beam/world/trace-capacity.ts";
-import type { World } from "../../beam/world/world.ts";
+} from "#beam/kernel/index.ts";
+import { decideRestart, isRpcResult, isSupervisor } from "#beam/otp/index.ts";
+import { traceCapacityOf } from "#beam/world/trace-capacity.ts";
+import type { World } from "#beam/world/world.ts";
 import { readWithCause } from "../narration/why.ts";
 import { tailLengthOf } from "../run/trace-tails.ts";
 import { type Crash, type Exit, exitIn, keyOf, liveProcess } from "./crash.ts";

@@ -3,11 +3,11 @@
  * second copy without it decides. The world itself is only read, and may move on between the steps of a trial.
  */
 
-import type { Pid } from "../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import type { Action, InputRecord } from "../../beam/world/faults/action.ts";
-import { World } from "../../beam/world/world.ts";
-import type { WorldSnapshot } from "../../beam/world/world-snapshot.ts";
+import type { Pid } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { Action, InputRecord } from "#beam/world/faults/action.ts";
+import { World } from "#beam/world/world.ts";
+import type { WorldSnapshot } from "#beam/world/world-snapshot.ts";
 import { processesOf } from "../run/samples.ts";
 import { type Crash, type Exit, exitIn, exitsOf, FORECAST_US, keyOf, liveProcess } from "./crash.ts";
 import { CrashLog } from "./crash-log.ts";

@@ -1,7 +1,7 @@
 /** Tells whether a child exited by itself or was stopped by its supervisor. It also works for exits whose crash record has been dropped. */
 
-import { EVENT_KIND, isTagged, Pid } from "../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import { EVENT_KIND, isTagged, Pid } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
 import { whyChain } from "../narration/why.ts";
 import type { Run } from "../run/run.ts";
 

@@ -1,7 +1,7 @@
 /** When a crash is over: its processes have started again, and a lookup finds them. Every page takes that time from here. */
 
-import type { Pid } from "../../beam/kernel/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import type { Pid } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 import type { Holding } from "../run/ownership-log.ts";
 import { type Exit, liveProcess } from "./crash.ts";
 

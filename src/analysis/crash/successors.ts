@@ -1,6 +1,6 @@
 /** Follows what supervisors do about a crash, and matches the processes that they start with those that exited. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import {
   describeElixirCrash,
   formatTerm,
@@ -8,11 +8,11 @@ import {
   Pid,
   type Process,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { decideRestart, readSupervisor } from "../../beam/otp/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import { hasRegistryKey, processName } from "../../beam/world/process-name.ts";
-import type { World } from "../../beam/world/world.ts";
+} from "#beam/kernel/index.ts";
+import { decideRestart, readSupervisor } from "#beam/otp/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import { hasRegistryKey, processName } from "#beam/world/process-name.ts";
+import type { World } from "#beam/world/world.ts";
 import { type Crash, type Exit, exitIn, keyOf, liveProcess, type Response, type Successor } from "./crash.ts";
 import { recentCauses } from "./exit-cause.ts";
 

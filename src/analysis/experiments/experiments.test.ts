@@ -2,10 +2,10 @@
 
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { inCatalog, runTrial } from "../../testing/testkit/sim/in-catalog.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { inCatalog, runTrial } from "#testing/testkit/sim/in-catalog.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { Run } from "../run/run.ts";
 import { METRICS } from "./metric-list.ts";
 import type { FaultRate, FoundViolation, SeedResult, TrialOutcome } from "./order.ts";

@@ -1,9 +1,9 @@
 // Every value that a sweep suggests can be run.
 
 import { expect, test } from "vitest";
-import { defineFeature } from "../../api/define-feature.ts";
-import { definePlatform } from "../../api/define-platform.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { defineFeature } from "#api/define-feature.ts";
+import { definePlatform } from "#api/define-platform.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { readFactors } from "./factors.ts";
 
 function suggest({ scenario, parameters = {}, resources = {} }, name: string) {

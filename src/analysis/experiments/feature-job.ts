@@ -1,6 +1,6 @@
 /** Work that a feature defines for pool workers. Its `jobs.ts` exports the runner as `JOB_RUNNER`. */
 
-import type { Resources, Scenario } from "../../beam/world/scenario.ts";
+import type { Resources, Scenario } from "#beam/world/scenario.ts";
 
 /** What deterministic code cannot get by itself. */
 export interface JobHost {

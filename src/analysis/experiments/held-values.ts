@@ -3,9 +3,9 @@
  * scheduled actions that would change them, but a crash, a console entry, a rollback or a user's code can still change one.
  */
 
-import type { World } from "../../beam/world/world.ts";
-import { readConfig, readTeam } from "../../mabeam/platform/index.ts";
-import { variableOf } from "../../mabeam/variables/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { readConfig, readTeam } from "#mabeam/platform/index.ts";
+import { variableOf } from "#mabeam/variables/index.ts";
 import type { HeldValue, LostValue } from "./order.ts";
 import { HOLD_AT_US } from "./sweep.ts";
 

@@ -1,6 +1,6 @@
 /** The names and units of a run's metrics, so that a page can list them without loading the simulation. `trial.ts` reads them. */
 
-import { type ResultSpec, TEAM_MESSAGES_RESULT } from "../../beam/world/run-result.ts";
+import { type ResultSpec, TEAM_MESSAGES_RESULT } from "#beam/world/run-result.ts";
 
 interface MetricEntry extends ResultSpec {
   /** What exactly is counted, and when there is no value. */

@@ -1,7 +1,7 @@
 /** Turns a work request into run options, or reports its invalid parameters. */
 
-import { ok, type Result } from "../../beam/base/index.ts";
-import { type Resources, resolveParameters, type Scenario } from "../../beam/world/scenario.ts";
+import { ok, type Result } from "#beam/base/index.ts";
+import { type Resources, resolveParameters, type Scenario } from "#beam/world/scenario.ts";
 import { withSharedCode } from "../campaign/shared-code.ts";
 import type { RunOptions } from "../run/run.ts";
 import type { RunOrder } from "./order.ts";

@@ -4,10 +4,10 @@
  * A result depends only on its request, so it does not matter which worker computes it or when.
  */
 
-import type { FirstViolation } from "../../beam/world/checks.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
-import type { RunResult } from "../../beam/world/run-result.ts";
-import type { Parameters, ParameterValue } from "../../beam/world/scenario.ts";
+import type { FirstViolation } from "#beam/world/checks.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
+import type { Parameters, ParameterValue } from "#beam/world/scenario.ts";
 import type { IdleChecker } from "../campaign/idle-checkers.ts";
 import type { WithMistakes } from "../run/mistakes.ts";
 import type { Figures } from "./metric-list.ts";

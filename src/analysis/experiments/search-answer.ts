@@ -1,14 +1,14 @@
 /** Reads the answer of a search from its state, whether it is running, stopped or complete. */
 
-import { listed, pluralize, SECOND_US } from "../../beam/base/index.ts";
-import { sum } from "../../beam/numeric/index.ts";
-import { mergeResultSpecs } from "../../beam/world/run-result.ts";
+import { listed, pluralize, SECOND_US } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { mergeResultSpecs } from "#beam/world/run-result.ts";
 import {
   formatRanges,
   hasOneValue,
   RANGES_PARAMETER,
   type VariableRange,
-} from "../../mabeam/tuning/model/index.ts";
+} from "#mabeam/tuning/model/index.ts";
 import { NBSP } from "../figures/numbers.ts";
 import { labelVariable, settingText, variableTitle } from "../narration/variable-wording.ts";
 import { explainEnds } from "./search-ends.ts";

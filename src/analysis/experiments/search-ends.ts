@@ -1,7 +1,7 @@
 /** What lies beyond the ends of the numeric ranges: why a range ends there, and which value could widen it. */
 
-import { mergeResultSpecs } from "../../beam/world/run-result.ts";
-import type { VariableRange } from "../../mabeam/tuning/model/index.ts";
+import { mergeResultSpecs } from "#beam/world/run-result.ts";
+import type { VariableRange } from "#mabeam/tuning/model/index.ts";
 import { distanceBetween, placeOf, valueNear } from "./search-grid.ts";
 import type { Point } from "./search-plan.ts";
 import { CLIFF_DISTANCE, isInside, isSamePoint } from "./search-ranges.ts";

@@ -1,6 +1,6 @@
 /** The values that a search may try for a variable, and where they lie on its scale. */
 
-import { exp, ln } from "../../beam/numeric/index.ts";
+import { exp, ln } from "#beam/numeric/index.ts";
 import type { SearchVariable } from "./search-types.ts";
 import type { SweepValue } from "./sweep.ts";
 

@@ -1,8 +1,8 @@
 /** Checks a request for a search, and writes its jobs. A job is an ordinary run, so any worker gives the same result and the page can open it. */
 
-import { err, ok, type Result, SECOND_US } from "../../beam/base/index.ts";
-import { SEED_MAX } from "../../beam/world/journal.ts";
-import { formatRanges, RANGES_PARAMETER, type VariableRange } from "../../mabeam/tuning/model/index.ts";
+import { err, ok, type Result, SECOND_US } from "#beam/base/index.ts";
+import { SEED_MAX } from "#beam/world/journal.ts";
+import { formatRanges, RANGES_PARAMETER, type VariableRange } from "#mabeam/tuning/model/index.ts";
 import type { HeldValue, TrialOrder } from "./order.ts";
 import type {
   SearchAdvice,

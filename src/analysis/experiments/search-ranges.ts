@@ -4,8 +4,8 @@
  * Invariant: the ranges form a box that holds no point which did worse than the best.
  */
 
-import { sumBy } from "../../beam/numeric/index.ts";
-import { isInRange, type VariableRange } from "../../mabeam/tuning/model/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { isInRange, type VariableRange } from "#mabeam/tuning/model/index.ts";
 import { distanceBetween, placeOf } from "./search-grid.ts";
 import { fixedRanges, initialPoint, type Point } from "./search-plan.ts";
 import type { RankedPoint } from "./search-ranking.ts";

@@ -6,8 +6,8 @@
  * within noise count as ties.
  */
 
-import { sumBy } from "../../beam/numeric/index.ts";
-import type { RunResult } from "../../beam/world/run-result.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
 import type { StopRule, TrialScore } from "./order.ts";
 import type { Point } from "./search-plan.ts";
 import type { SearchRun } from "./search-types.ts";

@@ -1,7 +1,7 @@
 /** A search as a table with one row for each run, and as CSV. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { mergeResultSpecs, resultValue } from "../../beam/world/run-result.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { mergeResultSpecs, resultValue } from "#beam/world/run-result.ts";
 import { csvTable } from "../exports/csv.ts";
 import { readTrial } from "./search-answer.ts";
 import type { SearchAnswer, SearchState, SearchTrial } from "./search-types.ts";

@@ -1,8 +1,8 @@
 /** The data of a search for good values of the live variables. All of it is plain data, so a worker can send it. */
 
-import type { Action, InputRecord } from "../../beam/world/input.ts";
-import type { ResultSpec } from "../../beam/world/run-result.ts";
-import type { VariableRange } from "../../mabeam/tuning/model/index.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import type { ResultSpec } from "#beam/world/run-result.ts";
+import type { VariableRange } from "#mabeam/tuning/model/index.ts";
 import type { Factor, Sweep, SweepJob, SweepValue } from "./sweep.ts";
 import type { SweepRun } from "./sweep-runs.ts";
 

@@ -7,10 +7,10 @@
  * - The search and its confirmation take at most `plan.budget` runs.
  */
 
-import { createPrng } from "../../beam/base/index.ts";
-import { nextOpenUnit } from "../../beam/numeric/index.ts";
-import { auto, type Space, type Trial } from "../../ml/samplers/index.ts";
-import { hasOneValue, type VariableRange } from "../../mabeam/tuning/model/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { nextOpenUnit } from "#beam/numeric/index.ts";
+import { hasOneValue, type VariableRange } from "#mabeam/tuning/model/index.ts";
+import { auto, type Space, type Trial } from "#ml/samplers/index.ts";
 import { findWideningPoint } from "./search-ends.ts";
 import { distanceBetween, placeOf, valueNear } from "./search-grid.ts";
 import { agentsJob, fixedJob, fixedRanges, initialPoint, type Point } from "./search-plan.ts";

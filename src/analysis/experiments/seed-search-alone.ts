@@ -5,8 +5,8 @@
  * Invariant: the result depends only on the request, and the failure that it finds is reproducible.
  */
 
-import { assert, ensure } from "../../beam/base/index.ts";
-import type { Resources, Scenario } from "../../beam/world/scenario.ts";
+import { assert, ensure } from "#beam/base/index.ts";
+import type { Resources, Scenario } from "#beam/world/scenario.ts";
 import { Run } from "../run/run.ts";
 import { runOptionsOf } from "./open-order.ts";
 import { foundOf, type RunOrder, type SeedOrder, type SeedResult } from "./order.ts";

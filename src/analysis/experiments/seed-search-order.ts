@@ -5,7 +5,7 @@
  * invariant, and the statistics cover exactly the seeds up to it, whatever the number and speed of the workers.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 import { describeIdle, IdleCheckers } from "../campaign/idle-checkers.ts";
 import type { SeedResult } from "./order.ts";
 

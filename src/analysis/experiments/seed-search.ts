@@ -1,7 +1,7 @@
 /** Runs one seed of a seed search, and finds the moment before its violation. */
 
-import { assert, ok, type Result } from "../../beam/base/index.ts";
-import type { Resources, Scenario } from "../../beam/world/scenario.ts";
+import { assert, ok, type Result } from "#beam/base/index.ts";
+import type { Resources, Scenario } from "#beam/world/scenario.ts";
 import { replaySeed, runSeed, type SeedOptions } from "../campaign/seed-run.ts";
 import { Run } from "../run/run.ts";
 import { runOptionsOf } from "./open-order.ts";

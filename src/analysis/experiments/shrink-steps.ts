@@ -7,7 +7,7 @@
  * out one after another, halves first, single inputs last, until no single input can be left out.
  */
 
-import type { InputRecord } from "../../beam/world/input.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import type { FoundViolation } from "./order.ts";
 
 export interface ShrinkState {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { findSeededBug } from "../../catalog/seeded-bugs.ts";
-import { runThatFinds } from "../../testing/testkit/sim/bug-seeds.ts";
-import { inCatalog, runTrial } from "../../testing/testkit/sim/in-catalog.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { findSeededBug } from "#catalog/seeded-bugs.ts";
+import { runThatFinds } from "#testing/testkit/sim/bug-seeds.ts";
+import { inCatalog, runTrial } from "#testing/testkit/sim/in-catalog.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { searchSeed } from "./seed-search.ts";
 import { settleShrink, shrinkCandidates, shrinkHorizonUs, startShrink } from "./shrink-steps.ts";
 

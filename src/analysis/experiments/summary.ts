@@ -1,13 +1,8 @@
 /** Summarises each result over many seeds. Values are in seed order, whichever finished first. */
 
-import { assert } from "../../beam/base/index.ts";
-import { median, sortedCopy } from "../../beam/numeric/index.ts";
-import {
-  mergeResultSpecs,
-  type ResultSpec,
-  type RunResult,
-  resultValue,
-} from "../../beam/world/run-result.ts";
+import { assert } from "#beam/base/index.ts";
+import { median, sortedCopy } from "#beam/numeric/index.ts";
+import { mergeResultSpecs, type ResultSpec, type RunResult, resultValue } from "#beam/world/run-result.ts";
 import { isComparable, marksOf, resultsOf, type SweepRun } from "./sweep-runs.ts";
 import { dropCrowdedFields } from "./text-fields.ts";
 

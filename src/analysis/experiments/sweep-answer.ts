@@ -15,7 +15,7 @@ import {
   type ResultSpec,
   type RunResult,
   resultValue,
-} from "../../beam/world/run-result.ts";
+} from "#beam/world/run-result.ts";
 import type { Factor, SweepPlan, SweepPoint } from "./sweep.ts";
 import { isComparable, marksOf, type RunMark, resultsOf, type SweepRun } from "./sweep-runs.ts";
 import { dropCrowdedFields, listCrowdedFields } from "./text-fields.ts";

@@ -4,7 +4,7 @@
  * Invariant: a refined plan keeps all earlier jobs as the same objects, and depends only on the finished runs.
  */
 
-import { sum } from "../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { pickValueBetween } from "./suggested-values.ts";
 import { planSweep, type SweepJob, type SweepPlan } from "./sweep.ts";
 import { type AnsweredPoint, comparableValues, type SweepAnswer } from "./sweep-answer.ts";

@@ -1,7 +1,7 @@
 /** A finished run of a sweep: its results, and the marks of what went wrong in it. */
 
-import type { Result } from "../../beam/base/index.ts";
-import type { RunResult } from "../../beam/world/run-result.ts";
+import type { Result } from "#beam/base/index.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
 import { formatSeconds } from "../figures/numbers.ts";
 import { METRICS } from "./metric-list.ts";
 import type { ExperimentOutcome, FoundViolation, LostValue, MissedInput, TrialOutcome } from "./order.ts";

@@ -1,6 +1,6 @@
 /** A sweep as a table with one row for each run, and as CSV. */
 
-import { resultValue } from "../../beam/world/run-result.ts";
+import { resultValue } from "#beam/world/run-result.ts";
 import { csvTable } from "../exports/csv.ts";
 import type { SweepPoint } from "./sweep.ts";
 import type { SweepAnswer } from "./sweep-answer.ts";

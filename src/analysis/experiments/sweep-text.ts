@@ -1,9 +1,9 @@
 /** The answer of a sweep in words. It names only values that were run, and never a range between them. */
 
-import { listed, listedUpTo, pluralize, SECOND_US } from "../../beam/base/index.ts";
-import { sumBy } from "../../beam/numeric/index.ts";
-import type { ResultSpec } from "../../beam/world/run-result.ts";
-import { TEXT_VALUES_MAX } from "../../beam/world/run-result.ts";
+import { listed, listedUpTo, pluralize, SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { ResultSpec } from "#beam/world/run-result.ts";
+import { TEXT_VALUES_MAX } from "#beam/world/run-result.ts";
 import { formatCount, formatNumber, formatSeconds } from "../figures/numbers.ts";
 import { settingText, variableTitle } from "../narration/variable-wording.ts";
 import type { Factor, SweepPoint } from "./sweep.ts";

@@ -1,8 +1,8 @@
 // Planning a sweep, and its answer. The runs are made up here; src/api/sweeps.long.test.ts simulates them.
 
 import { describe, expect, it } from "vitest";
-import type { InputRecord } from "../../beam/world/input.ts";
-import type { RunResult } from "../../beam/world/run-result.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
 import type { Figures } from "./metric-list.ts";
 import type { TrialOutcome } from "./order.ts";
 import { suggestedValues } from "./suggested-values.ts";

@@ -8,12 +8,12 @@
  * - The jobs in which the agents choose have the same seeds and faults as those with a fixed value.
  */
 
-import { err, ok, type Result, SECOND_US } from "../../beam/base/index.ts";
-import { readSetting } from "../../beam/world/faults/settings.ts";
-import { unknownName } from "../../beam/world/faults/unknown-name.ts";
-import type { Action, InputRecord } from "../../beam/world/input.ts";
-import { type ParameterValue, problemWith } from "../../beam/world/scenario.ts";
-import type { PlatformParameters } from "../../mabeam/platform/index.ts";
+import { err, ok, type Result, SECOND_US } from "#beam/base/index.ts";
+import { readSetting } from "#beam/world/faults/settings.ts";
+import { unknownName } from "#beam/world/faults/unknown-name.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import { type ParameterValue, problemWith } from "#beam/world/scenario.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
 import type { VariableWords } from "../narration/variable-wording.ts";
 import type { HeldValue, RunOrder, TrialOrder } from "./order.ts";
 

@@ -3,8 +3,8 @@
  * random token would add columns with every seed.
  */
 
-import { groupBy } from "../../beam/base/index.ts";
-import { type ResultSpec, TEXT_VALUES_MAX } from "../../beam/world/run-result.ts";
+import { groupBy } from "#beam/base/index.ts";
+import { type ResultSpec, TEXT_VALUES_MAX } from "#beam/world/run-result.ts";
 
 /** The field whose value a result counts. Its id is `agents/FIELD/VALUE`. */
 const fieldOf = ({ id, isZeroIfAbsent }: ResultSpec): string | undefined =>

@@ -1,8 +1,8 @@
 /** Reads what a search ranks a trial by, and decides whether a running trial has clearly lost. */
 
-import { sumBy } from "../../beam/numeric/index.ts";
-import type { World } from "../../beam/world/world.ts";
-import { objectiveResults, readOutcomeTotals, readRankedLevels } from "../../mabeam/platform/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { objectiveResults, readOutcomeTotals, readRankedLevels } from "#mabeam/platform/index.ts";
 import { readLosses } from "../cluster/losses.ts";
 import type { StopRule, TrialScore } from "./order.ts";
 

@@ -4,12 +4,12 @@
  * are the same on every machine, so a stop rule ends a run at the same moment everywhere.
  */
 
-import { assert, ok, type Result, SECOND_US } from "../../beam/base/index.ts";
-import type { EventName } from "../../beam/kernel/index.ts";
-import { describeAction } from "../../beam/world/input.ts";
-import type { Resources, Scenario } from "../../beam/world/scenario.ts";
-import { hidesModel } from "../../mabeam/platform/index.ts";
-import { readServer } from "../../foundation/consensus/index.ts";
+import { assert, ok, type Result, SECOND_US } from "#beam/base/index.ts";
+import type { EventName } from "#beam/kernel/index.ts";
+import { describeAction } from "#beam/world/input.ts";
+import type { Resources, Scenario } from "#beam/world/scenario.ts";
+import { readServer } from "#foundation/consensus/index.ts";
+import { hidesModel } from "#mabeam/platform/index.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
 import { readMistakes } from "../run/mistakes.ts";
 import { readResults } from "../run/results.ts";

@@ -1,11 +1,11 @@
 // Why? as pages get it: a few plain steps that lead back to the fault that is to blame, and to no other.
 import { describe, expect, test } from "vitest";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import type { Action } from "../../beam/world/input.ts";
-import { storyOf } from "../../worker/views/why-rows.ts";
-import { readLeader } from "../../foundation/consensus/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { readLeader } from "#foundation/consensus/index.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { storyOf } from "#worker/views/why-rows.ts";
 import { textOf } from "../narration/facts.ts";
 import { isNotable } from "../narration/narrate.ts";
 import { Run } from "../run/run.ts";

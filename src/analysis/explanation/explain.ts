@@ -1,16 +1,10 @@
 /** Explains an event in a few steps of domain events and inputs. */
 
-import {
-  EVENT_KIND,
-  type EventId,
-  INPUT_NODE,
-  type Term,
-  type TraceRecord,
-} from "../../beam/kernel/index.ts";
-import type { ByEvent, DomainEvent, EventWith } from "../../beam/world/domain-log.ts";
-import { nodeIndexOf } from "../../beam/world/input.ts";
-import { readServices } from "../../mabeam/platform/index.ts";
-import { lostDependencyReason } from "../../foundation/health/index.ts";
+import { EVENT_KIND, type EventId, INPUT_NODE, type Term, type TraceRecord } from "#beam/kernel/index.ts";
+import type { ByEvent, DomainEvent, EventWith } from "#beam/world/domain-log.ts";
+import { nodeIndexOf } from "#beam/world/input.ts";
+import { lostDependencyReason } from "#foundation/health/index.ts";
+import { readServices } from "#mabeam/platform/index.ts";
 import { numberOf, textOf } from "../narration/facts.ts";
 import { isNotable } from "../narration/narrate.ts";
 import { type ReadRecord, readWithCause } from "../narration/why.ts";

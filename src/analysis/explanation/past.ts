@@ -1,7 +1,7 @@
 /** What an explanation is made of, and the part of a run that it is looked for in. */
 
-import type { EventName, Term } from "../../beam/kernel/index.ts";
-import type { AnyEvent, DomainEvent, FieldValues } from "../../beam/world/domain-log.ts";
+import type { EventName, Term } from "#beam/kernel/index.ts";
+import type { AnyEvent, DomainEvent, FieldValues } from "#beam/world/domain-log.ts";
 import { textOf } from "../narration/facts.ts";
 import type { Run } from "../run/run.ts";
 

@@ -1,7 +1,7 @@
 /** The causes of elections, suspicion and failover. */
 
-import { nodeName, SECOND_US } from "../../beam/base/index.ts";
-import { type DomainEvent, type FieldValues, isNamed } from "../../beam/world/domain-log.ts";
+import { nodeName, SECOND_US } from "#beam/base/index.ts";
+import { type DomainEvent, type FieldValues, isNamed } from "#beam/world/domain-log.ts";
 import { numberOf, textOf } from "../narration/facts.ts";
 import {
   type Cause,

@@ -1,6 +1,6 @@
 /** The causes of trials, of their verdicts, and of the missed objectives that lead to them. */
 
-import { type DomainEvent, eventsNamed } from "../../beam/world/domain-log.ts";
+import { type DomainEvent, eventsNamed } from "#beam/world/domain-log.ts";
 import { textOf } from "../narration/facts.ts";
 import { observedSpec, roleOf } from "../run/action-role.ts";
 import type { InputNote } from "../run/input-note.ts";

@@ -4,8 +4,8 @@
  * Invariant: a fault is named only if it was in force at the time, on the nodes, link or process in question.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { Outage } from "../../beam/world/connections.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Outage } from "#beam/world/connections.ts";
 import type { Fault } from "../faults/fault.ts";
 import { type Cause, lastOf, type Past } from "./past.ts";
 

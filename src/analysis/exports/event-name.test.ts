@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { EVENT_KIND, formatTerm } from "../../beam/kernel/index.ts";
+import { EVENT_KIND, formatTerm } from "#beam/kernel/index.ts";
 import { eventName } from "./event-name.ts";
 
 test("a message keeps its name when the trace has replaced its vector by text", () => {

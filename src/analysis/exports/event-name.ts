@@ -4,7 +4,7 @@
  * A message is named by its leading words, after unwrapping a call or cast: `raft heartbeat`.
  */
 
-import { EVENT_KIND, formatTerm, type Term, type TraceRecord } from "../../beam/kernel/index.ts";
+import { EVENT_KIND, formatTerm, type Term, type TraceRecord } from "#beam/kernel/index.ts";
 import { KIND_NAMES } from "../narration/describe-record.ts";
 
 const WORDS_MAX = 2;

@@ -6,8 +6,8 @@
  * - The same run at the same moment gives the same bytes: no clock, no chance, no order that could differ.
  */
 
-import type { Result } from "../../beam/base/index.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
+import type { Result } from "#beam/base/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import type { Run } from "../run/run.ts";
 import type { FormatFacts } from "./formats.ts";
 

@@ -5,14 +5,14 @@
  * would get one name. The metric that is defined first keeps it, and the other is exported as `cache_hit.rate_2`.
  */
 
-import type { World } from "../../beam/world/world.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   definedMetrics,
   type MetricDefinition,
   RESTARTS,
   UNKNOWN_EVENTS,
   UNUSABLE_VALUES,
-} from "../../foundation/telemetry/index.ts";
+} from "#foundation/telemetry/index.ts";
 import { inBaseUnit, inRecordedUnit } from "./prometheus-names.ts";
 
 type Metric = Pick<MetricDefinition, "id" | "unit" | "kind">;

@@ -1,8 +1,8 @@
 /** The text formats that apply to every run, with the code that writes them. */
 
-import { err, INPUT_LIMITS, ok, type Result } from "../../beam/base/index.ts";
-import { givenNameOf, referencesIn } from "../../beam/world/attachments.ts";
-import { journalOf } from "../../beam/world/journal.ts";
+import { err, INPUT_LIMITS, ok, type Result } from "#beam/base/index.ts";
+import { givenNameOf, referencesIn } from "#beam/world/attachments.ts";
+import { journalOf } from "#beam/world/journal.ts";
 import type { Run } from "../run/run.ts";
 import { type ExportFile, type ExportFormat, fileNameOf, jsonFile } from "./export-format.ts";
 import { EXPORT_FORMATS, type FormatId } from "./formats.ts";

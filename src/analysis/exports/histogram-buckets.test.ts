@@ -2,9 +2,9 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { EMPTY_HISTOGRAM } from "../../beam/numeric/index.ts";
-import { mergeMetrics } from "../../foundation/telemetry/index.ts";
-import { fedSeries } from "../../foundation/telemetry/series.ts";
+import { EMPTY_HISTOGRAM } from "#beam/numeric/index.ts";
+import { mergeMetrics } from "#foundation/telemetry/index.ts";
+import { fedSeries } from "#foundation/telemetry/series.ts";
 import { bucketsOf } from "./histogram-buckets.ts";
 
 const onOrNearEdge = fc

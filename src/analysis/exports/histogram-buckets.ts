@@ -13,8 +13,8 @@
  * @format Histogram bounds
  */
 
-import { barsOf, type Histogram } from "../../beam/numeric/index.ts";
-import type { MetricReading } from "../../foundation/telemetry/index.ts";
+import { barsOf, type Histogram } from "#beam/numeric/index.ts";
+import type { MetricReading } from "#foundation/telemetry/index.ts";
 
 /** Powers of two from 1/1024 to 1,048,576. In milliseconds that is about 1 µs to 17 minutes. */
 const EDGES: readonly number[] = Array.from({ length: 31 }, (_, i) => (1 << i) / 1024);

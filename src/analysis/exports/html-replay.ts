@@ -7,15 +7,15 @@
  * - Text of the run is escaped, in the markup as well as in the data of the script.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { Pid } from "../../beam/kernel/index.ts";
-import { CODE_PARAMETER, givenNameOf, isReference } from "../../beam/world/attachments.ts";
-import { describeExpectedFailure } from "../../beam/world/checks.ts";
-import { tryReading } from "../../beam/world/console-errors.ts";
-import { ENGINE_VERSION } from "../../beam/world/engine.ts";
-import { describeAction } from "../../beam/world/input.ts";
-import { type Journal, journalOf } from "../../beam/world/journal.ts";
-import { hidesModel, isModelVariable, ownTeamOf, TRAINING_ONLY } from "../../mabeam/platform/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Pid } from "#beam/kernel/index.ts";
+import { CODE_PARAMETER, givenNameOf, isReference } from "#beam/world/attachments.ts";
+import { describeExpectedFailure } from "#beam/world/checks.ts";
+import { tryReading } from "#beam/world/console-errors.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import { describeAction } from "#beam/world/input.ts";
+import { type Journal, journalOf } from "#beam/world/journal.ts";
+import { hidesModel, isModelVariable, ownTeamOf, TRAINING_ONLY } from "#mabeam/platform/index.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { narrate } from "../narration/narrate.ts";
 import { eventIdText } from "../narration/why.ts";

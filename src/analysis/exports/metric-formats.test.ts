@@ -1,9 +1,9 @@
 // Names, units and bucket bounds in the Prometheus and OTLP exports.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { METRICS_TABLE, SERIES_ROW } from "../../foundation/telemetry/metric-table.ts";
-import { fedSeries } from "../../foundation/telemetry/series.ts";
+import { METRICS_TABLE, SERIES_ROW } from "#foundation/telemetry/metric-table.ts";
+import { fedSeries } from "#foundation/telemetry/series.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { EXPORT_FORMATS } from "./formats.ts";
 import { writeOtlpMetrics } from "./otlp-metrics.ts";
 import { writePrometheus } from "./prometheus.ts";

@@ -3,13 +3,8 @@
  * with all labels, as a collector would scrape them.
  */
 
-import { hidesModel, isHiddenMetric } from "../../mabeam/platform/index.ts";
-import {
-  type MetricReading,
-  mergeMetrics,
-  quantilesOf,
-  readMetrics,
-} from "../../foundation/telemetry/index.ts";
+import { type MetricReading, mergeMetrics, quantilesOf, readMetrics } from "#foundation/telemetry/index.ts";
+import { hidesModel, isHiddenMetric } from "#mabeam/platform/index.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";
 import { readExportedId } from "./exported-ids.ts";

@@ -6,8 +6,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { type MessyTable, messyTables, probeOf } from "../../testing/testkit/messy-tables.ts";
-import { frameJson, readCsv } from "../../testing/testkit/pandas-frame.ts";
+import { type MessyTable, messyTables, probeOf } from "#testing/testkit/messy-tables.ts";
+import { frameJson, readCsv } from "#testing/testkit/pandas-frame.ts";
 import { mlflowFiles } from "./mlflow.ts";
 
 const PYTHON = process.env["MABEAM_MLFLOW_PYTHON"];

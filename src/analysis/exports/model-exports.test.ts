@@ -5,10 +5,10 @@ import * as fc from "fast-check";
 import { InferenceSession, Tensor } from "onnxruntime-web";
 import { loadPyodide } from "pyodide";
 import { beforeAll, describe, expect, test } from "vitest";
-import { formattedTable, formattedTables, probesOf } from "../../testing/testkit/formatted-tables.ts";
-import { type MessyTable, messyTables, type Probe, probeOf } from "../../testing/testkit/messy-tables.ts";
-import { runOnnx } from "../../testing/testkit/onnx-oracle.ts";
-import { type Frame, frameJson, readCsv, wholeFloat } from "../../testing/testkit/pandas-frame.ts";
+import { formattedTable, formattedTables, probesOf } from "#testing/testkit/formatted-tables.ts";
+import { type MessyTable, messyTables, type Probe, probeOf } from "#testing/testkit/messy-tables.ts";
+import { runOnnx } from "#testing/testkit/onnx-oracle.ts";
+import { type Frame, frameJson, readCsv, wholeFloat } from "#testing/testkit/pandas-frame.ts";
 import { FORMATS, FORMATS_MODULE } from "./mlflow-formats.ts";
 import { CELLS } from "./mlflow-loader.ts";
 

@@ -1,7 +1,7 @@
 /** The exports of a run's trained model. Like the others, they touch nothing and give the same bytes for the same run. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import type { Run } from "../run/run.ts";
 import { fileNameOf } from "./export-format.ts";
 import { mlflowFiles } from "./mlflow.ts";

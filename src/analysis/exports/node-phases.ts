@@ -5,8 +5,8 @@
  * events of the replicated log. Where the beginning of the run is no longer kept, the first phase is what the later events imply.
  */
 
-import type { ByEvent, DomainEvent } from "../../beam/world/domain-log.ts";
-import { readLeader } from "../../foundation/consensus/index.ts";
+import type { ByEvent, DomainEvent } from "#beam/world/domain-log.ts";
+import { readLeader } from "#foundation/consensus/index.ts";
 import type { Run } from "../run/run.ts";
 
 export type Phase = "up" | "leader" | "candidate" | "paused" | "down";

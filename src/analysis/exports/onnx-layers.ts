@@ -9,7 +9,7 @@
  * @format ONNX trees
  */
 
-import { sum } from "../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import type {
   AdditiveLayer,
   BoostedLayer,
@@ -18,7 +18,7 @@ import type {
   IntervalTree,
   Layer,
   NeighboursLayer,
-} from "../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 import { type NumberType, type OnnxGraph, scalar, secondAxis, TYPE } from "./onnx-graph.ts";
 
 /** Only dense layers may be in single precision. */

@@ -40,7 +40,7 @@ import {
   PIXEL_MAX,
   type Preprocessing,
   type TrainedModel,
-} from "../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 import { OnnxGraph, scalar, secondAxis, TYPE } from "./onnx-graph.ts";
 import { addLayer } from "./onnx-layers.ts";
 import type { Bytes } from "./protobuf.ts";

@@ -1,7 +1,7 @@
 // Trace and span ids: equal for the same run, and disjoint between runs that differ in anything.
 
 import { expect, test } from "vitest";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { Run } from "../run/run.ts";
 import { writeOtlpTraces } from "./otlp-traces.ts";
 

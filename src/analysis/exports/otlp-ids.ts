@@ -13,10 +13,10 @@
  * @format Exports
  */
 
-import { createLanes, lanesToHex, mixString } from "../../beam/base/index.ts";
-import { contentHashOf, isReference } from "../../beam/world/attachments.ts";
-import { ENGINE_VERSION } from "../../beam/world/engine.ts";
-import type { World } from "../../beam/world/world.ts";
+import { createLanes, lanesToHex, mixString } from "#beam/base/index.ts";
+import { contentHashOf, isReference } from "#beam/world/attachments.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import type { World } from "#beam/world/world.ts";
 
 /** The order of an object's keys and the name of a user's file make no other run. */
 function canonical(_key: string, value: unknown): unknown {

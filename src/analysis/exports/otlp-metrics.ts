@@ -6,7 +6,7 @@
  * data points is left out.
  */
 
-import { ENGINE_VERSION } from "../../beam/world/engine.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";
 import type { WorldGauge } from "./exported-ids.ts";

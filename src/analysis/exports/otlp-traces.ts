@@ -8,8 +8,8 @@
  * Invariants: a span's trace is that of its parent; events of a node stand in the resource of that node.
  */
 
-import { EVENT_KIND, INPUT_NODE, type TraceRecord } from "../../beam/kernel/index.ts";
-import { ENGINE_VERSION } from "../../beam/world/engine.ts";
+import { EVENT_KIND, INPUT_NODE, type TraceRecord } from "#beam/kernel/index.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
 import { eventIdText } from "../narration/why.ts";
 import type { Run } from "../run/run.ts";
 import { eventName } from "./event-name.ts";

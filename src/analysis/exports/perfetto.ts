@@ -10,10 +10,10 @@
  * - Events stand in order of time, causes before effects; an arrow's ends stand right after the slices they belong to.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import { EVENT_KIND, type EventId, INPUT_NODE, type TraceRecord } from "../../beam/kernel/index.ts";
-import { ENGINE_VERSION } from "../../beam/world/engine.ts";
-import { describeAction } from "../../beam/world/input.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { EVENT_KIND, type EventId, INPUT_NODE, type TraceRecord } from "#beam/kernel/index.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import { describeAction } from "#beam/world/input.ts";
 import { KIND_NAMES } from "../narration/describe-record.ts";
 import { eventIdText } from "../narration/why.ts";
 import type { Run } from "../run/run.ts";

@@ -3,11 +3,11 @@
  * form, so a run that has read such a file is exported with the names of its events and without their values.
  */
 
-import { decodeBytes } from "../../beam/base/index.ts";
-import type { TraceRecord } from "../../beam/kernel/index.ts";
-import { CODE_PARAMETER } from "../../beam/world/attachments.ts";
-import { hasIgnoredFiles } from "../../beam/world/private-files.ts";
-import type { World } from "../../beam/world/world.ts";
+import { decodeBytes } from "#beam/base/index.ts";
+import type { TraceRecord } from "#beam/kernel/index.ts";
+import { CODE_PARAMETER } from "#beam/world/attachments.ts";
+import { hasIgnoredFiles } from "#beam/world/private-files.ts";
+import type { World } from "#beam/world/world.ts";
 import { describeRecord } from "../narration/describe-record.ts";
 import { eventName } from "./event-name.ts";
 

@@ -1,6 +1,6 @@
 /** The two ways to name a metric for Prometheus: in the unit it was recorded in, or in the base unit that promtool asks for. */
 
-import type { MetricReading } from "../../foundation/telemetry/index.ts";
+import type { MetricReading } from "#foundation/telemetry/index.ts";
 
 export interface ExportedName {
   /** Without the `_total` of a counter. */

@@ -2,8 +2,8 @@
 
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import type { Run } from "../run/run.ts";
 import { exportRun } from "./exports.ts";
 

@@ -5,10 +5,10 @@
  * Invariant: a run with an archive is never rewound.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { Node, TraceRecord } from "../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import type { World } from "../../beam/world/world.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Node, TraceRecord } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { World } from "#beam/world/world.ts";
 import { formatCount } from "../figures/numbers.ts";
 import { isNotable } from "../narration/narrate.ts";
 import type { Archive, Run } from "../run/run.ts";

@@ -5,8 +5,8 @@
  * Invariants: counters end in `_total`; a histogram has cumulated buckets up to `+Inf`, `_sum` and `_count`.
  */
 
-import type { World } from "../../beam/world/world.ts";
-import { readConditions } from "../../foundation/health/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { readConditions } from "#foundation/health/index.ts";
 import type { WorldSeries } from "./exported-ids.ts";
 import { bucketsOf } from "./histogram-buckets.ts";
 import { type MetricRow, uniqueSeriesByNode } from "./metric-rows.ts";

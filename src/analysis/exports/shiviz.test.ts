@@ -1,8 +1,8 @@
 // ShiViz reads one event per line, whatever text the user put into the run.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { SHIVIZ_LINE, writeShiviz } from "./shiviz.ts";
 
 test("line breaks in a value do not split its event", () => {

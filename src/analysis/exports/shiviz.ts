@@ -9,9 +9,9 @@
  * `EVENTS_MAX`. The clocks start at the first event that is written.
  */
 
-import { EVENT_KIND, type EventKind, type TraceRecord } from "../../beam/kernel/index.ts";
-import { describeAction } from "../../beam/world/input.ts";
-import type { World } from "../../beam/world/world.ts";
+import { EVENT_KIND, type EventKind, type TraceRecord } from "#beam/kernel/index.ts";
+import { describeAction } from "#beam/world/input.ts";
+import type { World } from "#beam/world/world.ts";
 import { isNarrated } from "../narration/narrate.ts";
 import type { Run } from "../run/run.ts";
 import { emittedName } from "./event-name.ts";

@@ -1,8 +1,8 @@
 /** Telemetry as tables and as one JSON document: samples at whole virtual seconds, and the metrics as they stand. */
 
-import { ENGINE_VERSION } from "../../beam/world/engine.ts";
-import { mergeResultSpecs, resultValue } from "../../beam/world/run-result.ts";
-import { hidesModel } from "../../mabeam/platform/index.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import { mergeResultSpecs, resultValue } from "#beam/world/run-result.ts";
+import { hidesModel } from "#mabeam/platform/index.ts";
 import { resultsIn } from "../run/results.ts";
 import type { Run } from "../run/run.ts";
 import type { Sample } from "../run/samples.ts";

@@ -9,11 +9,11 @@
  * - An event's cause may lie before the window; code that follows causes must handle that.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { Node, TraceRecord } from "../../beam/kernel/index.ts";
-import { EVENT_KIND, formatTerm } from "../../beam/kernel/index.ts";
-import { readTree } from "../../beam/world/read-tree.ts";
-import type { World } from "../../beam/world/world.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Node, TraceRecord } from "#beam/kernel/index.ts";
+import { EVENT_KIND, formatTerm } from "#beam/kernel/index.ts";
+import { readTree } from "#beam/world/read-tree.ts";
+import type { World } from "#beam/world/world.ts";
 import type { Run } from "../run/run.ts";
 
 export interface TraceWindow {

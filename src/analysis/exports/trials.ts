@@ -10,7 +10,7 @@
  * @format Trials
  */
 
-import type { Parameters, ParameterValue } from "../../beam/world/scenario.ts";
+import type { Parameters, ParameterValue } from "#beam/world/scenario.ts";
 import { type CsvField, csvTable } from "./csv.ts";
 
 /** One trial of a hyperparameter study, for export. */

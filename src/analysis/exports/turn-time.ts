@@ -5,8 +5,8 @@
  * takes its process's fixed cost per turn, if that process is still alive. For other turns only the start is known.
  */
 
-import { EVENT_KIND, type EventKind, type Process, type TraceRecord } from "../../beam/kernel/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import { EVENT_KIND, type EventKind, type Process, type TraceRecord } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 import { eventKey } from "./trace-window.ts";
 
 const TURN_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([

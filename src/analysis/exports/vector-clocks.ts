@@ -10,7 +10,7 @@
  * - A host's own entry increases by one with each of its selected events. Events before the window count as 0.
  */
 
-import { INPUT_NODE, type TraceRecord } from "../../beam/kernel/index.ts";
+import { INPUT_NODE, type TraceRecord } from "#beam/kernel/index.ts";
 import { CausalLog, NO_EVENT } from "../causality/causal-log.ts";
 
 export interface ClockedEvent {

@@ -1,11 +1,11 @@
 /** What supervisors, elections and the replicated log have done since an input, and their state now. */
 
-import { listed, nodeName, pluralize } from "../../beam/base/index.ts";
-import { isTagged, Pid } from "../../beam/kernel/index.ts";
-import { eventsNamed } from "../../beam/world/domain-log.ts";
-import type { OutcomeTone } from "../../beam/world/messages.ts";
-import { clusterNodes } from "../../beam/world/scenario.ts";
-import type { World } from "../../beam/world/world.ts";
+import { listed, nodeName, pluralize } from "#beam/base/index.ts";
+import { isTagged, Pid } from "#beam/kernel/index.ts";
+import { eventsNamed } from "#beam/world/domain-log.ts";
+import type { OutcomeTone } from "#beam/world/messages.ts";
+import { clusterNodes } from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   consensusStateOf,
   entryAt,
@@ -15,8 +15,8 @@ import {
   readQuorum,
   readQuorumStatus,
   readServer,
-} from "../../foundation/consensus/index.ts";
-import { readElectionOn } from "../../foundation/election/index.ts";
+} from "#foundation/consensus/index.ts";
+import { readElectionOn } from "#foundation/election/index.ts";
 import { spanText, textOf } from "../narration/facts.ts";
 import type { Run } from "../run/run.ts";
 import type { Fault } from "./fault.ts";

@@ -1,10 +1,10 @@
 // A fault stands for as long as the state has it, and its declared cure ends it.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { slowDown } from "../../beam/kernel/index.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import type { Action } from "../../beam/world/input.ts";
+import { slowDown } from "#beam/kernel/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { joinFaults, listCures, listMarksOn, listStanding } from "./fault.ts";
 
 const run = openRun("consensus-five", 1);

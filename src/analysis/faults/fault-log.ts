@@ -6,13 +6,13 @@
  * - A fault that declares `stands` ends when the state says so, whatever has ended it.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { Node, Process } from "../../beam/kernel/index.ts";
-import type { Action } from "../../beam/world/faults/action.ts";
-import type { FaultDeclaration } from "../../beam/world/faults/fault-declaration.ts";
-import { parsePid } from "../../beam/world/faults/targets.ts";
-import { findProcess } from "../../beam/world/find-process.ts";
-import type { World } from "../../beam/world/world.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import type { FaultDeclaration } from "#beam/world/faults/fault-declaration.ts";
+import { parsePid } from "#beam/world/faults/targets.ts";
+import { findProcess } from "#beam/world/find-process.ts";
+import type { World } from "#beam/world/world.ts";
 import { declareFault, observedSpec } from "../run/action-role.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { type Fault, listStanding, nameNodes } from "./fault.ts";

@@ -1,7 +1,7 @@
 /** The record of one injected fault, as plain data, and what readers ask of a list of them. */
 
-import type { Action } from "../../beam/world/faults/action.ts";
-import type { FaultEffect } from "../../beam/world/faults/fault-declaration.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import type { FaultEffect } from "#beam/world/faults/fault-declaration.ts";
 
 export interface Fault {
   /** The number of the input that began it. */

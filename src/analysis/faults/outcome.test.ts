@@ -1,12 +1,12 @@
 // The outcome of each action, as the page shows it when the next one begins.
 
 import { describe, expect, test } from "vitest";
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { type Action, describeAction } from "../../beam/world/input.ts";
-import { readTree } from "../../beam/world/read-tree.ts";
-import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { type Action, describeAction } from "#beam/world/input.ts";
+import { readTree } from "#beam/world/read-tree.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { readLeader } from "#foundation/consensus/readings/cluster.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { Run } from "../run/run.ts";
 import { describeOutcome } from "./outcome.ts";
 

@@ -5,15 +5,15 @@
  * Invariant: it says what followed, and never that the input was the cause.
  */
 
-import { listedUpTo } from "../../beam/base/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import type { OutcomeTone } from "../../beam/world/messages.ts";
+import { listedUpTo } from "#beam/base/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { OutcomeTone } from "#beam/world/messages.ts";
 import { actionText, describeInput } from "../narration/action-descriptions.ts";
+import { variableNames, withTitles } from "../narration/variable-wording.ts";
 import { roleOf } from "../run/action-role.ts";
 import { type InputNote, isScripted } from "../run/input-note.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
-import { variableNames, withTitles } from "../narration/variable-wording.ts";
 import {
   describeCampaign,
   describeCluster,

@@ -1,8 +1,8 @@
 /** Finds the repairs of a fault among the events that followed it. The cards and the outcome sentence both use these. */
 
-import { nodeName } from "../../beam/base/index.ts";
-import { type DomainEvent, eventsNamed } from "../../beam/world/domain-log.ts";
-import type { Action } from "../../beam/world/faults/action.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { type DomainEvent, eventsNamed } from "#beam/world/domain-log.ts";
+import type { Action } from "#beam/world/faults/action.ts";
 import type { Election } from "../run/elections.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";

@@ -3,7 +3,7 @@
  * take it: what nodes measure in a trial is a "response time", and a number of failures is not "Failed requests".
  */
 
-import { percentText } from "../../beam/base/index.ts";
+import { percentText } from "#beam/base/index.ts";
 import { formatCount, formatLatency, formatNumber } from "./numbers.ts";
 
 interface NamedFigure {

@@ -1,6 +1,6 @@
 /** How numbers are written, by pages and by the worker's sentences alike. A missing value is an en dash, never a zero. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 
 export const NBSP = "\u00a0";
 const MISSING = "–";

@@ -1,6 +1,6 @@
 /** The incident that one action began: its response, its time of recovery, its cure and its cost. */
 
-import { readMetric } from "../../mabeam/platform/index.ts";
+import { readMetric } from "#mabeam/platform/index.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { observedSpec } from "../run/action-role.ts";
 import { statusOf } from "../run/input-outcomes.ts";

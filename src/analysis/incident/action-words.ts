@@ -1,12 +1,12 @@
 /** Describes an action in words: the sentence on its incident's first card, its title on a timeline, and that it is still in effect. */
 
-import { nodeName } from "../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import { nameProcess } from "../faults/fault-log.ts";
 import { describeInput } from "../narration/action-descriptions.ts";
+import { variableNames } from "../narration/variable-wording.ts";
 import { observedSpec } from "../run/action-role.ts";
 import { type InputNote, isScripted } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
-import { variableNames } from "../narration/variable-wording.ts";
 import { endUsOf } from "./harm.ts";
 import type { History } from "./history.ts";
 import type { ActionCause, TimelineBar } from "./incident.ts";

@@ -1,8 +1,8 @@
 /** An incident in words: its problem, the response and the result. Pages, figures, Why? and the command line all use these. */
 
-import { pluralize } from "../../beam/base/index.ts";
-import { fieldOf } from "../../beam/world/faults/action.ts";
-import type { OutcomeTone } from "../../beam/world/messages.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { fieldOf } from "#beam/world/faults/action.ts";
+import type { OutcomeTone } from "#beam/world/messages.ts";
 import { formatCount } from "../figures/numbers.ts";
 import { variableTitle } from "../narration/variable-wording.ts";
 import { CARD_WORDS_MAX, card, cardText, countWords, type IncidentCard } from "./card.ts";

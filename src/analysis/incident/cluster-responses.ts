@@ -5,12 +5,12 @@
  * Invariant: a response that has not happened in this run has no time and no place.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import { type DomainEvent, eventsNamed } from "../../beam/world/domain-log.ts";
-import { findProcess } from "../../beam/world/find-process.ts";
-import { readPlacement, readStage } from "../../mabeam/platform/index.ts";
-import { readQuorumStatus } from "../../foundation/consensus/index.ts";
-import { readPlacedNodes } from "../../foundation/distributed-supervision/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { type DomainEvent, eventsNamed } from "#beam/world/domain-log.ts";
+import { findProcess } from "#beam/world/find-process.ts";
+import { readQuorumStatus } from "#foundation/consensus/index.ts";
+import { readPlacedNodes } from "#foundation/distributed-supervision/index.ts";
+import { readPlacement, readStage } from "#mabeam/platform/index.ts";
 import { readClusterPicture } from "../cluster/read-picture.ts";
 import { findBackUs, listLostNames } from "../crash/recovery.ts";
 import { findFailover, findRestart } from "../faults/repairs.ts";

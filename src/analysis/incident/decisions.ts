@@ -12,17 +12,17 @@ import {
   readSource,
   readTeam,
   readTuning,
-} from "../../mabeam/platform/index.ts";
-import { isVeto, type Proposal, servesLimit, variableOf } from "../../mabeam/variables/index.ts";
-import type { Source, Trial } from "../../mabeam/tuning/model/index.ts";
-import type { Run } from "../run/run.ts";
-import { trialTimesIn } from "../trials/trial-times.ts";
+} from "#mabeam/platform/index.ts";
+import type { Source, Trial } from "#mabeam/tuning/model/index.ts";
+import { isVeto, type Proposal, servesLimit, variableOf } from "#mabeam/variables/index.ts";
 import { variableWords } from "../narration/variable-wording.ts";
 import { countedBallots, decidingRule, isAccepted } from "../narration/vote-wording.ts";
+import type { Run } from "../run/run.ts";
+import { trialTimesIn } from "../trials/trial-times.ts";
 import type { Change, Decision, Effect, ResponseOf } from "./incident.ts";
 import type { TEAM_READER } from "./team-series.ts";
 
-declare module "../../beam/world/scenario.ts" {
+declare module "#beam/world/scenario.ts" {
   interface Scenario {
     /** Present with a user's own team. It reads the team's part in incidents. */
     readonly teamReader?: typeof TEAM_READER;

@@ -3,7 +3,7 @@
  * that is over.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import { eventsOfNames } from "../run/event-index.ts";
 import { findPeriods, findSettledUs } from "./harm.ts";
 import type { FollowedAction, History } from "./history.ts";

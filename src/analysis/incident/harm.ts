@@ -1,7 +1,7 @@
 /** What counts as harm to clients, and how harmed seconds form periods. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { sumBy } from "../../beam/numeric/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { failedShareOf } from "../cluster/picture-data.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 

@@ -1,19 +1,19 @@
 /** What all incidents of a run are read from: its actions with their responses, and what its clients got in each second. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { eventsNamed } from "../../beam/world/domain-log.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { eventsNamed } from "#beam/world/domain-log.ts";
 import {
   breachText,
   listPartlyCutOff,
   readClientFigures,
   readCurrentGoals,
   readInterestVote,
-} from "../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import { readTrafficSeconds } from "../cluster/traffic.ts";
+import { isAccepted, isByInterest } from "../narration/vote-wording.ts";
 import { observedSpec } from "../run/action-role.ts";
 import { statusOf } from "../run/input-outcomes.ts";
 import type { Run } from "../run/run.ts";
-import { isAccepted, isByInterest } from "../narration/vote-wording.ts";
 import { describeStanding } from "./action-words.ts";
 import { followCluster } from "./cluster-responses.ts";
 import { readDecision, readTimedProposals, type TimedProposal } from "./decisions.ts";

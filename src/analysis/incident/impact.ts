@@ -1,8 +1,8 @@
 /** Measures an incident's impact: what the clients got during it, and the cluster's capacity before it and after the response. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { sumBy } from "../../beam/numeric/index.ts";
-import { hasClientsOnNodes, memberNodes } from "../../mabeam/platform/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { hasClientsOnNodes, memberNodes } from "#mabeam/platform/index.ts";
 import { failedShareOf } from "../cluster/picture-data.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 import type { Run } from "../run/run.ts";

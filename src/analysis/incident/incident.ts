@@ -9,10 +9,10 @@
  * - An incident's result is "open" until the response is done and the clients' figures show the outcome.
  */
 
-import type { FaultEffect } from "../../beam/world/faults/fault-declaration.ts";
-import type { Action } from "../../beam/world/input.ts";
-import type { TelemetrySample } from "../../mabeam/platform/index.ts";
-import type { Priority } from "../../mabeam/variables/index.ts";
+import type { FaultEffect } from "#beam/world/faults/fault-declaration.ts";
+import type { Action } from "#beam/world/input.ts";
+import type { TelemetrySample } from "#mabeam/platform/index.ts";
+import type { Priority } from "#mabeam/variables/index.ts";
 import type { StateChange } from "../application/states.ts";
 import type { FailedRestart } from "../crash/failed-restart.ts";
 import type { VariableWords } from "../narration/variable-wording.ts";

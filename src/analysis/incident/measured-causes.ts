@@ -1,8 +1,8 @@
 /** Finds the cause of harm that no action began: a rise of the traffic, or the agents' own trials and changes. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { sumBy } from "../../beam/numeric/index.ts";
-import { readOwnService } from "../../mabeam/platform/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { readOwnService } from "#mabeam/platform/index.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 import type { Run } from "../run/run.ts";
 import { changesOf, readLiveTrials, type TimedProposal } from "./decisions.ts";

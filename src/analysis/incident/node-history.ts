@@ -1,7 +1,7 @@
 /** The states of the nodes over time, from the run's samples and from what it noted before each action. */
 
-import { nodeStatesOf, type TelemetrySample } from "../../mabeam/platform/index.ts";
-import { readQuorumStatus } from "../../foundation/consensus/index.ts";
+import { readQuorumStatus } from "#foundation/consensus/index.ts";
+import { nodeStatesOf, type TelemetrySample } from "#mabeam/platform/index.ts";
 import type { Run } from "../run/run.ts";
 
 export type NodeStates = TelemetrySample["nodes"];

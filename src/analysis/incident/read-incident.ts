@@ -4,8 +4,8 @@
  * Invariant: both depend only on the run's present state, so they are the same after a seek.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { readInterests, readOwnService } from "../../mabeam/platform/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { readInterests, readOwnService } from "#mabeam/platform/index.ts";
 import { eventIdText } from "../narration/why.ts";
 import { eventsOfNames } from "../run/event-index.ts";
 import type { InputNote } from "../run/input-note.ts";

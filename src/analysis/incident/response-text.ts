@@ -1,6 +1,6 @@
 /** The sentences for the responses to an incident. */
 
-import { nodeName, pluralize } from "../../beam/base/index.ts";
+import { nodeName, pluralize } from "#beam/base/index.ts";
 import { failedRestartText } from "../crash/failed-restart.ts";
 import { formatRoundedDuration } from "../figures/numbers.ts";
 import { variableTitle, withCapitalArticle } from "../narration/variable-wording.ts";

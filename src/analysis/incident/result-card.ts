@@ -9,7 +9,7 @@
  * - The card of a timeline names no cause.
  */
 
-import { percentText, pluralize, SECOND_US } from "../../beam/base/index.ts";
+import { percentText, pluralize, SECOND_US } from "#beam/base/index.ts";
 import {
   counted,
   formatCount,

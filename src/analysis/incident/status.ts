@@ -1,6 +1,6 @@
 /** Whether an incident is over. It is judged by what clients get and by what runs again, and never by the result of a vote. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import type { Incident, Response } from "./incident.ts";
 
 interface Progress {

@@ -1,9 +1,9 @@
 /** Joins each action with the record of its fault: which nodes it took out, and until when something was broken. */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import type { FaultEffect } from "../../beam/world/faults/fault-declaration.ts";
-import { readSource } from "../../mabeam/platform/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { FaultEffect } from "#beam/world/faults/fault-declaration.ts";
+import { readSource } from "#mabeam/platform/index.ts";
 import type { Fault } from "../faults/fault.ts";
 import { findRestart } from "../faults/repairs.ts";
 import type { ActionEffects } from "../run/action-effects.ts";

@@ -1,6 +1,6 @@
 /** What the pages tell of a user's own team outside any incident: its proposals, in series. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import type { Run } from "../run/run.ts";
 import { changesOf, readDecision, type TimedProposal } from "./decisions.ts";
 import type { History } from "./history.ts";

@@ -1,6 +1,6 @@
 /** The sentences for the proposals of a user's own team. */
 
-import { listed, pluralize } from "../../beam/base/index.ts";
+import { listed, pluralize } from "#beam/base/index.ts";
 import { variableTitle } from "../narration/variable-wording.ts";
 import type { Change, TeamSteps, ValuePath } from "./incident.ts";
 import { shortValue } from "./words.ts";

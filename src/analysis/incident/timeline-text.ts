@@ -1,6 +1,6 @@
 /** A timeline as a list of sentences, for a phone, a screen reader and `--summary`. */
 
-import { listed, nodeName, SECOND_US } from "../../beam/base/index.ts";
+import { listed, nodeName, SECOND_US } from "#beam/base/index.ts";
 import type { Timeline, TimelineBar, TimelineMark } from "./incident.ts";
 import { describeTotals } from "./result-card.ts";
 import { describeStep } from "./team-text.ts";

@@ -4,7 +4,7 @@
  * Invariant: it holds what happened and when, and attributes no harm to any fault.
  */
 
-import { pluralize, SECOND_US } from "../../beam/base/index.ts";
+import { pluralize, SECOND_US } from "#beam/base/index.ts";
 import { settingText } from "../narration/variable-wording.ts";
 import { compareTimes, readActionIncident } from "./action-incident.ts";
 import { nameRows } from "./action-words.ts";

@@ -1,6 +1,6 @@
 /** Phrases for the nodes and values of an incident. */
 
-import { nodeName } from "../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import { settingText } from "../narration/variable-wording.ts";
 import type { Change, Incident } from "./incident.ts";
 

@@ -1,15 +1,15 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createAppendListsModel } from "../../testing/testkit/linearizability/append-lists.ts";
-import { isLinearizable } from "../../testing/testkit/linearizability/brute-force.ts";
+import { createPrng, type Prng } from "#beam/base/index.ts";
+import type { Json } from "#beam/world/client-events.ts";
+import { createAppendListsModel } from "#testing/testkit/linearizability/append-lists.ts";
+import { isLinearizable } from "#testing/testkit/linearizability/brute-force.ts";
 import {
   generateHistory,
   prepareHistoryBench,
   type Service,
-} from "../../testing/testkit/linearizability/history-bench.ts";
-import { createVersionedModel } from "../../testing/testkit/linearizability/versioned-variable.ts";
-import { createPrng, type Prng } from "../../beam/base/index.ts";
-import type { Json } from "../../beam/world/client-events.ts";
+} from "#testing/testkit/linearizability/history-bench.ts";
+import { createVersionedModel } from "#testing/testkit/linearizability/versioned-variable.ts";
 import { decide } from "./decide.ts";
 import { createLockModel } from "./models/lock.ts";
 import { createRegisterModel } from "./models/register.ts";

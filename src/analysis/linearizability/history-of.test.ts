@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Term } from "../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
 import { historyOf } from "./recorded-run.ts";
 
 let seq = 0;

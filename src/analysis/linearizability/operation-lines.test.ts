@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readHistory } from "../../testing/testkit/linearizability/read-history.ts";
-import type { Json } from "../../beam/world/client-events.ts";
+import type { Json } from "#beam/world/client-events.ts";
+import { readHistory } from "#testing/testkit/linearizability/read-history.ts";
 import type { Operation } from "./operation.ts";
 import { writeHistory, writeOperation } from "./operation-lines.ts";
 

@@ -10,7 +10,7 @@
  * - What certainly did not happen (a refusal before anything was handed on) is no operation and is left out.
  */
 
-import type { Json } from "../../beam/world/client-events.ts";
+import type { Json } from "#beam/world/client-events.ts";
 
 export interface Operation {
   /** Identifies a session, which has one operation outstanding at a time. A restarted client is a new session. */

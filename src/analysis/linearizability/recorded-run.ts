@@ -1,8 +1,8 @@
 /** Records a history by collecting client events while the run advances, because a run keeps only its newest events. */
 
-import { assert } from "../../beam/base/index.ts";
-import { CLIENT_EVENTS, type ClientOutcome, type Json } from "../../beam/world/client-events.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import { assert } from "#beam/base/index.ts";
+import { CLIENT_EVENTS, type ClientOutcome, type Json } from "#beam/world/client-events.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
 import type { Run } from "../run/run.ts";
 import type { Operation } from "./operation.ts";
 

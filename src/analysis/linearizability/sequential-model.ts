@@ -8,7 +8,7 @@
  * - For operations that the model does not know, `step` returns undefined.
  */
 
-import type { Json } from "../../beam/world/client-events.ts";
+import type { Json } from "#beam/world/client-events.ts";
 import type { Operation } from "./operation.ts";
 
 export interface SequentialModel<S> {

@@ -1,15 +1,12 @@
 // The proposals, rollbacks and reads of a variable's clients are linearizable.
 
 import { expect, it } from "vitest";
-import { createVersionedModel } from "../../testing/testkit/linearizability/versioned-variable.ts";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
-import { rolloutPreset } from "../../scenarios/distributed-training/index.ts";
-import {
-  VARIABLE_CLIENT_MODULE,
-  variableClientChild,
-} from "../../mabeam/coordination/variable-client.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { VARIABLE_CLIENT_MODULE, variableClientChild } from "#mabeam/coordination/variable-client.ts";
+import { rolloutPreset } from "#scenarios/distributed-training/index.ts";
+import { createVersionedModel } from "#testing/testkit/linearizability/versioned-variable.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { decide } from "./decide.ts";
 import { recordHistory } from "./recorded-run.ts";
 import { verdictLine } from "./verdict.ts";

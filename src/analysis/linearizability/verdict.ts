@@ -1,6 +1,6 @@
 /** The result of a linearizability check, and its wording. */
 
-import { pluralize, SECOND_US } from "../../beam/base/index.ts";
+import { pluralize, SECOND_US } from "#beam/base/index.ts";
 import { formatSeconds } from "../figures/numbers.ts";
 import { type Completed, type Operation, operationText } from "./operation.ts";
 

@@ -1,10 +1,10 @@
 /** Words an input for pages: briefly, or in the past tense as the sentence that ends a chain of causes. The wording is the action's own. */
 
-import type { ActionSet } from "../../beam/world/faults/action-set.ts";
-import { type Action, describeAction } from "../../beam/world/input.ts";
-import type { World } from "../../beam/world/world.ts";
-import { type VariableNames, variableLabel, withTitles } from "./variable-wording.ts";
+import type { ActionSet } from "#beam/world/faults/action-set.ts";
+import { type Action, describeAction } from "#beam/world/input.ts";
+import type { World } from "#beam/world/world.ts";
 import { settingsIn } from "./facts.ts";
+import { type VariableNames, variableLabel, withTitles } from "./variable-wording.ts";
 
 const AUTHORS = { you: "You", script: "The script" } as const;
 

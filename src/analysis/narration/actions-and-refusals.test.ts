@@ -1,12 +1,12 @@
 // The sentences for actions, for a killed leader and for a refused proposal.
 
 import { describe, expect, test } from "vitest";
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import type { Action } from "../../beam/world/input.ts";
-import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
-import { en } from "../../scenarios/parallel-search/text/en.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { readLeader } from "#foundation/consensus/readings/cluster.ts";
+import { en } from "#scenarios/parallel-search/text/en.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { describeInput } from "./action-descriptions.ts";
 import { tellEvent } from "./narrate.ts";

@@ -1,14 +1,8 @@
 /** Describes a trace record at the operator level, for the event log, chains of causes and exports. */
 
-import { nodeName } from "../../beam/base/index.ts";
-import {
-  EVENT_KIND,
-  type EventKind,
-  formatTerm,
-  type Term,
-  type TraceRecord,
-} from "../../beam/kernel/index.ts";
-import { type Messages, valueText } from "../../beam/world/messages.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { EVENT_KIND, type EventKind, formatTerm, type Term, type TraceRecord } from "#beam/kernel/index.ts";
+import { type Messages, valueText } from "#beam/world/messages.ts";
 
 /** The name of a kind of event, as filters and columns show it. */
 export const KIND_NAMES: Readonly<Record<EventKind, string>> = {

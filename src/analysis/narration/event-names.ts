@@ -1,6 +1,6 @@
 /** Which names a user's code may give its events. */
 
-import { CLUSTER_EVENTS, isDescribedAgentEvent } from "../../mabeam/platform/index.ts";
+import { CLUSTER_EVENTS, isDescribedAgentEvent } from "#mabeam/platform/index.ts";
 import { isPlatformEvent } from "./narrate.ts";
 
 /** The platform's readers expect their own fields in an event of theirs. */

@@ -1,9 +1,9 @@
 /** Reads and formats the fields of a domain event. A missing field never throws. */
 
-import { formatTerm, type Term } from "../../beam/kernel/index.ts";
-import type { AnyEvent, FieldOf } from "../../beam/world/domain-log.ts";
-import { readSetting } from "../../beam/world/faults/settings.ts";
-import type { Action } from "../../beam/world/input.ts";
+import { formatTerm, type Term } from "#beam/kernel/index.ts";
+import type { AnyEvent, FieldOf } from "#beam/world/domain-log.ts";
+import { readSetting } from "#beam/world/faults/settings.ts";
+import type { Action } from "#beam/world/input.ts";
 
 export function field<Event extends AnyEvent>(event: Event, name: FieldOf<Event>): Term {
   const { data } = event;

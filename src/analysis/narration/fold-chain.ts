@@ -1,6 +1,6 @@
 /** Collapses runs of routine steps in a long chain of causes, such as a repeating timer, into one expandable line. */
 
-import { EVENT_KIND, type EventKind, type TraceRecord } from "../../beam/kernel/index.ts";
+import { EVENT_KIND, type EventKind, type TraceRecord } from "#beam/kernel/index.ts";
 import { KIND_NAMES } from "./describe-record.ts";
 import type { Level } from "./level.ts";
 import { eventIdText } from "./why.ts";

@@ -6,8 +6,8 @@
  * Fallbacks: novice to operator, and an event without any message to its raw form.
  */
 
-import { describeElixirCrash, formatTerm, type Term } from "../../beam/kernel/index.ts";
-import type { AnyEvent, DomainEvent } from "../../beam/world/domain-log.ts";
+import { describeElixirCrash, formatTerm, type Term } from "#beam/kernel/index.ts";
+import type { AnyEvent, DomainEvent } from "#beam/world/domain-log.ts";
 import {
   type EventMessage,
   type Importance,
@@ -15,13 +15,13 @@ import {
   type Messages,
   type Sentences,
   type Template,
-} from "../../beam/world/messages.ts";
-import type { World } from "../../beam/world/world.ts";
-import { type VariableNames, variableNames } from "./variable-wording.ts";
+} from "#beam/world/messages.ts";
+import type { World } from "#beam/world/world.ts";
 import { PLATFORM_MESSAGES } from "./english/index.ts";
 import { field } from "./facts.ts";
 import type { Level } from "./level.ts";
 import { fillTemplate, type NameOf } from "./template.ts";
+import { type VariableNames, variableNames } from "./variable-wording.ts";
 import { eventIdText } from "./why.ts";
 
 export interface Narration {

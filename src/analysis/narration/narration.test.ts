@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { EVENT_KIND, Pid, type TraceRecord } from "../../beam/kernel/index.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
+import { EVENT_KIND, Pid, type TraceRecord } from "#beam/kernel/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readLeader } from "#foundation/consensus/readings/cluster.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { foldChain, foldOf, UNFOLD_STEP } from "./fold-chain.ts";
 import { LEVELS } from "./level.ts";

@@ -4,9 +4,9 @@
  * Invariant: bounded; the oldest names are forgotten first.
  */
 
-import { formatTerm, type Node, Pid } from "../../beam/kernel/index.ts";
-import type { DomainLog } from "../../beam/world/domain-log.ts";
-import { processName } from "../../beam/world/process-name.ts";
+import { formatTerm, type Node, Pid } from "#beam/kernel/index.ts";
+import type { DomainLog } from "#beam/world/domain-log.ts";
+import { processName } from "#beam/world/process-name.ts";
 import { field } from "./facts.ts";
 
 const NAMES_MAX = 20_000;

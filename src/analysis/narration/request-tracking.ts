@@ -1,7 +1,7 @@
 /** Finds the events that answer a user's proposal. */
 
-import { type DomainEvent, isNamed } from "../../beam/world/domain-log.ts";
-import { structuredText } from "../../mabeam/variables/index.ts";
+import { type DomainEvent, isNamed } from "#beam/world/domain-log.ts";
+import { structuredText } from "#mabeam/variables/index.ts";
 import type { InputNote } from "../run/input-note.ts";
 import { field, type Setting, settingsIn } from "./facts.ts";
 

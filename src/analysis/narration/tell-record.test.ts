@@ -1,7 +1,7 @@
 // A trace record is shown beside its process, so that process is the subject of the sentence.
 
 import { describe, expect, test } from "vitest";
-import { EVENT_KIND, type EventKind, type Term } from "../../beam/kernel/index.ts";
+import { EVENT_KIND, type EventKind, type Term } from "#beam/kernel/index.ts";
 import { LEVELS } from "./level.ts";
 import { tellRecord } from "./tell-record.ts";
 

@@ -1,15 +1,9 @@
 /** Describes a trace record at any narration level, for the event log, chains of causes and screen readers. */
 
-import { nodeName } from "../../beam/base/index.ts";
-import {
-  EVENT_KIND,
-  type EventKind,
-  formatTerm,
-  type Term,
-  type TraceRecord,
-} from "../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import type { Messages } from "../../beam/world/messages.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { EVENT_KIND, type EventKind, formatTerm, type Term, type TraceRecord } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { Messages } from "#beam/world/messages.ts";
 import { describeRecord, KIND_NAMES } from "./describe-record.ts";
 import type { Level } from "./level.ts";
 import { tellEvent } from "./narrate.ts";

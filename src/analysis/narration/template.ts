@@ -4,12 +4,12 @@
  * For the path of a setting, `{field:setting}` is its title.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import { formatTerm, Pid, type Term } from "../../beam/kernel/index.ts";
-import type { AnyEvent } from "../../beam/world/domain-log.ts";
-import type { Template } from "../../beam/world/messages.ts";
-import { type VariableNames, withCapitalArticle } from "./variable-wording.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { formatTerm, Pid, type Term } from "#beam/kernel/index.ts";
+import type { AnyEvent } from "#beam/world/domain-log.ts";
+import type { Template } from "#beam/world/messages.ts";
 import { field, spanText } from "./facts.ts";
+import { type VariableNames, withCapitalArticle } from "./variable-wording.ts";
 
 /** Returns the display name of a process. */
 export type NameOf = (pid: Pid) => string;

@@ -1,7 +1,7 @@
 /** Variables in plain words, from the titles that their features declare. A variable without a title keeps its name. */
 
-import { listed } from "../../beam/base/index.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
+import { listed } from "#beam/base/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 
 export interface VariableWords {
   readonly name: string;

@@ -1,13 +1,8 @@
 /** How a vote is counted and explained in words, on every page. */
 
-import { pluralize } from "../../beam/base/index.ts";
-import type {
-  InterestSide,
-  InterestVote,
-  ProposalReading,
-  VoteReading,
-} from "../../mabeam/platform/index.ts";
-import { servesLimit } from "../../mabeam/variables/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { InterestSide, InterestVote, ProposalReading, VoteReading } from "#mabeam/platform/index.ts";
+import { servesLimit } from "#mabeam/variables/index.ts";
 
 type Vote = Pick<ProposalReading, "for" | "against" | "byInterest">;
 type Voter = Pick<VoteReading, "agent" | "decision"> & { readonly stage: VoteReading["stage"] | "sent" };

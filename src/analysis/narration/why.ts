@@ -4,9 +4,9 @@
  * Invariant: the causes of an event never change, so a chain only grows.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { EventId, Node, TraceRecord } from "../../beam/kernel/index.ts";
-import { EVENT_KIND, INPUT_NODE } from "../../beam/kernel/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { EventId, Node, TraceRecord } from "#beam/kernel/index.ts";
+import { EVENT_KIND, INPUT_NODE } from "#beam/kernel/index.ts";
 
 /** Where a chain ends: a journal entry by its number (from 1), the start of a node, or an event that is not at hand. */
 export type WhyOrigin =

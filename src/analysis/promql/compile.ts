@@ -18,7 +18,7 @@
 
 import type { SyntaxNode } from "@lezer/common";
 import { parser } from "@prometheus-io/lezer-promql";
-import { pluralize } from "../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
 import { type Compiled, type Evaluate, SAMPLES_MAX, scalar, spend, typed, vector } from "./compiled.ts";
 import { AGGREGATIONS, ELEMENT_FUNCTIONS, RANGE_FUNCTIONS } from "./functions.ts";
 import { histogramQuantile } from "./histogram-quantile.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { EMPTY_HISTOGRAM } from "../../beam/numeric/index.ts";
+import { EMPTY_HISTOGRAM } from "#beam/numeric/index.ts";
 import { bucketsOf } from "../exports/histogram-buckets.ts";
 import { packNumbers } from "../exports/packed-numbers.ts";
 import { RuleEvaluator } from "./evaluator.ts";

@@ -4,13 +4,8 @@
 
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import {
-  differences,
-  promtoolAnswers,
-  promtoolVersion,
-  testRules,
-} from "../../testing/testkit/promql/answers.ts";
-import { CHOSEN, generated } from "../../testing/testkit/promql/cases.ts";
+import { differences, promtoolAnswers, promtoolVersion, testRules } from "#testing/testkit/promql/answers.ts";
+import { CHOSEN, generated } from "#testing/testkit/promql/cases.ts";
 import { packNumbers } from "../exports/packed-numbers.ts";
 import { RuleEvaluator } from "./evaluator.ts";
 import { readRules } from "./rules-file.ts";

@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { differences } from "../../testing/testkit/promql/answers.ts";
-import { CHOSEN } from "../../testing/testkit/promql/cases.ts";
+import { differences } from "#testing/testkit/promql/answers.ts";
+import { CHOSEN } from "#testing/testkit/promql/cases.ts";
 
 function recorded(version: number) {
   const text = readFileSync(new URL(`./recorded/promtool-${version}.jsonl`, import.meta.url), "utf8");

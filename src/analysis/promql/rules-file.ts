@@ -1,7 +1,7 @@
 /** Reads a Prometheus rules file, or a Kubernetes `PrometheusRule` that holds one. */
 
 import { isScalar, parseAllDocuments, visit } from "yaml";
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import { compileQuery, type Query } from "./compile.ts";
 import { type Labels, RuleError } from "./labels.ts";
 import { durationMs } from "./literals.ts";

@@ -5,20 +5,20 @@
  * Invariant: bounded; the earliest events are kept, so that a response keeps its time.
  */
 
-import type { EventName, Node } from "../../beam/kernel/index.ts";
-import { tryReading } from "../../beam/world/console-errors.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
-import type { Messages } from "../../beam/world/messages.ts";
-import type { World } from "../../beam/world/world.ts";
-import type { TelemetrySample } from "../../mabeam/platform/index.ts";
+import type { EventName, Node } from "#beam/kernel/index.ts";
+import { tryReading } from "#beam/world/console-errors.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
+import type { Messages } from "#beam/world/messages.ts";
+import type { World } from "#beam/world/world.ts";
+import type { TelemetrySample } from "#mabeam/platform/index.ts";
 import type { ApplicationStates } from "../application/states.ts";
 import type { Dip } from "../incident/incident.ts";
 import type { InputNote } from "./input-note.ts";
 import type { Scoreboard } from "./scoreboard.ts";
 
 // The scenario supplies it, because this file is in the first download and the platform is not.
-declare module "../../beam/world/scenario.ts" {
+declare module "#beam/world/scenario.ts" {
   interface Scenario {
     /** Whether a variable of this name affects training, so that a new value can lower the model's score. */
     readonly affectsTraining?: (nodes: readonly Node[], variable: string) => boolean;

@@ -1,9 +1,9 @@
 /** Whether an action is a fault, a cure or a command, and what it declares about its fault. */
 
-import { type Action, isSameAction } from "../../beam/world/faults/action.ts";
-import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
-import type { FaultDeclaration } from "../../beam/world/faults/fault-declaration.ts";
-import type { World } from "../../beam/world/world.ts";
+import { type Action, isSameAction } from "#beam/world/faults/action.ts";
+import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
+import type { FaultDeclaration } from "#beam/world/faults/fault-declaration.ts";
+import type { World } from "#beam/world/world.ts";
 
 /**
  * An action's role as a user sees it. Its spec's role says whether the nemesis may draw it: a proposal is a fault there, and

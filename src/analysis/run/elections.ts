@@ -1,8 +1,8 @@
 /** The latest Raft elections. They say where each term begins in the log, also after the log has been compacted. */
 
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import type { World } from "../../beam/world/world.ts";
-import { readServer } from "../../foundation/consensus/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { World } from "#beam/world/world.ts";
+import { readServer } from "#foundation/consensus/index.ts";
 
 export interface Election {
   readonly term: number;

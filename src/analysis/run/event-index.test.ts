@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { DomainLog, isNamed } from "../../beam/world/domain-log.ts";
+import { DomainLog, isNamed } from "#beam/world/domain-log.ts";
 import { eventsFrom, eventsOfNames, recentEventsOfNames } from "./event-index.ts";
 
 test("finds what a scan finds, through evictions and a rewind, and reads old events only once", () => {

@@ -4,9 +4,9 @@
  * The log's full chunks and its archive are immutable, so each is indexed once, and the index holds after any seek.
  */
 
-import { memoizeByObject } from "../../beam/base/index.ts";
-import type { EventName } from "../../beam/kernel/index.ts";
-import { type DomainEvent, type DomainLog, isNamed } from "../../beam/world/domain-log.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import type { EventName } from "#beam/kernel/index.ts";
+import { type DomainEvent, type DomainLog, isNamed } from "#beam/world/domain-log.ts";
 
 type Chunk = readonly DomainEvent[];
 

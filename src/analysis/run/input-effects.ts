@@ -5,8 +5,8 @@
  * Invariant: bounded; the earliest events are kept, since the outcome depends on them.
  */
 
-import type { EventName } from "../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import type { EventName } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
 
 /** The event groups that outcome texts use, and how many events of each are kept. */
 const KEPT: Readonly<Record<string, number>> = {

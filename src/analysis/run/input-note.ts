@@ -1,12 +1,12 @@
 /** The state at the moment an input took effect, recorded to describe its outcome later. */
 
-import type { Process } from "../../beam/kernel/index.ts";
-import { consoleSessionOf } from "../../beam/world/console.ts";
-import { findProcess } from "../../beam/world/find-process.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
-import { processName } from "../../beam/world/process-name.ts";
-import { readTree, type TreeRow } from "../../beam/world/read-tree.ts";
-import type { World } from "../../beam/world/world.ts";
+import type { Process } from "#beam/kernel/index.ts";
+import { consoleSessionOf } from "#beam/world/console.ts";
+import { findProcess } from "#beam/world/find-process.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { processName } from "#beam/world/process-name.ts";
+import { readTree, type TreeRow } from "#beam/world/read-tree.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   committedOn,
   type OpenEntry,
@@ -15,8 +15,8 @@ import {
   readLeader,
   readOpenEntries,
   readServer,
-} from "../../foundation/consensus/index.ts";
-import { readPlacedNodes } from "../../foundation/distributed-supervision/index.ts";
+} from "#foundation/consensus/index.ts";
+import { readPlacedNodes } from "#foundation/distributed-supervision/index.ts";
 import { contextOf, type InputContext } from "../console/input-context.ts";
 
 export interface KillNote {

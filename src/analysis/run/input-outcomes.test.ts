@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { reportOf } from "../../api/run-report.ts";
-import { sendFromOutside } from "../../beam/kernel/index.ts";
-import { reportDone, reportRefused } from "../../beam/world/outcomes.ts";
-import { inputFacts } from "../../worker/input-facts.ts";
+import { reportOf } from "#api/run-report.ts";
+import { sendFromOutside } from "#beam/kernel/index.ts";
+import { reportDone, reportRefused } from "#beam/world/outcomes.ts";
+import { inputFacts } from "#worker/input-facts.ts";
 import { defineScenario, defineServer, noreply, serverChild, started } from "../../index.ts";
 import { describeOutcome } from "../faults/outcome.ts";
 import { outcomesOf } from "./input-outcomes.ts";

@@ -1,6 +1,6 @@
 /** How each input of a run has ended so far. */
 
-import type { InputRecord } from "../../beam/world/input.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import type { InputNote } from "./input-note.ts";
 import type { Run } from "./run.ts";
 

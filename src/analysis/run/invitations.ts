@@ -1,11 +1,11 @@
 /** The first action that the page suggests in a scenario, and the suggestions that several scenarios share. */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { Action } from "../../beam/world/faults/action.ts";
-import type { World } from "../../beam/world/world.ts";
-import { readLeader } from "../../foundation/consensus/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import type { World } from "#beam/world/world.ts";
+import { readLeader } from "#foundation/consensus/index.ts";
 
-declare module "../../beam/world/scenario.ts" {
+declare module "#beam/world/scenario.ts" {
   interface Scenario {
     readonly invitation?: Invite;
   }

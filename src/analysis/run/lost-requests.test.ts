@@ -1,8 +1,8 @@
 // Requests that go straight to one process end as done or refused, whatever happens to that process.
 
 import { describe, expect, it } from "vitest";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { outcomesOf } from "./input-outcomes.ts";
 import { Run } from "./run.ts";
 

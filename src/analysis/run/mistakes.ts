@@ -1,6 +1,6 @@
 /** The mistakes in a user's options that runs have shown, such as a span that is never emitted. */
 
-import type { World } from "../../beam/world/world.ts";
+import type { World } from "#beam/world/world.ts";
 
 export interface WithMistakes {
   /** Absent if the scenario looks for none, or the run was stopped before its end. */

@@ -1,12 +1,12 @@
 /** Fills an `OwnershipLog` from what the kernel reports, and from the events of the platform's process registry. */
 
-import type { Node, Pid } from "../../beam/kernel/index.ts";
-import { isOrderly } from "../../beam/otp/index.ts";
-import { tryReading } from "../../beam/world/console-errors.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import type { World } from "../../beam/world/world.ts";
-import { PROCESS_REGISTRY, readRegistry } from "../../foundation/registry/index.ts";
-import { SERVICE_NAMES } from "../../foundation/service-discovery/index.ts";
+import type { Node, Pid } from "#beam/kernel/index.ts";
+import { isOrderly } from "#beam/otp/index.ts";
+import { tryReading } from "#beam/world/console-errors.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { World } from "#beam/world/world.ts";
+import { PROCESS_REGISTRY, readRegistry } from "#foundation/registry/index.ts";
+import { SERVICE_NAMES } from "#foundation/service-discovery/index.ts";
 import type { OwnershipLog } from "./ownership-log.ts";
 
 export class NameRecorder {

@@ -5,9 +5,9 @@
  * rebuilds the order of eviction.
  */
 
-import type { NameChange, Node, Pid, ProcessName } from "../../beam/kernel/index.ts";
-import { termKey } from "../../beam/otp/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import type { NameChange, Node, Pid, ProcessName } from "#beam/kernel/index.ts";
+import { termKey } from "#beam/otp/index.ts";
+import type { World } from "#beam/world/world.ts";
 
 /**
  * Names whose holders the Registry page records. A name counts once on each node that has held it.

@@ -1,6 +1,6 @@
 /** The first report that processes made about each input. */
 
-import { AppendLog } from "../../beam/world/append-log.ts";
+import { AppendLog } from "#beam/world/append-log.ts";
 
 export interface Report {
   /** The input's place among all inputs, from 1. */

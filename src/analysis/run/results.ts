@@ -3,11 +3,11 @@
  * have them too.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { labelOf } from "../../beam/world/messages.ts";
-import type { RunResult } from "../../beam/world/run-result.ts";
-import type { ScenarioChart } from "../../beam/world/scenario.ts";
-import type { World } from "../../beam/world/world.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { labelOf } from "#beam/world/messages.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
+import type { ScenarioChart } from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
 import type { Sample } from "./samples.ts";
 
 const PER_SECOND = / ?per s$/;

@@ -1,11 +1,11 @@
 /** What `Run.capture` keeps of a run. */
 
-import type { TraceTail } from "../../beam/kernel/index.ts";
-import type { ChecksCapture } from "../../beam/world/checks.ts";
-import type { DeadlockLogCapture } from "../../beam/world/deadlock.ts";
-import type { DomainEvent, DomainLogCapture } from "../../beam/world/domain-log.ts";
-import type { FlightsCapture } from "../../beam/world/flights.ts";
-import type { WorldSnapshot } from "../../beam/world/world-snapshot.ts";
+import type { TraceTail } from "#beam/kernel/index.ts";
+import type { ChecksCapture } from "#beam/world/checks.ts";
+import type { DeadlockLogCapture } from "#beam/world/deadlock.ts";
+import type { DomainEvent, DomainLogCapture } from "#beam/world/domain-log.ts";
+import type { FlightsCapture } from "#beam/world/flights.ts";
+import type { WorldSnapshot } from "#beam/world/world-snapshot.ts";
 import type { CrashLogCapture } from "../crash/crash-log.ts";
 import type { Fault } from "../faults/fault.ts";
 import type { ActionEffects } from "./action-effects.ts";

@@ -1,6 +1,6 @@
 /** What a chapter's checks read from a run, apart from its picture. */
 
-import type { RunResult } from "../../beam/world/run-result.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
 
 export interface RunFacts {
   readonly scenario: string;

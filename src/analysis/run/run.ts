@@ -11,24 +11,19 @@
  * - capture() holds all restorable state: restore() and the same events lead to the same run, whatever was done in between.
  */
 
-import { createLanes, SECOND_US } from "../../beam/base/index.ts";
-import type { Node, TraceRecord, TraceTail } from "../../beam/kernel/index.ts";
-import { mixNode } from "../../beam/kernel/index.ts";
-import { AppendLog } from "../../beam/world/append-log.ts";
-import { whySkipped } from "../../beam/world/check-action.ts";
-import { type Checks, createChecks } from "../../beam/world/checks.ts";
-import { CONSOLE_EVENT } from "../../beam/world/console.ts";
-import { tryReading } from "../../beam/world/console-errors.ts";
-import { DeadlockLog } from "../../beam/world/deadlock.ts";
-import { type DomainEvent, DomainLog } from "../../beam/world/domain-log.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
-import { World, type WorldOptions } from "../../beam/world/world.ts";
-import {
-  type MetricReading,
-  mergeMetrics,
-  readMetrics,
-  totalsOf,
-} from "../../foundation/telemetry/index.ts";
+import { createLanes, SECOND_US } from "#beam/base/index.ts";
+import type { Node, TraceRecord, TraceTail } from "#beam/kernel/index.ts";
+import { mixNode } from "#beam/kernel/index.ts";
+import { AppendLog } from "#beam/world/append-log.ts";
+import { whySkipped } from "#beam/world/check-action.ts";
+import { type Checks, createChecks } from "#beam/world/checks.ts";
+import { CONSOLE_EVENT } from "#beam/world/console.ts";
+import { tryReading } from "#beam/world/console-errors.ts";
+import { DeadlockLog } from "#beam/world/deadlock.ts";
+import { type DomainEvent, DomainLog } from "#beam/world/domain-log.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { World, type WorldOptions } from "#beam/world/world.ts";
+import { type MetricReading, mergeMetrics, readMetrics, totalsOf } from "#foundation/telemetry/index.ts";
 import { CrashLog } from "../crash/crash-log.ts";
 import type { Fault } from "../faults/fault.ts";
 import { FaultLog } from "../faults/fault-log.ts";

@@ -1,15 +1,15 @@
 /** Samples a run's metrics once per virtual second, for time series. */
 
-import type { RunResult } from "../../beam/world/run-result.ts";
-import type { EventTotalsByNode } from "../../beam/world/telemetry-totals.ts";
-import type { World } from "../../beam/world/world.ts";
-import { readServer } from "../../foundation/consensus/index.ts";
-import { METRICS_TABLE, readMetrics, totalsOf } from "../../foundation/telemetry/index.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
+import type { EventTotalsByNode } from "#beam/world/telemetry-totals.ts";
+import type { World } from "#beam/world/world.ts";
+import { readServer } from "#foundation/consensus/index.ts";
+import { METRICS_TABLE, readMetrics, totalsOf } from "#foundation/telemetry/index.ts";
 import type { ApplicationStates } from "../application/states.ts";
 import type { Scrape } from "../exports/scrape.ts";
 import type { Accuracy } from "./scoreboard.ts";
 
-declare module "../../beam/world/scenario.ts" {
+declare module "#beam/world/scenario.ts" {
   interface Scenario {
     /** Its metrics at each whole second, for Prometheus rules; kept in `Sample.scrape`. Must not touch the world. */
     readonly scrape?: (world: World) => Scrape;

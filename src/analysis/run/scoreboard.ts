@@ -5,7 +5,7 @@
  * Invariant: what it holds is replaced, never changed, so that a capture is a handful of references.
  */
 
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
 import { numberOf, textOf } from "../narration/facts.ts";
 
 export interface ProposalTimes {

@@ -1,10 +1,10 @@
 // A click on a process that has just been restarted applies to its replacement.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { readSupervisor, type Strategy } from "../../beam/otp/index.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { readLeader } from "../../foundation/consensus/index.ts";
+import { readSupervisor, type Strategy } from "#beam/otp/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readLeader } from "#foundation/consensus/index.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { Timeline } from "../timeline/timeline.ts";
 import { successorOf, whyMissed } from "./successor.ts";
 

@@ -1,10 +1,10 @@
 /** Finds the process that a supervisor started in place of a dead one, so that the inspector and late clicks follow the restart. */
 
-import type { DeclaredEvents } from "../../beam/kernel/index.ts";
-import { parsePid } from "../../beam/world/faults/targets.ts";
-import { findProcess } from "../../beam/world/find-process.ts";
-import type { Action } from "../../beam/world/input.ts";
-import { readQuorumStatus } from "../../foundation/consensus/index.ts";
+import type { DeclaredEvents } from "#beam/kernel/index.ts";
+import { parsePid } from "#beam/world/faults/targets.ts";
+import { findProcess } from "#beam/world/find-process.ts";
+import type { Action } from "#beam/world/input.ts";
+import { readQuorumStatus } from "#foundation/consensus/index.ts";
 import type { Run } from "./run.ts";
 
 /** The fields of a supervisor's event about a child that exited or was restarted. */

@@ -1,7 +1,7 @@
 /** The newest trace records of each node, which a capture of a run brings along. */
 
-import type { TraceTail } from "../../beam/kernel/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import type { TraceTail } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 
 /** Of all nodes together, and the least of each. */
 const TAIL_RECORDS = 1_024;

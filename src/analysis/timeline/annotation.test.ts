@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { Timeline } from "./timeline.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

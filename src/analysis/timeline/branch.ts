@@ -3,8 +3,8 @@
  * checkpoints and marks from there on.
  */
 
-import { sum } from "../../beam/numeric/index.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import type { Run } from "../run/run.ts";
 import { type Moment, momentOf, type StoredCheckpoint } from "./checkpoint.ts";
 import { Checkpoints } from "./checkpoints.ts";

@@ -2,10 +2,10 @@
 // matches what an unbounded trace gives.
 
 import { describe, expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { type EventId, INPUT_NODE, type TraceRecord } from "../../beam/kernel/index.ts";
-import type { Action } from "../../beam/world/input.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { type EventId, INPUT_NODE, type TraceRecord } from "#beam/kernel/index.ts";
+import type { Action } from "#beam/world/input.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import type { Run } from "../run/run.ts";
 import { CauseFinder } from "./cause-finder.ts";
 import { Timeline } from "./timeline.ts";

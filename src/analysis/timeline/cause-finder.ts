@@ -10,8 +10,8 @@
  * - A chain that cannot be completed says so: `lost` is why.
  */
 
-import { type EventId, INPUT_NODE, type TraceRecord, type TraceTail } from "../../beam/kernel/index.ts";
-import { World } from "../../beam/world/world.ts";
+import { type EventId, INPUT_NODE, type TraceRecord, type TraceTail } from "#beam/kernel/index.ts";
+import { World } from "#beam/world/world.ts";
 import type { Lost } from "../narration/chain-ends.ts";
 import { type GrowingChain, growChain, originOf, readWithCause, type WhyChain } from "../narration/why.ts";
 import type { Branch } from "./branch.ts";

@@ -3,7 +3,7 @@
  * An entry's exchange is the messages, spawns, exits and changes of state that it has caused. The code comes with the console.
  */
 
-import type { Node } from "../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import type { EntryOutcome } from "../console/entry-outcome.ts";
 import type { Sequence } from "../console/sequence.ts";
 import type { TranscriptLine } from "../console/transcript.ts";

@@ -1,6 +1,6 @@
 /** Inputs that one press of a button has made, and that one undo therefore takes back. Links and journals do not record this. */
 
-import type { InputRecord } from "../../beam/world/input.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 
 /** The first input of each one's group. */
 const firstOfGroup = new WeakMap<InputRecord, InputRecord>();

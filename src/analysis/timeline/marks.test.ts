@@ -1,6 +1,6 @@
 // The kind and the short label of an event's mark.
 import { expect, test } from "vitest";
-import { playFeatures, SMALL_SERVICE } from "../../testing/testkit/sim/run-with-features.ts";
+import { playFeatures, SMALL_SERVICE } from "#testing/testkit/sim/run-with-features.ts";
 import { markOfEvent } from "./marks.ts";
 
 const { world } = playFeatures({ ...SMALL_SERVICE, with: "serving" }, "").run;

@@ -5,16 +5,16 @@
  * the run loses all its marks.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { Pid } from "../../beam/kernel/index.ts";
-import type { ByEvent, DomainEvent } from "../../beam/world/domain-log.ts";
-import type { World } from "../../beam/world/world.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Pid } from "#beam/kernel/index.ts";
+import type { ByEvent, DomainEvent } from "#beam/world/domain-log.ts";
+import type { World } from "#beam/world/world.ts";
 import { actionText } from "../narration/action-descriptions.ts";
 import { numberOf } from "../narration/facts.ts";
 import { narrate } from "../narration/narrate.ts";
 import { fillTemplate } from "../narration/template.ts";
-import type { InputNote } from "../run/input-note.ts";
 import { variableNames } from "../narration/variable-wording.ts";
+import type { InputNote } from "../run/input-note.ts";
 
 export type MarkKind =
   "input" | "fault" | "election" | "version" | "alert" | "recovery" | "restart" | "violation";

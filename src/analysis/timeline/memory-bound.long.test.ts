@@ -1,7 +1,7 @@
 /** What checkpoints really keep alive stays near their budget, however long the run. */
 
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { firstOf } from "./past.ts";
 import { reachableBytes } from "./recorder.ts";
 import { Timeline } from "./timeline.ts";

@@ -5,7 +5,7 @@
  * Invariant: at most `NEAR_MAX`, of one branch, in time order; they do not count against the budget.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import type { Run } from "../run/run.ts";
 import type { Branch } from "./branch.ts";
 import { type Checkpoint, isBefore, markPlace, momentOf, type Place } from "./checkpoint.ts";

@@ -1,6 +1,6 @@
 /** Finds checkpoints in a branch's past: its own, and those of its ancestors up to each fork. */
 
-import { ensure } from "../../beam/base/index.ts";
+import { ensure } from "#beam/base/index.ts";
 import type { Sample } from "../run/samples.ts";
 import { type Branch, lineOf } from "./branch.ts";
 import { type Checkpoint, isBefore, type Moment, type Place, type StoredCheckpoint } from "./checkpoint.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { resolveParameters } from "../../beam/world/scenario.ts";
-import { supervisionBasics as scenario } from "../../scenarios/supervision/scenarios/supervision-basics.ts";
+import { resolveParameters } from "#beam/world/scenario.ts";
+import { supervisionBasics as scenario } from "#scenarios/supervision/scenarios/supervision-basics.ts";
 import { Run } from "../run/run.ts";
 import { Recorder } from "./recorder.ts";
 import { Timeline } from "./timeline.ts";

@@ -11,7 +11,7 @@
  *   can cost several times as much as taking; between measurements, sizes are extrapolated.
  */
 
-import { snapshotBytes } from "../../beam/kernel/index.ts";
+import { snapshotBytes } from "#beam/kernel/index.ts";
 import type { Run } from "../run/run.ts";
 import type { RunCapture } from "../run/run-capture.ts";
 import type { Branch } from "./branch.ts";

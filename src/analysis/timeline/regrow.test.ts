@@ -1,8 +1,8 @@
 // Branches rebuilt in a fresh timeline have the same moments and hashes, and undo works as before.
 
 import { describe, expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import type { Branch } from "./branch.ts";
 import { joinInputs } from "./joined-inputs.ts";
 import { type BranchPlan, regrow } from "./regrow.ts";

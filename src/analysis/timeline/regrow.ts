@@ -9,8 +9,8 @@
  * - Inputs that two branches share are the same records, as they were: undo goes by that.
  */
 
-import { ensure } from "../../beam/base/index.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import type { Branch } from "./branch.ts";
 import { type Moment, momentOf } from "./checkpoint.ts";
 import type { Target } from "./target.ts";

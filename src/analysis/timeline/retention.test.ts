@@ -1,8 +1,8 @@
 /** What a timeline keeps alive, and what a replay reuses. */
 
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { formatTerm, type Term } from "../../beam/kernel/index.ts";
+import { formatTerm, type Term } from "#beam/kernel/index.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import type { Run } from "../run/run.ts";
 import { historyBytes, reachableBytes } from "./recorder.ts";
 import { Timeline } from "./timeline.ts";

@@ -1,7 +1,7 @@
 /** How far apart new checkpoints are, in events. */
 
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { Timeline } from "./timeline.ts";
 
 const INTERVAL = 5;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { goTowards, isReached } from "./target.ts";
 
 it("a seek to a whole second has that second's sample, wherever its slices end", () => {

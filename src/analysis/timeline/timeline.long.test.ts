@@ -2,11 +2,11 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { Ref } from "../../beam/kernel/index.ts";
-import type { Action } from "../../beam/world/input.ts";
-import { journalOf } from "../../beam/world/journal.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { Ref } from "#beam/kernel/index.ts";
+import type { Action } from "#beam/world/input.ts";
+import { journalOf } from "#beam/world/journal.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { isBefore, momentOf } from "./checkpoint.ts";
 import type { Target } from "./target.ts";
 import { Timeline } from "./timeline.ts";

@@ -10,10 +10,10 @@
  * - Neither meter, budget nor cache changes anything but how long a move takes.
  */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import type { Pid } from "../../beam/kernel/index.ts";
-import { checkAction } from "../../beam/world/check-action.ts";
-import type { Action, InputRecord } from "../../beam/world/input.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Pid } from "#beam/kernel/index.ts";
+import { checkAction } from "#beam/world/check-action.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
 import { actionText } from "../narration/action-descriptions.ts";
 import type { Run } from "../run/run.ts";
 import { aimedAtLiving } from "../run/successor.ts";

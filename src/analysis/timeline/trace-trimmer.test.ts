@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import type { RemoteSignal } from "../../beam/kernel/index.ts";
+import type { RemoteSignal } from "#beam/kernel/index.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { TraceTrimmer } from "./trace-trimmer.ts";
 
 test("a flight is trimmed in a copy of its signal, also when it is sent again after a rewind", () => {

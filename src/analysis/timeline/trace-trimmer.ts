@@ -6,8 +6,8 @@
  * Invariant: payloads are copied, never changed, because the run may still use them.
  */
 
-import { formatTerm, type Term } from "../../beam/kernel/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import { formatTerm, type Term } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 import { tailLengthOf } from "../run/trace-tails.ts";
 
 const VECTOR_LENGTH_MIN = 256;

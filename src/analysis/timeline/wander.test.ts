@@ -1,8 +1,8 @@
 // A slice of the long walk that `travel --moves N --every-kind` makes: every kind of move, equal hashes.
 
 import { describe, expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { WANDER_KINDS, wander } from "./wander.ts";
 
 describe("moves of every kind at random", () => {

@@ -6,8 +6,8 @@
  * Invariant: the moves depend only on the plan's seed.
  */
 
-import { createPrng, type Prng } from "../../beam/base/index.ts";
-import type { Action, InputRecord } from "../../beam/world/input.ts";
+import { createPrng, type Prng } from "#beam/base/index.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
 import type { Run } from "../run/run.ts";
 import type { Branch } from "./branch.ts";
 import { isBefore, type Moment, momentOf } from "./checkpoint.ts";

@@ -1,8 +1,8 @@
 // A moment on a whole second has that second's sample, however it was reached.
 
 import { expect, test } from "vitest";
-import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { readIncident } from "../incident/read-incident.ts";
 import { Run } from "../run/run.ts";
 import { momentOf } from "./checkpoint.ts";

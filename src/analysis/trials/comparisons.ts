@@ -1,6 +1,6 @@
 /** The search as agents' paired comparisons with the agreed value, which is how they search on training. */
 
-import { median } from "../../beam/numeric/index.ts";
+import { median } from "#beam/numeric/index.ts";
 import {
   type Effect,
   type Evaluation,
@@ -14,14 +14,9 @@ import {
   type TriedValue,
   type TriedValues,
   type VoteReading,
-} from "../../mabeam/platform/index.ts";
-import {
-  needsVote,
-  type Variable,
-  type VariableValue,
-  variableOf,
-} from "../../mabeam/variables/index.ts";
-import type { Values } from "../../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Values } from "#mabeam/tuning/model/index.ts";
+import { needsVote, type Variable, type VariableValue, variableOf } from "#mabeam/variables/index.ts";
 import type { Run } from "../run/run.ts";
 
 /** One agent's comparison of a candidate with the value of that moment. */

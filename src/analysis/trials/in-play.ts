@@ -7,14 +7,9 @@ import {
   readTeam,
   readTuning,
   TRAINING_OBJECTIVES,
-} from "../../mabeam/platform/index.ts";
-import {
-  isUndecidedOrPending,
-  needsVote,
-  type Proposal,
-  variableOf,
-} from "../../mabeam/variables/index.ts";
-import type { Source, Trial } from "../../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Source, Trial } from "#mabeam/tuning/model/index.ts";
+import { isUndecidedOrPending, needsVote, type Proposal, variableOf } from "#mabeam/variables/index.ts";
 import { observedSpec } from "../run/action-role.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";

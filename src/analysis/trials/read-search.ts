@@ -11,14 +11,10 @@ import {
   readTriedValues,
   readTuning,
   type TriedValues,
-} from "../../mabeam/platform/index.ts";
-import {
-  type Proposal,
-  type Variable,
-  type VariableSpec,
-  variableOf,
-} from "../../mabeam/variables/index.ts";
-import type { Trial, Values } from "../../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Trial, Values } from "#mabeam/tuning/model/index.ts";
+import { type Proposal, type Variable, type VariableSpec, variableOf } from "#mabeam/variables/index.ts";
+import { variableNames } from "../narration/variable-wording.ts";
 import type { Run } from "../run/run.ts";
 import {
   comparedQuantity,
@@ -29,7 +25,6 @@ import {
 } from "./comparisons.ts";
 import type { InPlay } from "./in-play.ts";
 import type { Place, SearchData, SearchPoint, Standing } from "./search-data.ts";
-import { variableNames } from "../narration/variable-wording.ts";
 
 type Focus = Pick<InPlay, "variable" | "trial" | "proposal">;
 

@@ -1,7 +1,7 @@
 /** What pages and the summary say about a return to earlier values. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { readAlertHistory, readObjectives } from "../../mabeam/platform/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { readAlertHistory, readObjectives } from "#mabeam/platform/index.ts";
 
 /** It follows the sentence about the decision. */
 export const RETURN_NOTE = "This is a return to an earlier setting.";

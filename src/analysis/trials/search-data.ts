@@ -1,8 +1,8 @@
 /** What the picture of a search shows. Plain data, for the Overview and for Decisions. */
 
-import type { Evidence, Quantity, TriedValue } from "../../mabeam/platform/index.ts";
-import type { VariableSpec, VariableValue } from "../../mabeam/variables/index.ts";
-import type { VariableRange } from "../../mabeam/tuning/model/index.ts";
+import type { Evidence, Quantity, TriedValue } from "#mabeam/platform/index.ts";
+import type { VariableRange } from "#mabeam/tuning/model/index.ts";
+import type { VariableSpec, VariableValue } from "#mabeam/variables/index.ts";
 
 /** A value for each of the picture's variables. */
 export type Place = readonly VariableValue[];

@@ -1,8 +1,8 @@
 // The search's picture and what is in play, on real runs with each source of evidence.
 
 import { expect, test } from "vitest";
-import { featureWith, openTuned, workFeature } from "../../testing/testkit/sim/tuned-platform.ts";
-import { readObjectiveSeries, readTeam } from "../../mabeam/platform/index.ts";
+import { readObjectiveSeries, readTeam } from "#mabeam/platform/index.ts";
+import { featureWith, openTuned, workFeature } from "#testing/testkit/sim/tuned-platform.ts";
 import { readInPlay } from "./in-play.ts";
 import { readSearch } from "./read-search.ts";
 

@@ -1,6 +1,6 @@
 /** A study of an objective function, as its picture and its table show it. */
 
-import type { Point, TrialState } from "../../ml/samplers/index.ts";
+import type { Point, TrialState } from "#ml/samplers/index.ts";
 
 export interface TrialData {
   /** From 0, as in Optuna and in the CSV export. */

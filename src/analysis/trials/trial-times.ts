@@ -1,6 +1,6 @@
 /** When trials began and ended, as every page shows it. */
 
-import type { Trial } from "../../mabeam/tuning/model/index.ts";
+import type { Trial } from "#mabeam/tuning/model/index.ts";
 import { eventsOfNames } from "../run/event-index.ts";
 import type { Run } from "../run/run.ts";
 

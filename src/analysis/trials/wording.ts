@@ -1,6 +1,6 @@
 /** How the figures and verdicts of a search are written. */
 
-import type { Effect, Evidence } from "../../mabeam/platform/index.ts";
+import type { Effect, Evidence } from "#mabeam/platform/index.ts";
 
 type Verdict = NonNullable<Evidence["verdict"]>;
 

@@ -1,7 +1,7 @@
 /** The variants behind a band: their names, and what remains true of their records when the run's inputs change. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { ParameterValue } from "../../beam/world/scenario.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { ParameterValue } from "#beam/world/scenario.ts";
 import { changesFactor, type Factor } from "../experiments/sweep.ts";
 import type { BandSubject } from "./band-subject.ts";
 import type { VariantRecord } from "./recorder.ts";

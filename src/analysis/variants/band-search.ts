@@ -3,8 +3,8 @@
  * neighbours of the best value and the edges of the band in each period.
  */
 
-import { ln, sumBy } from "../../beam/numeric/index.ts";
-import type { ParameterValue } from "../../beam/world/scenario.ts";
+import { ln, sumBy } from "#beam/numeric/index.ts";
+import type { ParameterValue } from "#beam/world/scenario.ts";
 import { pickValueBetween } from "../experiments/suggested-values.ts";
 import type { Factor } from "../experiments/sweep.ts";
 import {

@@ -1,7 +1,7 @@
 /** What a band needs to know of a scenario with its parameters, as plain data that a worker can send. */
 
-import { ok, type Result } from "../../beam/base/index.ts";
-import { type Parameters, resolveParameters } from "../../beam/world/scenario.ts";
+import { ok, type Result } from "#beam/base/index.ts";
+import { type Parameters, resolveParameters } from "#beam/world/scenario.ts";
 import {
   listServiceObjectives,
   listTeamVariables,
@@ -9,7 +9,7 @@ import {
   type PlatformParameters,
   readClientFigures,
   readGoalLevels,
-} from "../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import { readLosses } from "../cluster/losses.ts";
 import { bootedWorld, readFactors } from "../experiments/factors.ts";
 import type { Factor } from "../experiments/sweep.ts";

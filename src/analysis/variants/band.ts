@@ -7,8 +7,8 @@
  * - Nothing is interpolated: a value or a period that no variant has covered has no verdict.
  */
 
-import { sumBy } from "../../beam/numeric/index.ts";
-import type { ParameterValue } from "../../beam/world/scenario.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { ParameterValue } from "#beam/world/scenario.ts";
 import type { LossSecond } from "../cluster/losses.ts";
 import type { Factor } from "../experiments/sweep.ts";
 import {

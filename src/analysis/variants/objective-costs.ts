@@ -1,6 +1,6 @@
 /** What tuning has gained or cost each objective over a whole run. */
 
-import type { Outcomes, OutcomeTotals } from "../../mabeam/platform/index.ts";
+import type { Outcomes, OutcomeTotals } from "#mabeam/platform/index.ts";
 import { formatCount } from "../figures/numbers.ts";
 
 interface NamedObjective {

@@ -1,7 +1,7 @@
 /** Opens a run or a variant of it at its beginning. */
 
-import { ok, type Result } from "../../beam/base/index.ts";
-import { type Resources, resolveParameters, type Scenario } from "../../beam/world/scenario.ts";
+import { ok, type Result } from "#beam/base/index.ts";
+import { type Resources, resolveParameters, type Scenario } from "#beam/world/scenario.ts";
 import { Run, type RunOptions } from "../run/run.ts";
 import type { Variant } from "./variation.ts";
 

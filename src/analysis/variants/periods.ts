@@ -1,7 +1,7 @@
 /** Cuts a run into periods of like conditions, and judges what a variant delivered in one. */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { sumBy } from "../../beam/numeric/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import type { BandSubject } from "./band-subject.ts";
 import type { VariantSecond } from "./recorder.ts";
 import type { RunSpec } from "./variation.ts";

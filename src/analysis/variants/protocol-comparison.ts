@@ -1,9 +1,9 @@
 /** The same run under each voting protocol: what the Decisions page orders, and what the scenario's job runner answers. */
 
-import type { InputRecord } from "../../beam/world/input.ts";
-import type { Levels, SessionCosts } from "../../mabeam/platform/index.ts";
-import type { ProtocolName } from "../../mabeam/protocols/index.ts";
-import type { Values } from "../../mabeam/tuning/model/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Levels, SessionCosts } from "#mabeam/platform/index.ts";
+import type { ProtocolName } from "#mabeam/protocols/index.ts";
+import type { Values } from "#mabeam/tuning/model/index.ts";
 import type { RunOrder } from "../experiments/order.ts";
 
 /** The folder in the catalog whose runner does these jobs. */

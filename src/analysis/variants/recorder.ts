@@ -4,8 +4,8 @@
  * Invariant: the seconds do not depend on the slices, nor on whether inputs came at the start or through `extend`.
  */
 
-import { describeError, SECOND_US } from "../../beam/base/index.ts";
-import { needsConsole } from "../../beam/world/console.ts";
+import { describeError, SECOND_US } from "#beam/base/index.ts";
+import { needsConsole } from "#beam/world/console.ts";
 import {
   type GoalLevel,
   listServiceObjectives,
@@ -13,7 +13,7 @@ import {
   readGoalLevels,
   readGoalsUntil,
   readOutcomeTotals,
-} from "../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import { countSecond, type LossSecond, readLosses } from "../cluster/losses.ts";
 import { readNewestSecond, type TrafficSecond } from "../cluster/traffic.ts";
 import { HeldValues } from "../experiments/held-values.ts";

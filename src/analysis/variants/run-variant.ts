@@ -1,7 +1,7 @@
 /** Advances a variant: to its end at once, or in the slices of a worker. */
 
-import { type Result, SECOND_US } from "../../beam/base/index.ts";
-import { readClientFigures } from "../../mabeam/platform/index.ts";
+import { type Result, SECOND_US } from "#beam/base/index.ts";
+import { readClientFigures } from "#mabeam/platform/index.ts";
 import { HOLD_AT_US } from "../experiments/sweep.ts";
 import type { Run } from "../run/run.ts";
 import { type Observation, openVariant, type RunSource, UNOBSERVED } from "./open-variant.ts";

@@ -1,6 +1,6 @@
 /** The verdict on three runs of one service, seed and plan. */
 
-import { listed } from "../../beam/base/index.ts";
+import { listed } from "#beam/base/index.ts";
 import { isClearlyMore } from "./chance.ts";
 
 /** The runs in their order: with a user's own team, with the built-in tuner, and without tuning. */

@@ -1,6 +1,6 @@
 /** Decides when a comparison with the same run without tuning should offer a search for good values. */
 
-import type { GoalLevel } from "../../mabeam/platform/index.ts";
+import type { GoalLevel } from "#mabeam/platform/index.ts";
 
 /** What one of the two runs has measured. */
 interface Side {

@@ -1,8 +1,8 @@
 /** The changes with which a run can be repeated. A variant is plain data, so any thread computes the same run from it. */
 
-import type { InputRecord } from "../../beam/world/input.ts";
-import type { Parameters, ParameterValue } from "../../beam/world/scenario.ts";
-import type { PlatformParameters } from "../../mabeam/platform/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Parameters, ParameterValue } from "#beam/world/scenario.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
 import type { HeldValue } from "../experiments/order.ts";
 import { changesFactor, type Factor, holdFactor } from "../experiments/sweep.ts";
 

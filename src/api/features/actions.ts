@@ -1,14 +1,14 @@
 /** A feature's actions: each is a message to a service or an agent, whose handler reports the outcome. */
 
-import { addOwnActions } from "../../catalog/actions.ts";
-import { RESERVED_ACTIONS } from "../../catalog/reserved-names.ts";
-import { type Context, isTagged, type Node, sendFromOutside, type Term } from "../../beam/kernel/index.ts";
-import { type Action, type ActionKind, fieldOf } from "../../beam/world/faults/action.ts";
-import type { ActionSpec, Affected, FieldSpec } from "../../beam/world/faults/action-spec.ts";
-import { writePhrase } from "../../beam/world/faults/phrases.ts";
-import { readPhrase } from "../../beam/world/faults/read-phrase.ts";
-import { whyLostBy } from "../../beam/world/faults/request-action.ts";
-import { reportDone, reportRefused } from "../../beam/world/outcomes.ts";
+import { type Context, isTagged, type Node, sendFromOutside, type Term } from "#beam/kernel/index.ts";
+import { type Action, type ActionKind, fieldOf } from "#beam/world/faults/action.ts";
+import type { ActionSpec, Affected, FieldSpec } from "#beam/world/faults/action-spec.ts";
+import { writePhrase } from "#beam/world/faults/phrases.ts";
+import { readPhrase } from "#beam/world/faults/read-phrase.ts";
+import { whyLostBy } from "#beam/world/faults/request-action.ts";
+import { reportDone, reportRefused } from "#beam/world/outcomes.ts";
+import { addOwnActions } from "#catalog/actions.ts";
+import { RESERVED_ACTIONS } from "#catalog/reserved-names.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { ActionOption, Scalar } from "../feature-options.ts";
 import { entriesOf, nextState, requireTypes, withoutWaiting } from "./options.ts";

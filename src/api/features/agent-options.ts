@@ -1,7 +1,7 @@
 /** Validates the options `agent` and `agents` of `defineFeature`, and builds a team from the kinds of agent in `agents`. */
 
-import { formatTerm, type Term } from "../../beam/kernel/index.ts";
-import type { ParameterSpec, Parameters } from "../../beam/world/scenario.ts";
+import { formatTerm, type Term } from "#beam/kernel/index.ts";
+import type { ParameterSpec, Parameters } from "#beam/world/scenario.ts";
 import {
   agentName,
   type DeclaredResult,
@@ -12,7 +12,7 @@ import {
   type OwnTeamIn,
   restoreOwnParameters,
   type Topology,
-} from "../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { AgentOptions, PartOptions, ResultFacts } from "../feature-options.ts";
 import { behaviourField } from "./agent-states.ts";

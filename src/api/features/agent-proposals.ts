@@ -1,6 +1,6 @@
 /** The process that waits for the outcome of an agent's proposal, because the agent's callbacks cannot wait. */
 
-import type { Context, Module, Pid, Term } from "../../beam/kernel/index.ts";
+import type { Context, Module, Pid, Term } from "#beam/kernel/index.ts";
 import { proposeVariableChange } from "../proposals.ts";
 import { FOR_BEHAVIOUR } from "./agent-hooks.ts";
 

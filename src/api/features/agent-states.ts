@@ -1,9 +1,9 @@
 /** Where an agent keeps the state of a user's behaviour. Checkers read it without loading the platform. */
 
-import type { Node, Process, Term } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import { Cell } from "../../beam/world/checkers/memory/memory.ts";
-import type { AgentState } from "../../mabeam/platform/index.ts";
+import type { Node, Process, Term } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import type { AgentState } from "#mabeam/platform/index.ts";
 
 type Holder = { readonly [field: string]: Term };
 

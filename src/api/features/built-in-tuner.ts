@@ -1,6 +1,6 @@
 /** The rival of a user's own team in the comparison: the same service, whose variables the built-in agents tune. */
 
-import type { VariableDefinition } from "../../mabeam/variable-definition/index.ts";
+import type { VariableDefinition } from "#mabeam/variable-definition/index.ts";
 import type { RequestRoles } from "../feature-options.ts";
 
 interface TeamOptions {

@@ -1,11 +1,11 @@
 /** Decides when a user's checker with `fromMs` or `healthyForMs` may run. The gate is "open" at the moments when it may. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import type { WorldView } from "../../beam/world/checkers/checker.ts";
-import { isFaultFree } from "../../beam/world/checkers/fault-free.ts";
-import { Cell, type Memory } from "../../beam/world/checkers/memory/memory.ts";
-import { endOfInputUs } from "../../beam/world/input.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { WorldView } from "#beam/world/checkers/checker.ts";
+import { isFaultFree } from "#beam/world/checkers/fault-free.ts";
+import { Cell, type Memory } from "#beam/world/checkers/memory/memory.ts";
+import { endOfInputUs } from "#beam/world/input.ts";
 
 const LOOK_EVERY_US = 100_000;
 /** The table in which each node keeps the desired status of each agent, such as "stopped". */

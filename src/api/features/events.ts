@@ -1,8 +1,8 @@
 /** The names and sentences of a feature's events. */
 
-import { whyBadEventName } from "../../analysis/narration/event-names.ts";
-import type { EventMessages } from "../../beam/world/messages.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { whyBadEventName } from "#analysis/narration/event-names.ts";
+import type { EventMessages } from "#beam/world/messages.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import { entriesOf } from "./options.ts";
 
 /** Those that feed a metric. Telemetry counts any other name as a mistake. */

@@ -1,6 +1,6 @@
 /** A feature's interests. Whether the run has their metrics is checked when it starts, because other features add metrics too. */
 
-import type { Interest } from "../../mabeam/variable-definition/index.ts";
+import type { Interest } from "#mabeam/variable-definition/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import { entriesOf } from "./options.ts";
 

@@ -1,17 +1,17 @@
 /** A feature's metrics. They live in each node's telemetry, so cards, exports and alert rules treat them like the platform's. */
 
-import { whyBadEventName } from "../../analysis/narration/event-names.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import type { ScenarioChart } from "../../beam/world/scenario.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { whyBadEventName } from "#analysis/narration/event-names.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { ScenarioChart } from "#beam/world/scenario.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import {
   type MetricDefinition,
   type MetricReading,
   mergeMetrics,
   quantilesOf,
   readMetrics,
-} from "../../foundation/telemetry/index.ts";
-import { readableUnit } from "../../mabeam/tuning/model/index.ts";
+} from "#foundation/telemetry/index.ts";
+import { readableUnit } from "#mabeam/tuning/model/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { MetricOption } from "../feature-options.ts";
 import { DOTTED_NAME, entriesOf, requireTypes } from "./options.ts";

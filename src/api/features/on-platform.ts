@@ -1,8 +1,8 @@
 /** What the functions of the platform's API check before they act. A wrong call is a mistake in the user's code, so it throws. */
 
-import { nearestName } from "../../beam/base/index.ts";
-import type { Context } from "../../beam/kernel/index.ts";
-import { PLATFORM_ROOT } from "../../mabeam/platform/index.ts";
+import { nearestName } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { PLATFORM_ROOT } from "#mabeam/platform/index.ts";
 
 const NAME_LENGTH_MAX = 200;
 

@@ -1,6 +1,6 @@
 /** Checks of the shapes that several options of `defineFeature` share. `where` begins each message. */
 
-import { isBlocking } from "../../beam/kernel/index.ts";
+import { isBlocking } from "#beam/kernel/index.ts";
 
 export function entriesOf<T>(
   where: string,

@@ -1,9 +1,25 @@
 /** Maps the options of `defineFeature` that are not about variables onto the contract of built-in features. */
 
-import type { Context, Module, Node, Term } from "../../beam/kernel/index.ts";
-import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
-import { reportRefused } from "../../beam/world/outcomes.ts";
-import type { ParameterSpec } from "../../beam/world/scenario.ts";
+import type { Context, Module, Node, Term } from "#beam/kernel/index.ts";
+import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
+import { reportRefused } from "#beam/world/outcomes.ts";
+import type { ParameterSpec } from "#beam/world/scenario.ts";
+import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "#foundation/checkers/index.ts";
+import { CONSENSUS, type StateMachine } from "#foundation/consensus/index.ts";
+import {
+  BARRIER_MACHINE,
+  LOCK_MACHINE,
+  PRIMITIVE_EVENTS,
+  PRIMITIVES,
+  primitivesChild,
+  primitivesModule,
+} from "#foundation/primitives/index.ts";
+import {
+  SHARED_DATA,
+  SHARED_DATA_EVENTS,
+  sharedDataChild,
+  sharedDataModule,
+} from "#foundation/shared-data/index.ts";
 import {
   type AgentRole,
   type AgentState,
@@ -18,23 +34,7 @@ import {
   type ServiceLevelObjective,
   summarizePlatform,
   TEAM_RESULTS,
-} from "../../mabeam/platform/index.ts";
-import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "../../foundation/checkers/index.ts";
-import { CONSENSUS, type StateMachine } from "../../foundation/consensus/index.ts";
-import {
-  BARRIER_MACHINE,
-  LOCK_MACHINE,
-  PRIMITIVE_EVENTS,
-  PRIMITIVES,
-  primitivesChild,
-  primitivesModule,
-} from "../../foundation/primitives/index.ts";
-import {
-  SHARED_DATA,
-  SHARED_DATA_EVENTS,
-  sharedDataChild,
-  sharedDataModule,
-} from "../../foundation/shared-data/index.ts";
+} from "#mabeam/platform/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { PartOptions, Service, ServiceObjectiveOption } from "../feature-options.ts";
 import { actionSpecs, requestIn } from "./actions.ts";

@@ -4,8 +4,8 @@
  * Invariant: the counts are observations. They change no hash, outlast their node, and are rewound with the run.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { type Context, type Node, type ObservationLog, readObservations } from "../../beam/kernel/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { type Context, type Node, type ObservationLog, readObservations } from "#beam/kernel/index.ts";
 import {
   EMPTY_HISTOGRAM,
   type Histogram,
@@ -13,15 +13,15 @@ import {
   quantileOfHistogram,
   recordValue,
   sum,
-} from "../../beam/numeric/index.ts";
-import type { World } from "../../beam/world/world.ts";
+} from "#beam/numeric/index.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   type ClientSecond,
   hasOwnOutsideClients,
   memberNodes,
   type RequestFigures,
   readNodesOnTrial,
-} from "../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import type { RequestRoles } from "../feature-options.ts";
 import { withoutSubMicroseconds } from "./metrics.ts";
 

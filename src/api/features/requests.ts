@@ -1,6 +1,7 @@
 /** The option `requests`: checks the roles of a feature's metrics, and gives the dashboard its clients' figures. */
 
-import { nearestName } from "../../beam/base/index.ts";
+import { nearestName } from "#beam/base/index.ts";
+import { METRIC_OBSERVERS } from "#foundation/telemetry/index.ts";
 import {
   CLIENT_FIGURES,
   type ClientFigures,
@@ -8,10 +9,9 @@ import {
   type OwnService,
   type PlatformFeature,
   readConfig,
-} from "../../mabeam/platform/index.ts";
-import { METRIC_OBSERVERS } from "../../foundation/telemetry/index.ts";
-import type { VariableDefinition } from "../../mabeam/variable-definition/index.ts";
-import { readableUnit } from "../../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import { readableUnit } from "#mabeam/tuning/model/index.ts";
+import type { VariableDefinition } from "#mabeam/variable-definition/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { PartOptions, RequestRoles } from "../feature-options.ts";
 import { requireTypes } from "./options.ts";

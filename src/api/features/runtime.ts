@@ -8,16 +8,16 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../beam/otp/index.ts";
-import { type PlatformFeature, restoreOwnParameters } from "../../mabeam/platform/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
 import {
   createEventBuffer,
   type EventBuffer,
   offerEvent,
   type StoreEvent,
   syncEvents,
-} from "../../foundation/event-store/index.ts";
+} from "#foundation/event-store/index.ts";
+import { type PlatformFeature, restoreOwnParameters } from "#mabeam/platform/index.ts";
 import { serverChild } from "../supervisors.ts";
 import { agentProposalsModule } from "./agent-proposals.ts";
 import { RUN_PARAMETERS } from "./values.ts";

@@ -9,16 +9,11 @@ import {
   type Module,
   Raise,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { type ChildSpec, type InitResult, noreply, type ServerCallbacks } from "../../beam/otp/index.ts";
-import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
-import {
-  asService,
-  HEALTHY,
-  type HealthCheck,
-  type ServiceSpec,
-} from "../../foundation/service/index.ts";
+} from "#beam/kernel/index.ts";
+import { type ChildSpec, type InitResult, noreply, type ServerCallbacks } from "#beam/otp/index.ts";
+import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
+import { asService, HEALTHY, type HealthCheck, type ServiceSpec } from "#foundation/service/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { Service } from "../feature-options.ts";
 import { serverChild } from "../supervisors.ts";

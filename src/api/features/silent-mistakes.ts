@@ -1,7 +1,7 @@
 /** Finds and words the mistakes of a user's own agents that raise no error. Each becomes a note, and the run goes on unchanged. */
 
-import { type Context, isTagged, Raise, type Term } from "../../beam/kernel/index.ts";
-import { isRecord, recordNote } from "../../mabeam/platform/index.ts";
+import { type Context, isTagged, Raise, type Term } from "#beam/kernel/index.ts";
+import { isRecord, recordNote } from "#mabeam/platform/index.ts";
 import { RUN_PARAMETERS } from "./values.ts";
 
 /** The callback that a note is about. */

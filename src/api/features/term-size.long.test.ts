@@ -1,10 +1,10 @@
 /** A state or message that grows without end is a named mistake, and a large one that real models have is not. */
 
 import { describe, expect, it } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
+import { Run } from "#analysis/run/run.ts";
+import { openScenario, settingsOf } from "../options.ts";
 import { playTeam } from "../user-code/elixir/testkit/play-team.ts";
 import { loadCode } from "../user-code/load.ts";
-import { openScenario, settingsOf } from "../options.ts";
 import { whyTooLarge } from "./agent-callback.ts";
 
 const STATE = "its state has more than 500,000 values";

@@ -1,9 +1,9 @@
 /** A feature's parameters, settings and action fields, which users all write in one form. */
 
-import type { FieldSpec } from "../../beam/world/faults/action-spec.ts";
-import type { ParameterSpec, Parameters } from "../../beam/world/scenario.ts";
-import type { SettingSpec } from "../../foundation/config/index.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import type { FieldSpec } from "#beam/world/faults/action-spec.ts";
+import type { ParameterSpec, Parameters } from "#beam/world/scenario.ts";
+import type { SettingSpec } from "#foundation/config/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import { refuseUnknown } from "../arguments.ts";
 import type { ValueOption } from "../feature-options.ts";
 import { DOTTED_NAME, entriesOf, requireTypes } from "./options.ts";

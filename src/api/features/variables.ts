@@ -1,12 +1,8 @@
 /** Completes a feature's variables that are bound to settings. */
 
-import { nearestName } from "../../beam/base/index.ts";
-import type { SettingSpec } from "../../foundation/config/index.ts";
-import type {
-  Interest,
-  SettingVariable,
-  VariableDefinition,
-} from "../../mabeam/variable-definition/index.ts";
+import { nearestName } from "#beam/base/index.ts";
+import type { SettingSpec } from "#foundation/config/index.ts";
+import type { Interest, SettingVariable, VariableDefinition } from "#mabeam/variable-definition/index.ts";
 import type { ValueOption } from "../feature-options.ts";
 import { settingSpecs } from "./values.ts";
 

@@ -1,7 +1,7 @@
 /** Runs users' features on a small platform, and collects what their processes report. */
 
-import { Run } from "../../analysis/run/run.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import {
   type Blocking,
   type Context,

@@ -1,9 +1,9 @@
 /** Runs of a platform with users' variables, for tests. */
 
-import { Run } from "../../analysis/run/run.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
-import { readLeader } from "../../foundation/consensus/index.ts";
-import { readVariables } from "../../mabeam/variables/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { readLeader } from "#foundation/consensus/index.ts";
+import { readVariables } from "#mabeam/variables/index.ts";
 import { openScenario, settingsOf } from "../options.ts";
 import { reportOf } from "../run-report.ts";
 import type { RunOptions } from "../run-scenario.ts";

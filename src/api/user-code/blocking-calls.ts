@@ -1,6 +1,6 @@
 /** Finds blocking calls that lack their `yield*`, and so never happen. `instrument.ts` says which calls are watched. */
 
-import { type Blocking, isBlocking } from "../../beam/kernel/index.ts";
+import { type Blocking, isBlocking } from "#beam/kernel/index.ts";
 
 interface CallSite {
   readonly line: number;

@@ -1,9 +1,9 @@
 /** Finds state that the guard cannot see, such as a closure's, by starting the same run twice. */
 
-import { isBuiltOnListed } from "../../analysis/catalog.ts";
-import { resolveParameters, type Scenario } from "../../beam/world/scenario.ts";
-import { World } from "../../beam/world/world.ts";
-import type { UserCode } from "../../worker/user-code.ts";
+import { isBuiltOnListed } from "#analysis/catalog.ts";
+import { resolveParameters, type Scenario } from "#beam/world/scenario.ts";
+import { World } from "#beam/world/world.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { CodeError } from "./code-error.ts";
 import { loadCode } from "./load.ts";
 

@@ -12,9 +12,9 @@
  * @reference api Determinism
  */
 
+import type { Context } from "#beam/kernel/index.ts";
+import { ownTeamOf, recordPrinted } from "#mabeam/platform/index.ts";
 import { isInCallback } from "../features/agent-callback.ts";
-import type { Context } from "../../beam/kernel/index.ts";
-import { ownTeamOf, recordPrinted } from "../../mabeam/platform/index.ts";
 import type { Guard } from "./guard.ts";
 import { POW, RELEASE, TICK, WATCH } from "./instrument.ts";
 import { PORTABLE_MATH, pow } from "./math.ts";

@@ -1,6 +1,6 @@
 /** Puts the functions of a user's variable behind the guard. */
 
-import type { TuningContext, VariableDefinition } from "../../mabeam/variable-definition/index.ts";
+import type { TuningContext, VariableDefinition } from "#mabeam/variable-definition/index.ts";
 import type { Guard } from "./guard.ts";
 
 /**

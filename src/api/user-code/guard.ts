@@ -17,15 +17,8 @@
  * @reference api Determinism
  */
 
+import { type Blocking, type Context, isBlocking, Raise, Steps, traceRaises } from "#beam/kernel/index.ts";
 import { isInCallback } from "../features/agent-callback.ts";
-import {
-  type Blocking,
-  type Context,
-  isBlocking,
-  Raise,
-  Steps,
-  traceRaises,
-} from "../../beam/kernel/index.ts";
 import { BlockingCalls } from "./blocking-calls.ts";
 import { CodeError, FatalCodeError } from "./code-error.ts";
 import { freezeTerm } from "./freeze.ts";

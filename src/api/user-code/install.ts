@@ -1,10 +1,10 @@
 /** Makes a user's scenario the one that this thread finds under its id, so that every tool opens it like a built-in one. */
 
-import { provideScenario } from "../../catalog/load-scenario.ts";
-import type { Parameters, Scenario } from "../../beam/world/scenario.ts";
-import { CODE_PARAMETER } from "../../worker/user-code.ts";
-import { adaptScenario } from "../../mabeam/platform/index.ts";
-import { LAB_PARAMETER } from "../../worker/labs/lab-files.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import { adaptScenario } from "#mabeam/platform/index.ts";
+import { LAB_PARAMETER } from "#worker/labs/lab-files.ts";
+import { CODE_PARAMETER } from "#worker/user-code.ts";
 
 /** `initial` is the default of the `code` parameter, through which links and journals take the file along. `lab` is the same for a solution's lab. */
 export function installScenario(given: Scenario, initial = "", lab?: string): Scenario {

@@ -16,7 +16,7 @@
  * @format Lab language
  */
 
-import { Pid, Ref } from "../../beam/kernel/index.ts";
+import { Pid, Ref } from "#beam/kernel/index.ts";
 import { STANDARD_GLOBALS } from "./built-ins.ts";
 import { unavailable } from "./globals.ts";
 

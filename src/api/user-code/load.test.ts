@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { settingsOf } from "../options.ts";
+import { Run } from "#analysis/run/run.ts";
+import { readVariables } from "#mabeam/variables/index.ts";
 import { findFailingSeed, runScenario } from "../../index.ts";
-import { readVariables } from "../../mabeam/variables/index.ts";
+import { settingsOf } from "../options.ts";
 import { checkCode } from "./check.ts";
 import { loadCode } from "./load.ts";
 import { PORTABLE_MATH } from "./math.ts";

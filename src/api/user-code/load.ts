@@ -4,10 +4,10 @@
  * The file runs with the rights of the calling thread. In the page, only the sandbox may import this module.
  */
 
-import { isBuiltOnListed } from "../../analysis/catalog.ts";
-import { RESERVED_SCENARIOS } from "../../catalog/reserved-names.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
-import { CODE_PARAMETER, type UserCode } from "../../worker/user-code.ts";
+import { isBuiltOnListed } from "#analysis/catalog.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { RESERVED_SCENARIOS } from "#catalog/reserved-names.ts";
+import { CODE_PARAMETER, type UserCode } from "#worker/user-code.ts";
 import { CodeError, needsItsLab } from "./code-error.ts";
 import { freezeConstant } from "./freeze.ts";
 import { globalsFor } from "./globals.ts";

@@ -1,6 +1,6 @@
 /** The functions of `Math` whose last bit differs between JavaScript engines, rebuilt on our own `exp`, `ln`, `sin` and `cos`. */
 
-import { cos, exp, ln, power, sin } from "../../beam/numeric/index.ts";
+import { cos, exp, ln, power, sin } from "#beam/numeric/index.ts";
 
 /** Integer exponents use multiplication, so that 2 ** 10 and (-3) ** 2 are exact. */
 export function pow(base: number, exponent: number): number {

@@ -1,5 +1,7 @@
 /** What a user's file can import: the public API, with every callback that it hands over put behind the guard. */
 
+import { nearestName } from "#beam/base/index.ts";
+import type { Module, Term } from "#beam/kernel/index.ts";
 import { defineChecker } from "../define-checker.ts";
 import { defineFeature } from "../define-feature.ts";
 import { address, defineLab, defineSolution } from "../define-lab.ts";
@@ -11,12 +13,10 @@ import * as platform from "../platform.ts";
 import * as processes from "../processes.ts";
 import * as servers from "../servers.ts";
 import { defineSupervisor, serverChild, supervisorChild } from "../supervisors.ts";
-import { nearestName } from "../../beam/base/index.ts";
-import type { Module, Term } from "../../beam/kernel/index.ts";
-import { guardLab } from "./labs/guard-lab.ts";
-import { inspectResults } from "./labs/guard-solution.ts";
 import type { Guard } from "./guard.ts";
 import { guardVariable } from "./guard-variable.ts";
+import { guardLab } from "./labs/guard-lab.ts";
+import { inspectResults } from "./labs/guard-solution.ts";
 
 /**
  * Loop iterations in an objective, which may be a real computation, such as training a small model.

@@ -1,15 +1,15 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { inBaseUnit } from "../../analysis/exports/prometheus-names.ts";
-import { scrape, seriesOf } from "../../analysis/exports/scrape.ts";
-import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import type { Run } from "../../analysis/run/run.ts";
+import { inBaseUnit } from "#analysis/exports/prometheus-names.ts";
+import { scrape, seriesOf } from "#analysis/exports/scrape.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { parseJournal } from "#beam/world/journal.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { readServices, readTeam } from "#mabeam/platform/index.ts";
+import { faultFacade } from "#worker/fault-facade.ts";
+import { inputFacts } from "#worker/input-facts.ts";
 import { runPlatform } from "../testkit/platform.ts";
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { parseJournal } from "../../beam/world/journal.ts";
-import { faultFacade } from "../../worker/fault-facade.ts";
-import { inputFacts } from "../../worker/input-facts.ts";
-import { readServices, readTeam } from "../../mabeam/platform/index.ts";
 import { loadCode } from "./load.ts";
 
 const load = (fileName: string, edit = (text: string) => text) =>

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
+import { createPrng } from "#beam/base/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { PROTOCOLS } from "#mabeam/protocols/index.ts";
+import type { TuningContext } from "#mabeam/variable-definition/index.ts";
 import { runTuning } from "../testkit/tuning.ts";
-import { createPrng } from "../../beam/base/index.ts";
-import type { Parameters } from "../../beam/world/scenario.ts";
-import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
-import type { TuningContext } from "../../mabeam/variable-definition/index.ts";
 import { loadCode } from "./load.ts";
 
 const scenario = loadCode({ fileName: "own.ts", text: readFileSync("examples/own-variable.ts", "utf8") });

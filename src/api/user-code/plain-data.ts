@@ -1,6 +1,6 @@
 /** Finds the part of a value that cannot be hashed or copied into a checkpoint, such as a Set or a function. */
 
-import { Pid, Ref } from "../../beam/kernel/index.ts";
+import { Pid, Ref } from "#beam/kernel/index.ts";
 
 interface NonPlain {
   readonly value: unknown;

@@ -1,6 +1,6 @@
 /** Shows the failures of a user's function in every command, although supervisors hide them. */
 
-import { type Language, type UserFunction, withFileName } from "../../catalog/builders/user-function.ts";
+import { type Language, type UserFunction, withFileName } from "#catalog/builders/user-function.ts";
 
 /** Writes one traceback for each line and type of exception to the console. */
 export function reportingFailures(

@@ -1,7 +1,7 @@
 /** The files of a TypeScript solution as one text, in which a line `// ==> src/log.ts <==` starts each. The first is the main file. */
 
-import { bundleOf, filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
-import type { UserCode } from "../../worker/user-code.ts";
+import { bundleOf, filesOfBundle, type ProjectFile } from "#elixir/project/bundle.ts";
+import type { UserCode } from "#worker/user-code.ts";
 
 const COMMENT = "//";
 

@@ -1,8 +1,8 @@
 // The options `network` and `results`, in both languages.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { readModelResults, readResultHistory, readTeamNetwork } from "../../mabeam/platform/index.ts";
-import { listNeighbours } from "../../mabeam/agents/own/network.ts";
+import { listNeighbours } from "#mabeam/agents/own/network.ts";
+import { readModelResults, readResultHistory, readTeamNetwork } from "#mabeam/platform/index.ts";
 import { loadModel, playModel } from "./testkit/play-model.ts";
 
 const elixir = (options, body = "") => `defmodule A do

@@ -1,7 +1,7 @@
 // Tests a node under disk faults, clock faults and injected callback failures.
 
 import { describe, expect, it, test } from "vitest";
-import { nodeLanes } from "../../testing/testkit/node-lanes.ts";
+import { nodeLanes } from "#testing/testkit/node-lanes.ts";
 import { lanesToHex } from "../base/index.ts";
 import {
   type Context,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { nodeLanes } from "../../testing/testkit/node-lanes.ts";
+import { nodeLanes } from "#testing/testkit/node-lanes.ts";
 import { lanesToHex } from "../base/index.ts";
 import {
   become,

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { histogramOf } from "../../testing/testkit/histogram-of.ts";
+import { histogramOf } from "#testing/testkit/histogram-of.ts";
 import { createPrng } from "../base/index.ts";
 import type { Histogram } from "./index.ts";
 import {

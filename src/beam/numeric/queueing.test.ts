@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { firstDoomedCall } from "../../testing/testkit/doomed-call.ts";
+import { firstDoomedCall } from "#testing/testkit/doomed-call.ts";
 import { backlogAfter, ceilingPerSecond, lossShare, meanWaitUs, utilisation } from "./queueing.ts";
 
 const SERVICE_US = 2_000;

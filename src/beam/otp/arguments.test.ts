@@ -1,6 +1,6 @@
 /** Arguments and options of the Elixir modules, called as a library. The errors are those of Elixir 1.14. */
 import { describe, expect, test } from "vitest";
-import { otpWorld } from "../../testing/testkit/otp-world.ts";
+import { otpWorld } from "#testing/testkit/otp-world.ts";
 import { type Context, isBlocking, type Mfa, type Pid, Raise, type Term } from "../kernel/index.ts";
 import {
   agent,

@@ -1,8 +1,8 @@
 // Cases that the corpus omits: invalid times, remote processes, failures of `sys`. All observed on OTP 25 and Elixir 1.14.
 
 import { describe, expect, test } from "vitest";
-import { actor } from "../../testing/testkit/manual/actor.ts";
-import { pause, play, role, tell } from "../../testing/testkit/manual/play.ts";
+import { actor } from "#testing/testkit/manual/actor.ts";
+import { pause, play, role, tell } from "#testing/testkit/manual/play.ts";
 import {
   type Blocking,
   type Context,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { otpWorld, workerSpec } from "../../testing/testkit/otp-world.ts";
+import { otpWorld, workerSpec } from "#testing/testkit/otp-world.ts";
 import { defineSupervisor, OTP_EVENTS, supervisor } from "./index.ts";
 
 test("every emitted event is declared, and has the declared fields", () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from "vitest";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { readLeader } from "../../foundation/consensus/readings/cluster.ts";
+import { readLeader } from "#foundation/consensus/readings/cluster.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { SECOND_US } from "../base/index.ts";
 import { giveInput } from "./give-input.ts";
 import type { Action, InputRecord } from "./input.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { formatTerm } from "../kernel/index.ts";
 import { parseExitReason } from "./exit-reason.ts";
 import { giveInput } from "./give-input.ts";

@@ -1,10 +1,10 @@
 // Names that can never exist are refused; what is only absent at its moment is skipped and never narrated.
 
 import { describe, expect, it } from "vitest";
-import { inputsOfPlan } from "../../api/run-setup.ts";
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { inputsOfPlan } from "#api/run-setup.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { INPUT_LIMITS, SECOND_US } from "../base/index.ts";
 import { scriptOf } from "./fault-script.ts";
 import { giveInput } from "./give-input.ts";

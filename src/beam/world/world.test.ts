@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { giveInput } from "./give-input.ts";
 import type { Action } from "./input.ts";
 import { journalOf, parseJournal } from "./journal.ts";

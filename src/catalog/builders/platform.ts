@@ -1,3 +1,3 @@
 /** The built-in scenario that `definePlatform` builds on. */
 
-export { platformPreset } from "../../scenarios/platform/index.ts";
+export { platformPreset } from "#scenarios/platform/index.ts";

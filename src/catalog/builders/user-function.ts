@@ -12,4 +12,4 @@ export {
   policyScenario,
   type UserFunction,
   withFileName,
-} from "../../scenarios/python/index.ts";
+} from "#scenarios/python/index.ts";

@@ -23,7 +23,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"further-exercises","title":"Further exercises","scenarios":["million","unused-setting"],"predictions":[],"exercises":[],"labs":[]},
       {"id":"sources","title":"Sources","predictions":[],"exercises":[],"labs":[]},
     ],
-    text: async () => (await import("../../course/chapters/content/01-processes.md?raw")).default,
+    text: async () => (await import("#course/chapters/content/01-processes.md?raw")).default,
   },
   {
     file: "src/course/chapters/content/02-supervision.md",
@@ -45,7 +45,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"further-exercises","title":"Further exercises","scenarios":["example-shop","example-shop-repaired","who-noticed"],"predictions":[],"exercises":[],"labs":[]},
       {"id":"sources","title":"Sources","predictions":[],"exercises":[],"labs":[]},
     ],
-    text: async () => (await import("../../course/chapters/content/02-supervision.md?raw")).default,
+    text: async () => (await import("#course/chapters/content/02-supervision.md?raw")).default,
   },
   {
     file: "src/course/chapters/content/03-overload.md",
@@ -63,7 +63,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"exercise","title":"Exercise","predictions":[],"exercises":["shed"],"labs":[]},
       {"id":"sources","title":"Sources","formerIds":["further-exercises"],"predictions":[],"exercises":[],"labs":[]},
     ],
-    text: async () => (await import("../../course/chapters/content/03-overload.md?raw")).default,
+    text: async () => (await import("#course/chapters/content/03-overload.md?raw")).default,
   },
   {
     file: "src/course/chapters/content/04-time.md",
@@ -85,7 +85,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"further-exercises","title":"Further exercises","scenarios":["wake-me","on-call"],"predictions":[],"exercises":[],"labs":[]},
       {"id":"sources","title":"Sources","predictions":[],"exercises":[],"labs":[]},
     ],
-    text: async () => (await import("../../course/chapters/content/04-time.md?raw")).default,
+    text: async () => (await import("#course/chapters/content/04-time.md?raw")).default,
   },
   {
     file: "src/course/chapters/content/05-replication.md",
@@ -108,7 +108,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"further-exercises","title":"Further exercises","scenarios":["last-seats","registers"],"predictions":[],"exercises":[],"labs":[]},
       {"id":"sources","title":"Sources","predictions":[],"exercises":[],"labs":[]},
     ],
-    text: async () => (await import("../../course/chapters/content/05-replication.md?raw")).default,
+    text: async () => (await import("#course/chapters/content/05-replication.md?raw")).default,
   },
   {
     file: "src/course/chapters/content/06-raft.md",
@@ -132,7 +132,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"further-exercises","title":"Further exercises","scenarios":["seven-trainers","kubernetes"],"predictions":[],"exercises":[],"labs":[]},
       {"id":"sources","title":"Sources","predictions":[],"exercises":[],"labs":[]},
     ],
-    text: async () => (await import("../../course/chapters/content/06-raft.md?raw")).default,
+    text: async () => (await import("#course/chapters/content/06-raft.md?raw")).default,
   },
   {
     file: "src/course/chapters/content/07-agents.md",
@@ -155,7 +155,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"further-exercises","title":"Further exercises","scenarios":["platform","voting-protocols","weighted-voting","pbft","hierarchical-consensus","who-gets-the-gpu","compute-market"],"quizzes":{"needed":"A proposal against a limit"},"predictions":["needed"],"exercises":[],"labs":[]},
       {"id":"sources","title":"Sources","predictions":[],"exercises":[],"labs":[]},
     ],
-    text: async () => (await import("../../course/chapters/content/07-agents.md?raw")).default,
+    text: async () => (await import("#course/chapters/content/07-agents.md?raw")).default,
   },
   {
     file: "src/course/chapters/content/08-tuning.md",
@@ -177,7 +177,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"further-exercises","title":"Further exercises","scenarios":["variable-rollback","eight-agents","tune-digits"],"predictions":[],"exercises":[],"labs":[]},
       {"id":"sources","title":"Sources","predictions":[],"exercises":[],"labs":[]},
     ],
-    text: async () => (await import("../../course/chapters/content/08-tuning.md?raw")).default,
+    text: async () => (await import("#course/chapters/content/08-tuning.md?raw")).default,
   },
   {
     file: "src/course/chapters/content/09-training.md",
@@ -196,7 +196,7 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"build-an-aggregator","title":"Build an aggregator","predictions":[],"exercises":[],"labs":["robust-aggregator"]},
       {"id":"sources","title":"Sources","formerIds":["further-exercises"],"predictions":[],"exercises":[],"labs":[]},
     ],
-    text: async () => (await import("../../course/chapters/content/09-training.md?raw")).default,
+    text: async () => (await import("#course/chapters/content/09-training.md?raw")).default,
   },
   {
     file: "src/course/chapters/content/10-finding-bugs.md",
@@ -215,6 +215,6 @@ export const CHAPTERS: readonly ChapterEntry[] = [
       {"id":"exercise","title":"Exercise","predictions":[],"exercises":["flaky"],"labs":[]},
       {"id":"sources","title":"Sources","formerIds":["further-exercises"],"predictions":[],"exercises":[],"labs":[]},
     ],
-    text: async () => (await import("../../course/chapters/content/10-finding-bugs.md?raw")).default,
+    text: async () => (await import("#course/chapters/content/10-finding-bugs.md?raw")).default,
   },
 ];

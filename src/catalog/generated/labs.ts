@@ -9,10 +9,10 @@ export const LABS: readonly LabEntry[] = [
     summary: "Keep a count through crashes of its process and of its node.",
     stages: ["No faults", "The counter is killed", "The counter is killed 8 times in a second", "The node crashes too"],
     folder: "src/scenarios/supervision/labs/supervised-counter",
-    lab: async () => (await import("../../scenarios/supervision/labs/supervised-counter/lab.ts?raw")).default,
+    lab: async () => (await import("#scenarios/supervision/labs/supervised-counter/lab.ts?raw")).default,
     starters: {
-      typescript: async () => (await import("../../scenarios/supervision/labs/supervised-counter/starter.ts?raw")).default,
-      elixir: async () => (await import("../../scenarios/supervision/labs/supervised-counter/starter.ex?raw")).default,
+      typescript: async () => (await import("#scenarios/supervision/labs/supervised-counter/starter.ts?raw")).default,
+      elixir: async () => (await import("#scenarios/supervision/labs/supervised-counter/starter.ex?raw")).default,
     },
   },
   {
@@ -22,10 +22,10 @@ export const LABS: readonly LabEntry[] = [
     summary: "Retry calls over a lossy network without ever charging a customer twice.",
     stages: ["No faults", "Lost, duplicated and reordered messages", "Partitions", "Stubs crash", "The server crashes"],
     folder: "src/scenarios/primitives/labs/at-most-once-rpc",
-    lab: async () => (await import("../../scenarios/primitives/labs/at-most-once-rpc/lab.ts?raw")).default,
+    lab: async () => (await import("#scenarios/primitives/labs/at-most-once-rpc/lab.ts?raw")).default,
     starters: {
-      typescript: async () => (await import("../../scenarios/primitives/labs/at-most-once-rpc/starter.ts?raw")).default,
-      elixir: async () => (await import("../../scenarios/primitives/labs/at-most-once-rpc/starter.ex?raw")).default,
+      typescript: async () => (await import("#scenarios/primitives/labs/at-most-once-rpc/starter.ts?raw")).default,
+      elixir: async () => (await import("#scenarios/primitives/labs/at-most-once-rpc/starter.ex?raw")).default,
     },
   },
   {
@@ -35,10 +35,10 @@ export const LABS: readonly LabEntry[] = [
     summary: "Get every message to all surviving nodes, even if its sender crashes halfway.",
     stages: ["No faults", "Lost, duplicated and reordered messages", "A partition", "A sender crashes halfway", "Two crashes on lossy links"],
     folder: "src/scenarios/cluster-services/labs/reliable-broadcast",
-    lab: async () => (await import("../../scenarios/cluster-services/labs/reliable-broadcast/lab.ts?raw")).default,
+    lab: async () => (await import("#scenarios/cluster-services/labs/reliable-broadcast/lab.ts?raw")).default,
     starters: {
-      typescript: async () => (await import("../../scenarios/cluster-services/labs/reliable-broadcast/starter.ts?raw")).default,
-      elixir: async () => (await import("../../scenarios/cluster-services/labs/reliable-broadcast/starter.ex?raw")).default,
+      typescript: async () => (await import("#scenarios/cluster-services/labs/reliable-broadcast/starter.ts?raw")).default,
+      elixir: async () => (await import("#scenarios/cluster-services/labs/reliable-broadcast/starter.ex?raw")).default,
     },
   },
   {
@@ -48,10 +48,10 @@ export const LABS: readonly LabEntry[] = [
     summary: "Keep a replicated counter available in a partition, and make it converge afterwards.",
     stages: ["No faults, positive amounts", "Lost, duplicated and reordered messages", "Negative amounts on lossy links", "Partitions", "Crashes during a partition"],
     folder: "src/scenarios/replication/labs/crdt-counter",
-    lab: async () => (await import("../../scenarios/replication/labs/crdt-counter/lab.ts?raw")).default,
+    lab: async () => (await import("#scenarios/replication/labs/crdt-counter/lab.ts?raw")).default,
     starters: {
-      typescript: async () => (await import("../../scenarios/replication/labs/crdt-counter/starter.ts?raw")).default,
-      elixir: async () => (await import("../../scenarios/replication/labs/crdt-counter/starter.ex?raw")).default,
+      typescript: async () => (await import("#scenarios/replication/labs/crdt-counter/starter.ts?raw")).default,
+      elixir: async () => (await import("#scenarios/replication/labs/crdt-counter/starter.ex?raw")).default,
     },
   },
   {
@@ -61,10 +61,10 @@ export const LABS: readonly LabEntry[] = [
     summary: "Grant leases, and keep a holder that wakes up late from overwriting its successor's work.",
     stages: ["No faults", "Holders pause and crash", "The servers crash"],
     folder: "src/scenarios/primitives/labs/fencing-lock",
-    lab: async () => (await import("../../scenarios/primitives/labs/fencing-lock/lab.ts?raw")).default,
+    lab: async () => (await import("#scenarios/primitives/labs/fencing-lock/lab.ts?raw")).default,
     starters: {
-      typescript: async () => (await import("../../scenarios/primitives/labs/fencing-lock/starter.ts?raw")).default,
-      elixir: async () => (await import("../../scenarios/primitives/labs/fencing-lock/starter.ex?raw")).default,
+      typescript: async () => (await import("#scenarios/primitives/labs/fencing-lock/starter.ts?raw")).default,
+      elixir: async () => (await import("#scenarios/primitives/labs/fencing-lock/starter.ex?raw")).default,
     },
   },
   {
@@ -74,10 +74,10 @@ export const LABS: readonly LabEntry[] = [
     summary: "Replicate a key-value store to a backup, and fail over without a lost write or a stale read.",
     stages: ["No faults", "Primaries crash", "Lost messages", "Partitions and pauses"],
     folder: "src/scenarios/cluster-services/labs/primary-backup",
-    lab: async () => (await import("../../scenarios/cluster-services/labs/primary-backup/lab.ts?raw")).default,
+    lab: async () => (await import("#scenarios/cluster-services/labs/primary-backup/lab.ts?raw")).default,
     starters: {
-      typescript: async () => (await import("../../scenarios/cluster-services/labs/primary-backup/starter.ts?raw")).default,
-      elixir: async () => (await import("../../scenarios/cluster-services/labs/primary-backup/starter.ex?raw")).default,
+      typescript: async () => (await import("#scenarios/cluster-services/labs/primary-backup/starter.ts?raw")).default,
+      elixir: async () => (await import("#scenarios/cluster-services/labs/primary-backup/starter.ex?raw")).default,
     },
   },
   {
@@ -87,10 +87,10 @@ export const LABS: readonly LabEntry[] = [
     summary: "Elect at most one leader in each term, and elect another when it fails.",
     stages: ["No faults", "The leader crashes", "Partitions and an unreliable network", "Restarts during elections", "Split votes", "Slow links and late votes"],
     folder: "src/scenarios/raft/labs/raft-election",
-    lab: async () => (await import("../../scenarios/raft/labs/raft-election/lab.ts?raw")).default,
+    lab: async () => (await import("#scenarios/raft/labs/raft-election/lab.ts?raw")).default,
     starters: {
-      typescript: async () => (await import("../../scenarios/raft/labs/raft-election/starter.ts?raw")).default,
-      elixir: async () => (await import("../../scenarios/raft/labs/raft-election/starter.ex?raw")).default,
+      typescript: async () => (await import("#scenarios/raft/labs/raft-election/starter.ts?raw")).default,
+      elixir: async () => (await import("#scenarios/raft/labs/raft-election/starter.ex?raw")).default,
     },
   },
   {
@@ -100,10 +100,10 @@ export const LABS: readonly LabEntry[] = [
     summary: "Replicate a key-value store with a Raft log, so that clients see one copy that never forgets.",
     stages: ["No faults", "Lost, duplicated and reordered messages", "Partitions", "Crashes and restarts", "Late messages from a deposed leader", "One leader after another", "Split votes, late votes and slow links", "An entry of an earlier term (figure 8)", "A leader is elected again"],
     folder: "src/scenarios/raft/labs/raft-store",
-    lab: async () => (await import("../../scenarios/raft/labs/raft-store/lab.ts?raw")).default,
+    lab: async () => (await import("#scenarios/raft/labs/raft-store/lab.ts?raw")).default,
     starters: {
-      typescript: async () => (await import("../../scenarios/raft/labs/raft-store/starter.ts?raw")).default,
-      elixir: async () => (await import("../../scenarios/raft/labs/raft-store/starter.ex?raw")).default,
+      typescript: async () => (await import("#scenarios/raft/labs/raft-store/starter.ts?raw")).default,
+      elixir: async () => (await import("#scenarios/raft/labs/raft-store/starter.ex?raw")).default,
     },
   },
   {
@@ -113,10 +113,10 @@ export const LABS: readonly LabEntry[] = [
     summary: "Decide proposals correctly when most of the voters lie, by learning whom to trust.",
     stages: ["Honest agents", "Four liars among seven", "The liars change", "Liars and partitions", "Liars and crashes"],
     folder: "src/scenarios/protocols/labs/voting-policy",
-    lab: async () => (await import("../../scenarios/protocols/labs/voting-policy/lab.ts?raw")).default,
+    lab: async () => (await import("#scenarios/protocols/labs/voting-policy/lab.ts?raw")).default,
     starters: {
-      typescript: async () => (await import("../../scenarios/protocols/labs/voting-policy/starter.ts?raw")).default,
-      elixir: async () => (await import("../../scenarios/protocols/labs/voting-policy/starter.ex?raw")).default,
+      typescript: async () => (await import("#scenarios/protocols/labs/voting-policy/starter.ts?raw")).default,
+      elixir: async () => (await import("#scenarios/protocols/labs/voting-policy/starter.ex?raw")).default,
     },
   },
   {
@@ -126,10 +126,10 @@ export const LABS: readonly LabEntry[] = [
     summary: "Train a model on nine trainers' updates, two of which are poisoned.",
     stages: ["Honest trainers", "Two trainers scale their updates", "Two trainers negate their labels", "Poisoning and partitions", "Poisoning and crashes"],
     folder: "src/scenarios/federated/labs/robust-aggregator",
-    lab: async () => (await import("../../scenarios/federated/labs/robust-aggregator/lab.ts?raw")).default,
+    lab: async () => (await import("#scenarios/federated/labs/robust-aggregator/lab.ts?raw")).default,
     starters: {
-      typescript: async () => (await import("../../scenarios/federated/labs/robust-aggregator/starter.ts?raw")).default,
-      elixir: async () => (await import("../../scenarios/federated/labs/robust-aggregator/starter.ex?raw")).default,
+      typescript: async () => (await import("#scenarios/federated/labs/robust-aggregator/starter.ts?raw")).default,
+      elixir: async () => (await import("#scenarios/federated/labs/robust-aggregator/starter.ex?raw")).default,
     },
   },
   {
@@ -139,10 +139,10 @@ export const LABS: readonly LabEntry[] = [
     summary: "Write agents whose gifts count exactly once, although messages are lost and agents forget.",
     stages: ["No faults", "Lost messages", "A crash and a partition", "A recipient forgets", "A giver forgets", "A giver reaches no other trader, and forgets"],
     folder: "src/scenarios/protocols/labs/traders",
-    lab: async () => (await import("../../scenarios/protocols/labs/traders/lab.ts?raw")).default,
+    lab: async () => (await import("#scenarios/protocols/labs/traders/lab.ts?raw")).default,
     starters: {
-      typescript: async () => (await import("../../scenarios/protocols/labs/traders/starter.ts?raw")).default,
-      elixir: async () => (await import("../../scenarios/protocols/labs/traders/starter.ex?raw")).default,
+      typescript: async () => (await import("#scenarios/protocols/labs/traders/starter.ts?raw")).default,
+      elixir: async () => (await import("#scenarios/protocols/labs/traders/starter.ex?raw")).default,
     },
   },
 ];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { captureOutput } from "../../testing/testkit/capture-output.ts";
+import { captureOutput } from "#testing/testkit/capture-output.ts";
 import { campaignCommand } from "./campaign.ts";
 
 const run = (args: string[]) => captureOutput(() => campaignCommand.run(args));

@@ -1,20 +1,20 @@
 /** `campaign`: runs many seeds with random faults and all checkers, and prints how to reproduce each failure. */
 
 import { writeFileSync } from "node:fs";
-import { describeIdle, IdleCheckers } from "../../analysis/campaign/idle-checkers.ts";
-import { replaySeed, type SeedOutcome } from "../../analysis/campaign/seed-run.ts";
-import { formatSeconds } from "../../analysis/figures/numbers.ts";
-import { findCommonMistakes, type WithMistakes } from "../../analysis/run/mistakes.ts";
-import { allActionsFor } from "../../catalog/actions.ts";
-import { providedScenario } from "../../catalog/load-scenario.ts";
-import { pluralize, SECOND_US } from "../../beam/base/index.ts";
-import { ENGINE_VERSION } from "../../beam/world/engine.ts";
-import { describeAction } from "../../beam/world/input.ts";
-import { embeddedFiles, JOURNAL_VERSION } from "../../beam/world/journal.ts";
-import { natsUsage } from "../../worker/node/nats-options.ts";
-import { startProgress } from "../../worker/node/progress.ts";
-import { type CommandBody, fail, noteUnused, parseOptions } from "../../worker/node/subcommand.ts";
-import { tableNotesField } from "../../worker/node/table-text.ts";
+import { describeIdle, IdleCheckers } from "#analysis/campaign/idle-checkers.ts";
+import { replaySeed, type SeedOutcome } from "#analysis/campaign/seed-run.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { findCommonMistakes, type WithMistakes } from "#analysis/run/mistakes.ts";
+import { pluralize, SECOND_US } from "#beam/base/index.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import { describeAction } from "#beam/world/input.ts";
+import { embeddedFiles, JOURNAL_VERSION } from "#beam/world/journal.ts";
+import { allActionsFor } from "#catalog/actions.ts";
+import { providedScenario } from "#catalog/load-scenario.ts";
+import { natsUsage } from "#worker/node/nats-options.ts";
+import { startProgress } from "#worker/node/progress.ts";
+import { type CommandBody, fail, noteUnused, parseOptions } from "#worker/node/subcommand.ts";
+import { tableNotesField } from "#worker/node/table-text.ts";
 import { failedGuessOf, failedGuessText } from "../failed-guess.ts";
 import { noteFilesLeftOut } from "../private-files.ts";
 import { runName } from "../settings.ts";

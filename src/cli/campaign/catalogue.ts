@@ -6,8 +6,8 @@
  */
 
 import { readFileSync, statSync, writeFileSync } from "node:fs";
-import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
-import { percentText } from "../../beam/base/index.ts";
+import { percentText } from "#beam/base/index.ts";
+import { SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
 import type { Block, BlockReport } from "./block.ts";
 import { pageText } from "./page.ts";
 import type { Plan } from "./plan.ts";

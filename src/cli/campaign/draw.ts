@@ -4,11 +4,11 @@
  * Invariant: it draws from a stream of its own, so giving the result as options repeats the run.
  */
 
-import { FEATURE_SUMMARIES } from "../../catalog/summaries.ts";
-import { createPrng } from "../../beam/base/index.ts";
-import type { Parameters } from "../../beam/world/scenario.ts";
-import { WITH_PARAMETER } from "../../mabeam/platform/index.ts";
-import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { FEATURE_SUMMARIES } from "#catalog/summaries.ts";
+import { WITH_PARAMETER } from "#mabeam/platform/index.ts";
+import { PROTOCOLS } from "#mabeam/protocols/index.ts";
 
 export interface Drawn {
   /** Sorted. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
+import { SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
 import { pageText } from "./page.ts";
 
 test("each seeded bug has one whole row, with its seed or a note that it was not found", () => {

@@ -1,6 +1,6 @@
 /** Every seeded bug with the seed that finds it, as Markdown: for `campaign --page` and for the manual's reference. */
 
-import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
+import { SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
 
 const HEADING = "## Seeds that find them";
 

@@ -6,8 +6,8 @@
  */
 
 import { setImmediate } from "node:timers/promises";
-import { JobQueue } from "../../worker/node/job-queue.ts";
-import { createPool } from "../../worker/worker-pool.ts";
+import { JobQueue } from "#worker/node/job-queue.ts";
+import { createPool } from "#worker/worker-pool.ts";
 import { runOnWorkers } from "../nats/remote.ts";
 import { startRemote } from "../thread.ts";
 import { type Block, type BlockReport, carryOut } from "./block.ts";

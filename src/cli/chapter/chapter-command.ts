@@ -2,15 +2,15 @@
 
 import { existsSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { CHAPTERS } from "../../catalog/chapters.ts";
-import { decodeText, ok, pluralize, type Result } from "../../beam/base/index.ts";
-import { userPath } from "../../worker/node/files.ts";
-import { type CommandBody, fail, parseOptions } from "../../worker/node/subcommand.ts";
-import { withCodeFiles } from "../../course/chapters/host/code-files.ts";
-import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile } from "../../analysis/chapter-file.ts";
-import { hostedPath, whyNotFound } from "../../course/chapters/model/hosted-files.ts";
-import { chapterIdOf, readCourseList } from "../../course/chapters/model/own-course.ts";
-import { hasComments, readDraft } from "../../course/chapters/model/read-chapter.ts";
+import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile } from "#analysis/chapter-file.ts";
+import { decodeText, ok, pluralize, type Result } from "#beam/base/index.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
+import { withCodeFiles } from "#course/chapters/host/code-files.ts";
+import { hostedPath, whyNotFound } from "#course/chapters/model/hosted-files.ts";
+import { chapterIdOf, readCourseList } from "#course/chapters/model/own-course.ts";
+import { hasComments, readDraft } from "#course/chapters/model/read-chapter.ts";
+import { userPath } from "#worker/node/files.ts";
+import { type CommandBody, fail, parseOptions } from "#worker/node/subcommand.ts";
 import { print, readInFolder, readLimited } from "./course-folder.ts";
 
 const USAGE = `usage: mabeam chapter list
@@ -98,7 +98,7 @@ async function check(files: readonly string[], flags: ReadonlySet<string>): Prom
   const drafts = await Promise.all(sources.map((source) => readWithCode(source, sites.get(source.file))));
   mistakes.push(...drafts.flatMap((draft) => draft.mistakes));
   for (const mistake of mistakes) print(mistake);
-  const { renderingWarnings } = await import("../../course/chapters/checker/rendering.ts");
+  const { renderingWarnings } = await import("#course/chapters/checker/rendering.ts");
   const warnings = drafts.flatMap(({ chapter }) =>
     chapter ? renderingWarnings(chapter, (file, href) => fileProblem(file, href, sites.get(file))) : [],
   );
@@ -112,7 +112,7 @@ async function check(files: readonly string[], flags: ReadonlySet<string>): Prom
   const order = [...new Set([...listedIds, ...chapters.map(({ id }) => id)])];
   let count = mistakes.length;
   if (chapters.length > 0)
-    count += await (await import("../../course/chapters/checker/check-chapters.ts")).checkChapters(chapters, {
+    count += await (await import("#course/chapters/checker/check-chapters.ts")).checkChapters(chapters, {
       order,
       showsFacts: flags.has("facts"),
       allowsCode: flags.has("allow-code"),

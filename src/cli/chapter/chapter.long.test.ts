@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { runBinary } from "../../testing/testkit/binary.ts";
+import { runBinary } from "#testing/testkit/binary.ts";
 
 const TEXT = readFileSync("src/course/chapters/testkit/11-limits.md", "utf8");
 

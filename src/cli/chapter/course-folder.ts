@@ -2,8 +2,8 @@
 
 import { existsSync, realpathSync } from "node:fs";
 import { isAbsolute, join, relative, sep } from "node:path";
-import { err, type Result } from "../../beam/base/index.ts";
-import { isFolder, readBytes, userPath } from "../../worker/node/files.ts";
+import { err, type Result } from "#beam/base/index.ts";
+import { isFolder, readBytes, userPath } from "#worker/node/files.ts";
 
 /** A chapter may be someone else's, and control characters would act on the terminal. */
 export function print(text: string): void {

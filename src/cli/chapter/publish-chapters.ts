@@ -2,22 +2,15 @@
 
 import { readFile } from "node:fs/promises";
 import { dirname, join, relative, sep } from "node:path";
+import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
+import { ATTACHMENT_BYTES_MAX, decodeText, err, ok, pluralize, type Result } from "#beam/base/index.ts";
+import { assembleSite } from "#course/chapters/host/assemble-site.ts";
+import { collectCourse } from "#course/chapters/host/collect-course.ts";
+import { writeCourseList } from "#course/chapters/model/own-course.ts";
+import { claimFilesIn, outputFolder, userPath } from "#worker/node/files.ts";
+import { fail, messageOf, note, shellWord } from "#worker/node/subcommand.ts";
 import { loadTool } from "../browser/load-tool.ts";
 import { isCheckout } from "../checkout.ts";
-import {
-  ATTACHMENT_BYTES_MAX,
-  decodeText,
-  err,
-  ok,
-  pluralize,
-  type Result,
-} from "../../beam/base/index.ts";
-import { claimFilesIn, outputFolder, userPath } from "../../worker/node/files.ts";
-import { fail, messageOf, note, shellWord } from "../../worker/node/subcommand.ts";
-import { assembleSite } from "../../course/chapters/host/assemble-site.ts";
-import { collectCourse } from "../../course/chapters/host/collect-course.ts";
-import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "../../analysis/chapter-file.ts";
-import { writeCourseList } from "../../course/chapters/model/own-course.ts";
 import { isInside, print, readInFolder, readLimited } from "./course-folder.ts";
 import { planFolderChange, writeSiteFolder } from "./site-folder.ts";
 
@@ -55,7 +48,7 @@ export async function publishChapters(
   if (!found.ok) return fail(found.error);
   const { folder, list } = found.value;
   const open = async (path: string) => readInFolder(folder, path, ATTACHMENT_BYTES_MAX);
-  const { listFigureMistakes: review } = await import("../../course/chapters/checker/check-chapters.ts");
+  const { listFigureMistakes: review } = await import("#course/chapters/checker/check-chapters.ts");
   const course = await collectCourse({ list, open, withNotes, review });
   for (const line of new Set([...course.warnings, ...course.mistakes])) print(line);
   if (course.mistakes.length > 0) {

@@ -11,7 +11,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { hashText } from "../../worker/attachments/reference.ts";
+import { hashText } from "#worker/attachments/reference.ts";
 import { readInFolder } from "./course-folder.ts";
 import { planFolderChange, writeSiteFolder } from "./site-folder.ts";
 

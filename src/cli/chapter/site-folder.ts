@@ -7,10 +7,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
-import { decodeText, err, ok, type Result } from "../../beam/base/index.ts";
-import { hashBytes } from "../../worker/attachments/reference.ts";
-import type { Site } from "../../course/chapters/host/assemble-site.ts";
-import { SITE_FORMAT, SITE_RECORD_FILE } from "../../course/chapters/model/published-site.ts";
+import { decodeText, err, ok, type Result } from "#beam/base/index.ts";
+import type { Site } from "#course/chapters/host/assemble-site.ts";
+import { SITE_FORMAT, SITE_RECORD_FILE } from "#course/chapters/model/published-site.ts";
+import { hashBytes } from "#worker/attachments/reference.ts";
 
 /** A folder with only these counts as empty, so that a new clone of a repository can take a site. */
 const IGNORED = [".git", ".DS_Store", "Thumbs.db", "desktop.ini"];

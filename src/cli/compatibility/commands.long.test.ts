@@ -11,7 +11,7 @@ import {
   releasedPath,
   runCommand,
   runPythonInProcess,
-} from "../../testing/testkit/released.ts";
+} from "#testing/testkit/released.ts";
 import { listLostFields, withoutQuotes } from "./testkit/fields.ts";
 
 interface Command {

@@ -7,7 +7,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { RELEASES, readReleased, runCli } from "../../testing/testkit/released.ts";
+import { RELEASES, readReleased, runCli } from "#testing/testkit/released.ts";
 
 const hashes: Record<string, { until: string; events: number; hash: string }> = JSON.parse(
   readFileSync(new URL("./default-hashes.json", import.meta.url), "utf8"),

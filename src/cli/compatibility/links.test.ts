@@ -2,20 +2,20 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { migratePageId } from "../../analysis/retired-pages.ts";
-import { CHAPTERS } from "../../catalog/chapters.ts";
-import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { RELEASES, readReleased, releasedPath } from "../../testing/testkit/released.ts";
-import { contentHashOf, referencesIn } from "../../beam/world/attachments.ts";
-import { attachmentOf } from "../../worker/attachments/reference.ts";
-import { storedBytes } from "../../worker/attachments/store.ts";
-import { attachExample } from "../../worker/examples/texts.ts";
-import { findLesson } from "../../course/chapters/model/migrate-lessons.ts";
-import { standingIn } from "../../course/chapters/model/progress.ts";
-import { readChapter } from "../../course/chapters/model/read-chapter.ts";
-import { readLinkFile } from "../../dashboard/shell/state/link-files.ts";
-import { readDeck } from "../../course/class/results/deck.ts";
-import { parseAddress, writeAddress } from "../../dashboard/shell/state/url-state.ts";
+import { migratePageId } from "#analysis/retired-pages.ts";
+import { contentHashOf, referencesIn } from "#beam/world/attachments.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
+import { findLesson } from "#course/chapters/model/migrate-lessons.ts";
+import { standingIn } from "#course/chapters/model/progress.ts";
+import { readChapter } from "#course/chapters/model/read-chapter.ts";
+import { readDeck } from "#course/class/results/deck.ts";
+import { readLinkFile } from "#dashboard/shell/state/link-files.ts";
+import { parseAddress, writeAddress } from "#dashboard/shell/state/url-state.ts";
+import { RELEASES, readReleased, releasedPath } from "#testing/testkit/released.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
+import { attachExample } from "#worker/examples/texts.ts";
 import { planOf } from "../run-plan.ts";
 import { CHANGED_DEFAULTS, RETIRED_PARAMETERS, withProcessNames } from "./testkit/fields.ts";
 

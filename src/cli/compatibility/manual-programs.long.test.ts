@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { runBinary } from "../../testing/testkit/binary.ts";
-import { readReleased, runCommand } from "../../testing/testkit/released.ts";
+import { runBinary } from "#testing/testkit/binary.ts";
+import { readReleased, runCommand } from "#testing/testkit/released.ts";
 
 interface ManualCommand {
   /** The manual's command, shortened. */

@@ -1,7 +1,7 @@
 /** What a release offered and is gone on purpose is refused with its upgrade step. */
 
 import { expect, it } from "vitest";
-import { runCli } from "../../testing/testkit/released.ts";
+import { runCli } from "#testing/testkit/released.ts";
 
 it.each([
   "run consensus-five --until 1s --workers 2",

@@ -1,8 +1,8 @@
 /** Every released journal replays to its end: no further input is refused, and the verdict and the report's fields stay. */
 
 import { expect, it } from "vitest";
-import { runBinary } from "../../testing/testkit/binary.ts";
-import { releasedPath, runCli, runCommand, runPythonInProcess } from "../../testing/testkit/released.ts";
+import { runBinary } from "#testing/testkit/binary.ts";
+import { releasedPath, runCli, runCommand, runPythonInProcess } from "#testing/testkit/released.ts";
 import { listLostFields } from "./testkit/fields.ts";
 import { JOURNALS } from "./testkit/journals.ts";
 

@@ -2,20 +2,20 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { RETIRED_PAGES } from "../../analysis/retired-pages.ts";
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { ALL_FORMATS } from "../../catalog/export-formats.ts";
-import { PLATFORM_FEATURES } from "../../catalog/generated/features.ts";
-import { LABS } from "../../catalog/labs.ts";
-import { findScenario, SCENARIOS } from "../../catalog/scenarios.ts";
-import { SEEDED_BUGS } from "../../catalog/seeded-bugs.ts";
-import { RELEASES, readReleased, runCli } from "../../testing/testkit/released.ts";
-import { migrateSeededBugs } from "../../beam/world/migration.ts";
-import { resolveParameters } from "../../beam/world/scenario.ts";
-import { FORMER_LESSONS } from "../../course/chapters/model/former-lessons.ts";
-import { PAGE_IDS } from "../../dashboard/shell/navigation/index.ts";
-import { VERBS } from "../../dashboard/shell/state/input-codec.ts";
-import { type Address, parseAddress } from "../../dashboard/shell/state/url-state.ts";
+import { RETIRED_PAGES } from "#analysis/retired-pages.ts";
+import { migrateSeededBugs } from "#beam/world/migration.ts";
+import { resolveParameters } from "#beam/world/scenario.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { ALL_FORMATS } from "#catalog/export-formats.ts";
+import { PLATFORM_FEATURES } from "#catalog/generated/features.ts";
+import { LABS } from "#catalog/labs.ts";
+import { findScenario, SCENARIOS } from "#catalog/scenarios.ts";
+import { SEEDED_BUGS } from "#catalog/seeded-bugs.ts";
+import { FORMER_LESSONS } from "#course/chapters/model/former-lessons.ts";
+import { PAGE_IDS } from "#dashboard/shell/navigation/index.ts";
+import { VERBS } from "#dashboard/shell/state/input-codec.ts";
+import { type Address, parseAddress } from "#dashboard/shell/state/url-state.ts";
+import { RELEASES, readReleased, runCli } from "#testing/testkit/released.ts";
 import { CHANGED_DEFAULTS, RETIRED_PARAMETERS } from "./testkit/fields.ts";
 
 interface Parameter {

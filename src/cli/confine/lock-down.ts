@@ -5,7 +5,7 @@
  */
 
 import { compileFunction, runInNewContext, runInThisContext } from "node:vm";
-import { freezeBuiltIns, STANDARD_GLOBALS } from "../../api/user-code/built-ins.ts";
+import { freezeBuiltIns, STANDARD_GLOBALS } from "#api/user-code/built-ins.ts";
 
 /** Of the language's globals, those that can block a thread without using processor time. */
 const REMOVED: readonly PropertyKey[] = ["Atomics", "SharedArrayBuffer"];

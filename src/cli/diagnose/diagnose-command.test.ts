@@ -2,9 +2,9 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
-import { provideScenario } from "../../catalog/load-scenario.ts";
-import { captureOutput } from "../../testing/testkit/capture-output.ts";
-import type { Diagnosis } from "../../elixir/diagnosis/report.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import type { Diagnosis } from "#elixir/diagnosis/report.ts";
+import { captureOutput } from "#testing/testkit/capture-output.ts";
 import { main } from "../main.ts";
 import type { ReportedFinding } from "./journals.ts";
 import { lineHashesOf } from "./sarif.ts";

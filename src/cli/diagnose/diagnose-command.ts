@@ -2,18 +2,18 @@
 
 import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { relative, sep } from "node:path";
+import { err, ok, percentText, pluralize, type Result } from "#beam/base/index.ts";
+import { SEED_MAX } from "#beam/world/journal.ts";
 import {
   type Diagnosis,
   FINDING_KINDS,
   type FindingKind,
   type Metrics,
   type Progress,
-} from "../../elixir/diagnosis/report.ts";
-import { shortList } from "../../elixir/diagnosis/wording.ts";
-import { bundleOf, filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
-import { PROJECT_LIMITS } from "../../elixir/project/files.ts";
-import { err, ok, percentText, pluralize, type Result } from "../../beam/base/index.ts";
-import { SEED_MAX } from "../../beam/world/journal.ts";
+} from "#elixir/diagnosis/report.ts";
+import { shortList } from "#elixir/diagnosis/wording.ts";
+import { bundleOf, filesOfBundle, type ProjectFile } from "#elixir/project/bundle.ts";
+import { PROJECT_LIMITS } from "#elixir/project/files.ts";
 import {
   claimFilesIn,
   isFolder,
@@ -22,7 +22,7 @@ import {
   outputPath,
   readText,
   userPath,
-} from "../../worker/node/files.ts";
+} from "#worker/node/files.ts";
 import {
   type CommandBody,
   durationOption,
@@ -31,7 +31,7 @@ import {
   type ParsedOptions,
   parseOptions,
   wholeNumbers,
-} from "../../worker/node/subcommand.ts";
+} from "#worker/node/subcommand.ts";
 import { alignedLines } from "../columns.ts";
 import { type Project, readCheckout } from "../elixir-project.ts";
 import { INCLUDE_PRIVATE, mustHideValues, VALUES_LEFT_OUT } from "../private-files.ts";
@@ -133,8 +133,8 @@ function showProgress({ phase, done, total, beforeTests }: Progress): void {
 }
 
 async function diagnosisOf(request: Request, skipsTests: boolean): Promise<Result<Diagnosis>> {
-  const { CompileError, diagnose, loadElixir } = await import("../../elixir/index.ts");
-  const { prepareDiagnosis } = await import("../../api/user-code/elixir/diagnose.ts");
+  const { CompileError, diagnose, loadElixir } = await import("#elixir/index.ts");
+  const { prepareDiagnosis } = await import("#api/user-code/elixir/diagnose.ts");
   const { withJournals } = await import("./journals.ts");
   const { project, seed, untilUs, journalFolder: folder, includesPrivate } = request;
   const fileName = `${project.name.replace(/\.exs?$/, "")}.exs`;

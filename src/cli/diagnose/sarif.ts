@@ -1,7 +1,7 @@
 /** A diagnosis as SARIF 2.1.0, which code scanning services read. */
 
-import { type Diagnosis, FINDING_KINDS, type FindingKind } from "../../elixir/diagnosis/report.ts";
-import type { ProjectFile } from "../../elixir/project/bundle.ts";
+import { type Diagnosis, FINDING_KINDS, type FindingKind } from "#elixir/diagnosis/report.ts";
+import type { ProjectFile } from "#elixir/project/bundle.ts";
 import type { Comparison } from "./baseline.ts";
 
 interface Rule {

@@ -3,15 +3,15 @@
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Run } from "../../analysis/run/run.ts";
-import { type LoggedOperation, OPERATION_EVENT, TEST_EVENTS, type TestSuite } from "../../elixir/index.ts";
-import { assert } from "../../beam/base/index.ts";
-import { type Journal, journalOf } from "../../beam/world/journal.ts";
-import { attachText, readResources } from "../../worker/node/resources.ts";
-import { messageOf, note } from "../../worker/node/subcommand.ts";
-import { CODE_PARAMETER, type UserCode } from "../../worker/user-code.ts";
-import { parametersOf, testScenario } from "../../api/user-code/elixir/test-scenario.ts";
-import { installScenario } from "../../api/user-code/install.ts";
+import { Run } from "#analysis/run/run.ts";
+import { parametersOf, testScenario } from "#api/user-code/elixir/test-scenario.ts";
+import { installScenario } from "#api/user-code/install.ts";
+import { assert } from "#beam/base/index.ts";
+import { type Journal, journalOf } from "#beam/world/journal.ts";
+import { type LoggedOperation, OPERATION_EVENT, TEST_EVENTS, type TestSuite } from "#elixir/index.ts";
+import { attachText, readResources } from "#worker/node/resources.ts";
+import { messageOf, note } from "#worker/node/subcommand.ts";
+import { CODE_PARAMETER, type UserCode } from "#worker/user-code.ts";
 import type { Failure } from "./report.ts";
 import type { Outcome } from "./search.ts";
 

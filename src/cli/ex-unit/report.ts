@@ -1,9 +1,9 @@
 /** The results of `mabeam test`, and their text in the form of ExUnit's. */
 
-import type { Leftovers } from "../../elixir/diagnosis/report.ts";
-import { leftoversText } from "../../elixir/diagnosis/wording.ts";
-import { type LoggedOperation, mayBeOfDependency, type UnsupportedUse } from "../../elixir/index.ts";
-import { pluralize } from "../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { Leftovers } from "#elixir/diagnosis/report.ts";
+import { leftoversText } from "#elixir/diagnosis/wording.ts";
+import { type LoggedOperation, mayBeOfDependency, type UnsupportedUse } from "#elixir/index.ts";
 
 export interface Failure {
   readonly seed: number;

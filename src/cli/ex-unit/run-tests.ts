@@ -1,6 +1,9 @@
 /** Compiles each target once, and runs its tests, and reports their results in order. */
 
 import { join, relative } from "node:path";
+import { compileTests } from "#api/user-code/elixir/test-scenario.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { warningText } from "#beam/world/console.ts";
 import {
   CompileError,
   type ListedTest,
@@ -8,14 +11,11 @@ import {
   TEST_BUDGET,
   type TestOptions,
   type TestSuite,
-} from "../../elixir/index.ts";
-import { bundleOf, filesOfBundle } from "../../elixir/project/bundle.ts";
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import { warningText } from "../../beam/world/console.ts";
-import { userPath } from "../../worker/node/files.ts";
-import { note } from "../../worker/node/subcommand.ts";
-import type { UserCode } from "../../worker/user-code.ts";
-import { compileTests } from "../../api/user-code/elixir/test-scenario.ts";
+} from "#elixir/index.ts";
+import { bundleOf, filesOfBundle } from "#elixir/project/bundle.ts";
+import { userPath } from "#worker/node/files.ts";
+import { note } from "#worker/node/subcommand.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { type Evidence, Journals, NO_EVIDENCE } from "./journals.ts";
 import type { Printer } from "./printer.ts";
 import { countOf, type SuiteReport, type TestResult } from "./report.ts";

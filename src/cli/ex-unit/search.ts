@@ -1,14 +1,14 @@
 /** Runs one test under one seed after another, until one does not pass. The main thread and the workers share it. */
 
-import type { Leftovers } from "../../elixir/diagnosis/report.ts";
+import type { Leftovers } from "#elixir/diagnosis/report.ts";
 import {
   placeKeyOf,
   type TestRun,
   type TestSuite,
   type UnsupportedUse,
   watchLeftovers,
-} from "../../elixir/index.ts";
-import { messageOf } from "../../worker/node/subcommand.ts";
+} from "#elixir/index.ts";
+import { messageOf } from "#worker/node/subcommand.ts";
 
 export interface Search {
   readonly firstSeed: number;

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
-import { runCommand } from "../../testing/testkit/released.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 import type { TestResult } from "./report.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-statuses-"));

@@ -2,8 +2,9 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import type { ListedTest } from "../../elixir/index.ts";
-import type { ProjectFile } from "../../elixir/project/bundle.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { ListedTest } from "#elixir/index.ts";
+import type { ProjectFile } from "#elixir/project/bundle.ts";
 import {
   inPathOrder,
   isElixirFile,
@@ -11,9 +12,8 @@ import {
   isTestFile,
   REQUIRED_FILE,
   TESTS_MARK,
-} from "../../elixir/project/files.ts";
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import { isFolder, userPath } from "../../worker/node/files.ts";
+} from "#elixir/project/files.ts";
+import { isFolder, userPath } from "#worker/node/files.ts";
 import { appsFolderOf, isWithin, readCheckout, readProject } from "../elixir-project.ts";
 
 interface Choice {

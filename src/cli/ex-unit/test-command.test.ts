@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
-import { provideScenario } from "../../catalog/load-scenario.ts";
-import { captureOutput } from "../../testing/testkit/capture-output.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import { captureOutput } from "#testing/testkit/capture-output.ts";
 import { main } from "../main.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-ex-unit-"));

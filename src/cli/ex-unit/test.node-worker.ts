@@ -1,7 +1,7 @@
 /** A Node worker thread that runs tests. It reads and compiles the project itself, since compiled code cannot be sent. */
 
-import type { TestSuite } from "../../elixir/index.ts";
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
+import type { TestSuite } from "#elixir/index.ts";
 import { serveCalls } from "../thread.ts";
 import { compileTargets } from "./run-tests.ts";
 import { searchTest } from "./search.ts";

@@ -1,9 +1,9 @@
 /** A Node worker thread as a pool worker, running the same experiment host as the page. */
 
 import { parentPort } from "node:worker_threads";
-import { ensure } from "../../beam/base/index.ts";
-import { loadSimd } from "../../worker/load-simd.ts";
-import { progressReporter } from "../../worker/remote-worker.ts";
+import { ensure } from "#beam/base/index.ts";
+import { loadSimd } from "#worker/load-simd.ts";
+import { progressReporter } from "#worker/remote-worker.ts";
 import { inheritCode } from "../code-file.ts";
 import { serveCalls } from "../thread.ts";
 import { createNodeHost } from "./node-host.ts";

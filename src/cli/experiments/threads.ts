@@ -1,7 +1,7 @@
 /** Node worker threads for the experiment pool. */
 
 import { setFlagsFromString } from "node:v8";
-import type { ExperimentWorker } from "../../worker/experiment-pool.ts";
+import type { ExperimentWorker } from "#worker/experiment-pool.ts";
 import { startRemote } from "../thread.ts";
 
 /**

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { runBinary } from "../../testing/testkit/binary.ts";
+import { runBinary } from "#testing/testkit/binary.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-iex-"));
 afterAll(() => rmSync(folder, { recursive: true }));

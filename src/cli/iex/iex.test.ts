@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import { provideScenario } from "../../catalog/load-scenario.ts";
-import { runCli } from "../../testing/testkit/released.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import { runCli } from "#testing/testkit/released.ts";
 import { runIex } from "./iex.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-iex-"));

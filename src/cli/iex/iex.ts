@@ -3,20 +3,22 @@
 import { writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
-import { isIncomplete } from "../../elixir/console/incomplete.ts";
-import { nextEntryNumber } from "../../analysis/console/transcript.ts";
-import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { err, INPUT_LIMITS, type Result } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import { consoleRuntime, ENTRY_LENGTH_MAX } from "../../beam/world/console.ts";
-import { nodeIndexOf } from "../../beam/world/input.ts";
-import { journalOf } from "../../beam/world/journal.ts";
-import type { World } from "../../beam/world/world.ts";
-import { loadConsole } from "../../worker/load-console.ts";
-import { loadSimd } from "../../worker/load-simd.ts";
-import { outputPath, readLines, readText } from "../../worker/node/files.ts";
-import { PLAN_USAGE, type RunPlan } from "../../worker/node/run-options.ts";
+import { nextEntryNumber } from "#analysis/console/transcript.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { NOTHING_TO_RUN } from "#api/user-code/code-error.ts";
+import { err, INPUT_LIMITS, type Result } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { consoleRuntime, ENTRY_LENGTH_MAX } from "#beam/world/console.ts";
+import { nodeIndexOf } from "#beam/world/input.ts";
+import { journalOf } from "#beam/world/journal.ts";
+import type { World } from "#beam/world/world.ts";
+import { isIncomplete } from "#elixir/console/incomplete.ts";
+import { readLeader, readServer } from "#foundation/consensus/index.ts";
+import { loadConsole } from "#worker/load-console.ts";
+import { loadSimd } from "#worker/load-simd.ts";
+import { outputPath, readLines, readText } from "#worker/node/files.ts";
+import { PLAN_USAGE, type RunPlan } from "#worker/node/run-options.ts";
 import {
   type CommandBody,
   durationOption,
@@ -24,9 +26,7 @@ import {
   note,
   type ParsedOptions,
   parseOptions,
-} from "../../worker/node/subcommand.ts";
-import { readLeader, readServer } from "../../foundation/consensus/index.ts";
-import { NOTHING_TO_RUN } from "../../api/user-code/code-error.ts";
+} from "#worker/node/subcommand.ts";
 import { isProjectPath } from "../code-file.ts";
 import { type FailedGuess, failedGuessOf } from "../failed-guess.ts";
 import { INCLUDE_PRIVATE, noteFilesLeftOut } from "../private-files.ts";

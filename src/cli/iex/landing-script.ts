@@ -1,8 +1,8 @@
 /** Finds the scripts that call the platform's modules, which `mabeam iex` and `mabeam elixir` give to the landing run's console. */
 
-import { callsPlatform, PLATFORM_CODE_AT_US, removeFences } from "../../elixir/console/platform-code.ts";
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import { ENTRY_LENGTH_MAX } from "../../beam/world/console.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { ENTRY_LENGTH_MAX } from "#beam/world/console.ts";
+import { callsPlatform, PLATFORM_CODE_AT_US, removeFences } from "#elixir/console/platform-code.ts";
 
 /** The options of `mabeam iex` that give the page's landing run. */
 export const LANDING_OPTIONS = { seed: "42", until: `${PLATFORM_CODE_AT_US / 1e6}s` } as const;

@@ -1,16 +1,9 @@
 /** Gives entries to the console of a run, and lets virtual time pass until each has ended. */
 
 import { setImmediate as yieldToHost } from "node:timers/promises";
-import { bindNames, listFreeNames } from "../../elixir/console/platform-code.ts";
-import {
-  lintsOfEntry,
-  nextEntryNumber,
-  readTranscript,
-  remarksSince,
-} from "../../analysis/console/transcript.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { HALT_EVENT, OUTPUT_EVENT } from "../../elixir/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
+import { lintsOfEntry, nextEntryNumber, readTranscript, remarksSince } from "#analysis/console/transcript.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import {
   CONSOLE_EVENT,
   CONSOLE_SERVER,
@@ -18,10 +11,12 @@ import {
   consoleSessionOf,
   EVALUATOR_LABEL,
   warningText,
-} from "../../beam/world/console.ts";
-import { type Deadlock, describeDeadlock } from "../../beam/world/deadlock.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
+} from "#beam/world/console.ts";
+import { type Deadlock, describeDeadlock } from "#beam/world/deadlock.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { bindNames, listFreeNames } from "#elixir/console/platform-code.ts";
+import { HALT_EVENT, OUTPUT_EVENT } from "#elixir/index.ts";
 
 export type Write = (device: "stdio" | "stderr", text: string | Uint8Array) => void;
 

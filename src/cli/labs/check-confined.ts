@@ -1,12 +1,12 @@
 /** Checks one solution in a confined process. */
 
 import { fileURLToPath } from "node:url";
+import { journalOfFailure } from "#worker/labs/lab-files.ts";
+import type { LabFailure } from "#worker/labs/model/results.ts";
+import { messageOf } from "#worker/node/subcommand.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import type { Limits } from "../confine/command.ts";
 import { type Ending, OUTPUT_MB_MAX, runConfined } from "../confine/run-confined.ts";
-import { messageOf } from "../../worker/node/subcommand.ts";
-import type { UserCode } from "../../worker/user-code.ts";
-import { journalOfFailure } from "../../worker/labs/lab-files.ts";
-import type { LabFailure } from "../../worker/labs/model/results.ts";
 import type { OpenLab } from "./open-lab.ts";
 import { printable } from "./printable.ts";
 import { type CheckRequest, type ChildMessage, parseMessage, type Seeds } from "./protocol.ts";

@@ -2,13 +2,13 @@
 
 import { readFileSync, writeSync } from "node:fs";
 import process from "node:process";
+import { CodeError } from "#api/user-code/code-error.ts";
+import { loadLab, loadSolution } from "#api/user-code/labs/load-lab.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { checkSteps } from "#worker/labs/model/check.ts";
+import type { LabSession } from "#worker/labs/model/lab.ts";
+import { loadSimd } from "#worker/load-simd.ts";
 import { lockDown } from "../confine/lock-down.ts";
-import { isElixirFile } from "../../elixir/project/files.ts";
-import { loadSimd } from "../../worker/load-simd.ts";
-import { CodeError } from "../../api/user-code/code-error.ts";
-import { loadLab, loadSolution } from "../../api/user-code/labs/load-lab.ts";
-import { checkSteps } from "../../worker/labs/model/check.ts";
-import type { LabSession } from "../../worker/labs/model/lab.ts";
 import type { CheckRequest, ChildMessage } from "./protocol.ts";
 
 const MESSAGE_LENGTH_MAX = 2_000;
@@ -44,7 +44,7 @@ async function check({ lab: labFile, solution, ...options }: CheckRequest): Prom
 
 const request: CheckRequest = JSON.parse(readFileSync(0, "utf8"));
 // The parser and the SIMD arithmetic need Node's globals to start.
-if (isElixirFile(request.solution.fileName)) await (await import("../../elixir/load.ts")).loadElixir();
+if (isElixirFile(request.solution.fileName)) await (await import("#elixir/load.ts")).loadElixir();
 await loadSimd();
 lockDown();
 // A hand-in's stray promise must not end the process while it is still loading.

@@ -2,8 +2,8 @@
 
 import { lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, sep } from "node:path";
-import { decodeFile } from "../../beam/base/index.ts";
-import { claimInput } from "../../worker/node/file-claims.ts";
+import { decodeFile } from "#beam/base/index.ts";
+import { claimInput } from "#worker/node/file-claims.ts";
 
 export interface FileEntry {
   readonly kind: "file";

@@ -2,9 +2,9 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { LABS } from "../../catalog/labs.ts";
+import { LABS } from "#catalog/labs.ts";
+import { captureOutput } from "#testing/testkit/capture-output.ts";
 import { main } from "../main.ts";
-import { captureOutput } from "../../testing/testkit/capture-output.ts";
 
 const ID = "supervised-counter";
 const STARTER = `${LABS.find(({ id }) => id === ID)?.folder}/starter.ex`;

@@ -3,13 +3,15 @@
 import { randomInt } from "node:crypto";
 import { existsSync, lstatSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { LABS } from "../../catalog/labs.ts";
-import { INCLUDE_PRIVATE } from "../private-files.ts";
-import { isElixirFile } from "../../elixir/project/files.ts";
-import { err, ok, pluralize, type Result } from "../../beam/base/index.ts";
-import { SEED_MAX } from "../../beam/world/journal.ts";
-import { isFolder, outputPath, userPath } from "../../worker/node/files.ts";
-import { startLine } from "../../worker/node/progress.ts";
+import { importCandidates } from "#api/user-code/source-files.ts";
+import { err, ok, pluralize, type Result } from "#beam/base/index.ts";
+import { SEED_MAX } from "#beam/world/journal.ts";
+import { LABS } from "#catalog/labs.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { PRINTS_MAX } from "#worker/labs/model/prints.ts";
+import type { LabInfo, LabLanguage, StageResult } from "#worker/labs/model/results.ts";
+import { isFolder, outputPath, userPath } from "#worker/node/files.ts";
+import { startLine } from "#worker/node/progress.ts";
 import {
   type CommandBody,
   fail,
@@ -17,11 +19,9 @@ import {
   type ParsedOptions,
   parseOptions,
   wholeNumbers,
-} from "../../worker/node/subcommand.ts";
-import type { UserCode } from "../../worker/user-code.ts";
-import { importCandidates } from "../../api/user-code/source-files.ts";
-import { PRINTS_MAX } from "../../worker/labs/model/prints.ts";
-import type { LabInfo, LabLanguage, StageResult } from "../../worker/labs/model/results.ts";
+} from "#worker/node/subcommand.ts";
+import type { UserCode } from "#worker/user-code.ts";
+import { INCLUDE_PRIVATE } from "../private-files.ts";
 import { type Checking, checkConfined, journalText } from "./check-confined.ts";
 import { entryAt } from "./entry.ts";
 import { grade } from "./grade.ts";

@@ -8,8 +8,8 @@ import { dirname, join, resolve } from "node:path";
 import { strToU8, zipSync } from "fflate";
 import Papa from "papaparse";
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import { LABS } from "../../catalog/labs.ts";
-import { runBinary } from "../../testing/testkit/binary.ts";
+import { LABS } from "#catalog/labs.ts";
+import { runBinary } from "#testing/testkit/binary.ts";
 
 const ID = "supervised-counter";
 const source = resolve(LABS.find(({ id }) => id === ID)?.folder ?? "");

@@ -1,8 +1,8 @@
 /** What the command and the confined process send each other. The process runs a hand-in, so its lines are validated. */
 
 import * as v from "valibot";
-import { parseJson } from "../../beam/base/index.ts";
-import type { UserCode } from "../../worker/user-code.ts";
+import { parseJson } from "#beam/base/index.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { printable } from "./printable.ts";
 
 export interface Seeds {

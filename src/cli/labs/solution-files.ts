@@ -17,16 +17,11 @@
  */
 
 import { posix } from "node:path";
-import { bundleOf, type ProjectFile } from "../../elixir/project/bundle.ts";
-import {
-  inPathOrder,
-  isElixirFile,
-  isTestFile,
-  withoutRequiredFiles,
-} from "../../elixir/project/files.ts";
-import type { UserCode } from "../../worker/user-code.ts";
-import { joinSourceFiles, resolveImport } from "../../api/user-code/source-files.ts";
-import { labIdIn } from "../../worker/labs/lab-files.ts";
+import { joinSourceFiles, resolveImport } from "#api/user-code/source-files.ts";
+import { bundleOf, type ProjectFile } from "#elixir/project/bundle.ts";
+import { inPathOrder, isElixirFile, isTestFile, withoutRequiredFiles } from "#elixir/project/files.ts";
+import { labIdIn } from "#worker/labs/lab-files.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { solutionNameOf } from "./source-file.ts";
 
 export interface Joined<F> {

@@ -1,10 +1,10 @@
 /** A solution or a lab as a file. */
 
-import { normaliseText, ok, type Result } from "../../beam/base/index.ts";
-import { fileNameOf } from "../../beam/world/attachments.ts";
-import { attachmentOf } from "../../worker/attachments/reference.ts";
-import { readText } from "../../worker/node/files.ts";
-import type { UserCode } from "../../worker/user-code.ts";
+import { normaliseText, ok, type Result } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
+import { readText } from "#worker/node/files.ts";
+import type { UserCode } from "#worker/user-code.ts";
 
 /**
  * Size of a solution, with all its files.

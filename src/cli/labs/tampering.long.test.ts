@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Papa from "papaparse";
 import { expect, it, onTestFinished } from "vitest";
-import { runBinary } from "../../testing/testkit/binary.ts";
-import { idleCounter, VANDALISE } from "../../api/user-code/labs/testkit/tampering.ts";
+import { idleCounter, VANDALISE } from "#api/user-code/labs/testkit/tampering.ts";
+import { runBinary } from "#testing/testkit/binary.ts";
 
 const REFERENCE = readFileSync(
   "src/scenarios/supervision/labs/supervised-counter/solutions/reference.ts",

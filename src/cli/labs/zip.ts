@@ -8,7 +8,7 @@
  * @format Hand-in
  */
 
-import { type ZipEntry, ZipError, zipEntriesOf } from "../../worker/attachments/read-zip.ts";
+import { type ZipEntry, ZipError, zipEntriesOf } from "#worker/attachments/read-zip.ts";
 import { byName, type Entry, type FileEntry, type FolderEntry } from "./entry.ts";
 
 export interface ArchiveLimits {

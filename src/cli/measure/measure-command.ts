@@ -1,17 +1,17 @@
 /** `measure SCENARIO`: repeats a run over seeds and values, and says which value to set. */
 
 import { writeFileSync } from "node:fs";
-import { SWEEP_RUNS_MAX, type SweepPlan, type SweepPoint } from "../../analysis/experiments/sweep.ts";
-import { answerSweep, type SweepAnswer } from "../../analysis/experiments/sweep-answer.ts";
-import { isComparable, marksOf, markText, type SweepRun } from "../../analysis/experiments/sweep-runs.ts";
-import { sweepCsv, sweepRows } from "../../analysis/experiments/sweep-table.ts";
-import { answerText } from "../../analysis/experiments/sweep-text.ts";
-import { findCommonMistakes } from "../../analysis/run/mistakes.ts";
-import { runRefinedSweep } from "../../worker/experiments.ts";
-import { natsUsage } from "../../worker/node/nats-options.ts";
-import { PLAN_USAGE } from "../../worker/node/run-options.ts";
-import { type CommandBody, fail, note, noteUnused, parseOptions } from "../../worker/node/subcommand.ts";
-import { tableNotesField } from "../../worker/node/table-text.ts";
+import { SWEEP_RUNS_MAX, type SweepPlan, type SweepPoint } from "#analysis/experiments/sweep.ts";
+import { answerSweep, type SweepAnswer } from "#analysis/experiments/sweep-answer.ts";
+import { isComparable, marksOf, markText, type SweepRun } from "#analysis/experiments/sweep-runs.ts";
+import { sweepCsv, sweepRows } from "#analysis/experiments/sweep-table.ts";
+import { answerText } from "#analysis/experiments/sweep-text.ts";
+import { findCommonMistakes } from "#analysis/run/mistakes.ts";
+import { runRefinedSweep } from "#worker/experiments.ts";
+import { natsUsage } from "#worker/node/nats-options.ts";
+import { PLAN_USAGE } from "#worker/node/run-options.ts";
+import { type CommandBody, fail, note, noteUnused, parseOptions } from "#worker/node/subcommand.ts";
+import { tableNotesField } from "#worker/node/table-text.ts";
 import { notesOf } from "../run-plan.ts";
 import { DEFAULT_SEEDS, describeRepeatedValues, measurePlanOf, OPTIONS } from "./measure-plan.ts";
 import { measureText } from "./measure-text.ts";

@@ -1,25 +1,25 @@
 /** Turns the options of `measure` into a sweep. Every usage error of the command comes from here, before any run. */
 
 import { availableParallelism } from "node:os";
-import { readFactors } from "../../analysis/experiments/factors.ts";
-import { METRICS } from "../../analysis/experiments/metric-list.ts";
+import { readFactors } from "#analysis/experiments/factors.ts";
+import { METRICS } from "#analysis/experiments/metric-list.ts";
 import {
   planSweep,
   SEPARATOR_HINT,
   SWEEP_RUNS_MAX,
   type Sweep,
   type SweepPlan,
-} from "../../analysis/experiments/sweep.ts";
-import { pointText } from "../../analysis/experiments/sweep-text.ts";
-import { readResults } from "../../analysis/run/results.ts";
-import { err, listed, ok, type Result } from "../../beam/base/index.ts";
-import { SEED_MAX } from "../../beam/world/journal.ts";
-import { outputPath } from "../../worker/node/files.ts";
-import { NATS_OPTIONS, type NatsServer, natsServerOf } from "../../worker/node/nats-options.ts";
-import { readResources } from "../../worker/node/resources.ts";
-import type { RunPlan } from "../../worker/node/run-options.ts";
-import { type OptionSpec, type ParsedOptions, wholeNumbers } from "../../worker/node/subcommand.ts";
-import { ownTeamOf } from "../../mabeam/platform/index.ts";
+} from "#analysis/experiments/sweep.ts";
+import { pointText } from "#analysis/experiments/sweep-text.ts";
+import { readResults } from "#analysis/run/results.ts";
+import { err, listed, ok, type Result } from "#beam/base/index.ts";
+import { SEED_MAX } from "#beam/world/journal.ts";
+import { ownTeamOf } from "#mabeam/platform/index.ts";
+import { outputPath } from "#worker/node/files.ts";
+import { NATS_OPTIONS, type NatsServer, natsServerOf } from "#worker/node/nats-options.ts";
+import { readResources } from "#worker/node/resources.ts";
+import type { RunPlan } from "#worker/node/run-options.ts";
+import { type OptionSpec, type ParsedOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { openPlan, planOf, planOptions, withProjectHere } from "../run-plan.ts";
 import { checkParameters } from "../settings.ts";
 

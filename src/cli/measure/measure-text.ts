@@ -1,25 +1,20 @@
 /** The text output of `measure`: the answer, a table, and the runs in which something went wrong. */
 
-import { listPlatformFigures } from "../../analysis/experiments/metric-list.ts";
-import type { AnsweredPoint, SweepAnswer } from "../../analysis/experiments/sweep-answer.ts";
-import { isComparable, markText, type SweepRun } from "../../analysis/experiments/sweep-runs.ts";
-import { type SweepRow, sweepRows } from "../../analysis/experiments/sweep-table.ts";
-import {
-  absentActionText,
-  answerText,
-  pointText,
-  resultText,
-} from "../../analysis/experiments/sweep-text.ts";
-import { formatSeconds, NBSP } from "../../analysis/figures/numbers.ts";
-import { pluralize, SECOND_US } from "../../beam/base/index.ts";
-import { median } from "../../beam/numeric/index.ts";
+import { listPlatformFigures } from "#analysis/experiments/metric-list.ts";
+import type { AnsweredPoint, SweepAnswer } from "#analysis/experiments/sweep-answer.ts";
+import { isComparable, markText, type SweepRun } from "#analysis/experiments/sweep-runs.ts";
+import { type SweepRow, sweepRows } from "#analysis/experiments/sweep-table.ts";
+import { absentActionText, answerText, pointText, resultText } from "#analysis/experiments/sweep-text.ts";
+import { formatSeconds, NBSP } from "#analysis/figures/numbers.ts";
+import { pluralize, SECOND_US } from "#beam/base/index.ts";
+import { median } from "#beam/numeric/index.ts";
 import {
   isModelResult,
   type ResultKind,
   type ResultSpec,
   TEAM_MESSAGES_RESULT,
-} from "../../beam/world/run-result.ts";
-import type { RunPlan } from "../../worker/node/run-options.ts";
+} from "#beam/world/run-result.ts";
+import type { RunPlan } from "#worker/node/run-options.ts";
 import { alignedLines } from "../columns.ts";
 import { runName } from "../settings.ts";
 import { printable } from "../summary-text.ts";

@@ -1,8 +1,8 @@
 // `measure` as a process with threads, on users' code.
 
 import { expect, test } from "vitest";
-import { runBinary } from "../../testing/testkit/binary.ts";
-import { runCommand } from "../../testing/testkit/released.ts";
+import { runBinary } from "#testing/testkit/binary.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 
 async function onThreads(line: string) {
   const { exitCode, stdout, stderr } = await runBinary(`measure ${line} --json --threads 2`);

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import Papa from "papaparse";
 import { afterAll, expect, test } from "vitest";
-import { runCommand } from "../../testing/testkit/released.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-measure-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { answerSearch } from "../../analysis/experiments/search-answer.ts";
-import { planSearch } from "../../analysis/experiments/search-plan.ts";
+import { answerSearch } from "#analysis/experiments/search-answer.ts";
+import { planSearch } from "#analysis/experiments/search-plan.ts";
 import { searchText } from "./search-command.ts";
 
 const size = { kind: "variable", name: "size", current: 1, min: 1, max: 2, grid: [1, 2], suggested: [] };

@@ -1,28 +1,28 @@
 /** `measure SCENARIO --search`: finds a starting value and a range for each live variable. */
 
 import { writeFileSync } from "node:fs";
-import { answerSearch } from "../../analysis/experiments/search-answer.ts";
-import { planSearch } from "../../analysis/experiments/search-plan.ts";
-import { readSearchSpace } from "../../analysis/experiments/search-space.ts";
-import { listSearchRows, searchCsv } from "../../analysis/experiments/search-table.ts";
+import { answerSearch } from "#analysis/experiments/search-answer.ts";
+import { planSearch } from "#analysis/experiments/search-plan.ts";
+import { readSearchSpace } from "#analysis/experiments/search-space.ts";
+import { listSearchRows, searchCsv } from "#analysis/experiments/search-table.ts";
 import type {
   SearchAnswer,
   SearchPlan,
   SearchState,
   SearchTrial,
-} from "../../analysis/experiments/search-types.ts";
-import { marksOf, markText } from "../../analysis/experiments/sweep-runs.ts";
-import { resultText } from "../../analysis/experiments/sweep-text.ts";
-import { formatCount } from "../../analysis/figures/numbers.ts";
-import { findCommonMistakes } from "../../analysis/run/mistakes.ts";
-import { listed, pluralize } from "../../beam/base/index.ts";
-import { createExperimentPool } from "../../worker/experiment-pool.ts";
-import type { NatsServer } from "../../worker/node/nats-options.ts";
-import { startLine } from "../../worker/node/progress.ts";
-import { readResources } from "../../worker/node/resources.ts";
-import { fail, note, noteUnused, type ParsedOptions } from "../../worker/node/subcommand.ts";
-import { type RunRound, runSearch } from "../../worker/run-search.ts";
-import { RANGES_PARAMETER } from "../../mabeam/tuning/model/index.ts";
+} from "#analysis/experiments/search-types.ts";
+import { marksOf, markText } from "#analysis/experiments/sweep-runs.ts";
+import { resultText } from "#analysis/experiments/sweep-text.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
+import { findCommonMistakes } from "#analysis/run/mistakes.ts";
+import { listed, pluralize } from "#beam/base/index.ts";
+import { RANGES_PARAMETER } from "#mabeam/tuning/model/index.ts";
+import { createExperimentPool } from "#worker/experiment-pool.ts";
+import type { NatsServer } from "#worker/node/nats-options.ts";
+import { startLine } from "#worker/node/progress.ts";
+import { readResources } from "#worker/node/resources.ts";
+import { fail, note, noteUnused, type ParsedOptions } from "#worker/node/subcommand.ts";
+import { type RunRound, runSearch } from "#worker/run-search.ts";
 import { alignedLines } from "../columns.ts";
 import { startExperimentThread } from "../experiments/threads.ts";
 import { notesOf } from "../run-plan.ts";

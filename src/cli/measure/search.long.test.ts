@@ -3,8 +3,8 @@
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
-import { runBinary, spawnBinary } from "../../testing/testkit/binary.ts";
-import { searchService } from "../../testing/testkit/sim/searched-service.ts";
+import { runBinary, spawnBinary } from "#testing/testkit/binary.ts";
+import { searchService } from "#testing/testkit/sim/searched-service.ts";
 
 const MIXED = "fixtures/tuning/mixed-variables.ts --until 4s";
 

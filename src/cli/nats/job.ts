@@ -1,7 +1,7 @@
 /** What a command hands to a worker. A job is plain data, and its result depends on nothing but the job and its files. */
 
-import type { JobOrder, TrialOrder } from "../../analysis/experiments/order.ts";
-import type { Attachments } from "../../beam/world/attachments.ts";
+import type { JobOrder, TrialOrder } from "#analysis/experiments/order.ts";
+import type { Attachments } from "#beam/world/attachments.ts";
 import type { Block } from "../campaign/block.ts";
 import type { SearchJob } from "../optimise-search.ts";
 

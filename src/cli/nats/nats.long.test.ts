@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { jetstreamManager } from "@nats-io/jetstream";
 import { connect, nkeys } from "@nats-io/transport-node";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { bundleFolder, runBinary, spawnBinary } from "../../testing/testkit/binary.ts";
-import { runCommand } from "../../testing/testkit/released.ts";
+import { bundleFolder, runBinary, spawnBinary } from "#testing/testkit/binary.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 
 let folder: string;
 let running = [];
@@ -102,10 +102,7 @@ describe("experiments on NATS", { timeout: 300_000 }, () => {
     const { nats } = await startServer(["-js", "-c", join(folder, "nats.conf")]);
     await Promise.all([startWorker(nats), startWorker(`${nats} --allow-code`)]);
     for (const [line, status] of [
-      [
-        "campaign --data src/ml/learning/data/penguins.csv --target species --seeds 1 --faults 2s --json",
-        0,
-      ],
+      ["campaign --data src/ml/learning/data/penguins.csv --target species --seeds 1 --faults 2s --json", 0],
       ["campaign --plant alerts_call_again --seeds 20", 0],
       ["campaign examples/protocol-bug.ts --seeds 12", 1],
       ["optimise --trials 12 --seeds 3 --json", 0],
@@ -289,8 +286,7 @@ const SEARCHES = "optimise --objective branin2 --sampler random --json --seeds";
 /** One result of about 100 kB. */
 const largeResult = () =>
   `optimise --objective sphere5 --sampler random --trials 600 --seeds 1 --csv ${join(folder, "trials.csv")}`;
-const LARGE_FILE =
-  "campaign --data src/ml/learning/data/penguins.csv --target species --seeds 1";
+const LARGE_FILE = "campaign --data src/ml/learning/data/penguins.csv --target species --seeds 1";
 
 async function expectRefused(line: string, cause: string) {
   const { status, stderr } = await finished(line);

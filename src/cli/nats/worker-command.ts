@@ -1,10 +1,10 @@
 /** `worker`: takes the jobs of `campaign`, `measure`, `optimise` and `roadmap` from a NATS server. */
 
-import { loadNatsBenchmark } from "../../catalog/simulator-tools.ts";
 import { availableParallelism } from "node:os";
-import { pluralize, type Result } from "../../beam/base/index.ts";
-import { NATS_OPTIONS, natsServerOf } from "../../worker/node/nats-options.ts";
-import { type CommandBody, fail, note, parseOptions, wholeNumbers } from "../../worker/node/subcommand.ts";
+import { pluralize, type Result } from "#beam/base/index.ts";
+import { loadNatsBenchmark } from "#catalog/simulator-tools.ts";
+import { NATS_OPTIONS, natsServerOf } from "#worker/node/nats-options.ts";
+import { type CommandBody, fail, note, parseOptions, wholeNumbers } from "#worker/node/subcommand.ts";
 import { type JobMessage, type RemoteJob, VERSION } from "./job.ts";
 
 const USAGE = `usage: mabeam worker --nats URL [options]
@@ -42,11 +42,7 @@ export const workerCommand: CommandBody = {
     if (!numbers.ok) return fail(numbers.error);
     const { threads } = numbers.value;
     if (flags.has("benchmark"))
-      return (await loadNatsBenchmark()).benchmark(
-        server.value,
-        threads,
-        flags.has("json"),
-      );
+      return (await loadNatsBenchmark()).benchmark(server.value, threads, flags.has("json"));
     const allowsCode = flags.has("allow-code");
     const { startWorker } = await import("./take-jobs.ts");
     const worker = await startWorker(server.value, { version: VERSION, threads, allowsCode, onJob: logJob });

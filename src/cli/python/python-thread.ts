@@ -6,8 +6,8 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
-import type { Result } from "../../beam/base/index.ts";
-import type { Interpreter, Reply } from "../../api/user-code/python/protocol.ts";
+import type { Interpreter, Reply } from "#api/user-code/python/protocol.ts";
+import type { Result } from "#beam/base/index.ts";
 import { isCheckout } from "../checkout.ts";
 
 export interface ThreadData {

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { runBinary } from "../../testing/testkit/binary.ts";
+import { runBinary } from "#testing/testkit/binary.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-python-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -3,9 +3,9 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { workerData } from "node:worker_threads";
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import { startInterpreter } from "../../api/user-code/python/interpreter.ts";
-import type { Interpreter } from "../../api/user-code/python/protocol.ts";
+import { startInterpreter } from "#api/user-code/python/interpreter.ts";
+import type { Interpreter } from "#api/user-code/python/protocol.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import type { ThreadData } from "./python-thread.ts";
 
 const { folder, port, signal } = workerData as ThreadData;

@@ -1,10 +1,10 @@
 // What the chapters must contain. course.long.test.ts runs their figures and programs.
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { CHAPTERS } from "../../catalog/chapters.ts";
-import { LABS } from "../../catalog/labs.ts";
-import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
-import { releasedPath } from "../../testing/testkit/released.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
+import { LABS } from "#catalog/labs.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import { releasedPath } from "#testing/testkit/released.ts";
 import { writeGuess } from "../questions/model/guess.ts";
 import { listOptions } from "../questions/model/question.ts";
 import { blocksOf, figuresOf, partsOf, passagesOf, withholdAnswers } from "./model/contents.ts";

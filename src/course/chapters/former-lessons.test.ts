@@ -1,6 +1,6 @@
 // What users stored about the lessons of release 0.7.0 leads to the course's sections.
 import { expect, test } from "vitest";
-import { CHAPTERS } from "../../catalog/chapters.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
 import { gradeAnswer } from "../questions/model/grade.ts";
 import { readGuess, writeGuess } from "../questions/model/guess.ts";
 import { blocksOf } from "./model/contents.ts";

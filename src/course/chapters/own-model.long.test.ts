@@ -1,8 +1,8 @@
 // The check of a chapter runs the models that the chapter defines.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { attach } from "../../worker/attachments/attach.ts";
-import { createOutputView } from "../../worker/views/output-view.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import { createOutputView } from "#worker/views/output-view.ts";
 import { openFigure } from "./checker/figure-run.ts";
 import { verifyChapter } from "./checker/verify-chapter.tsx";
 import { figureOfAgents } from "./model/figure-code.ts";

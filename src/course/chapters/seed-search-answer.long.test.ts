@@ -1,8 +1,8 @@
 // The chapter "Finding bugs" asks how many seeds a search takes, which no single figure can check.
 import { expect, test } from "vitest";
-import { searchSerially } from "../../analysis/experiments/seed-search-alone.ts";
-import { scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { sumBy } from "../../beam/numeric/index.ts";
+import { searchSerially } from "#analysis/experiments/seed-search-alone.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { gradeAnswer } from "../questions/model/grade.ts";
 import { blocksOf } from "./model/contents.ts";
 import { BUILT_IN } from "./testkit/chapters.ts";

@@ -1,7 +1,7 @@
 // What a teacher's chapter from an earlier release has in its header and its figures still opens.
 import { expect, test } from "vitest";
-import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
-import { figureSpec } from "../../dashboard/parts/figures/spec.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import { figureSpec } from "#dashboard/parts/figures/spec.ts";
 import { figuresOf } from "./model/contents.ts";
 import { chapterOf } from "./testkit/chapters.ts";
 import { figureOptions } from "./ui/figure-options.ts";

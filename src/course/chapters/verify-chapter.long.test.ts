@@ -1,7 +1,7 @@
 // The check of a chapter finds each kind of wrong statement.
 import { expect, test } from "vitest";
+import { runProgram } from "#worker/program/run-program.ts";
 import { verifyChapter } from "./checker/verify-chapter.tsx";
-import { runProgram } from "../../worker/program/run-program.ts";
 import { chapterOf } from "./testkit/chapters.ts";
 
 const TEXT = `---

@@ -1,9 +1,9 @@
 // What Supervisors tells and draws when the landing run's agent_layer is killed.
 
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { LANDING_RUN } from "../shell/state/session-address.ts";
 import { restartToDraw } from "./supervisors/ui/last-restart.tsx";
 import { createSupervisionView } from "./supervisors/view/supervision-view.ts";

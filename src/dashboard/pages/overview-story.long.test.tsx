@@ -3,10 +3,10 @@
 
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { openLivePage } from "../../testing/testkit/live-page.tsx";
-import { createNews } from "../../worker/views/run-view.ts";
-import { storyOf as whyOf } from "../../worker/views/why-rows.ts";
-import { readProposals } from "../../mabeam/platform/index.ts";
+import { readProposals } from "#mabeam/platform/index.ts";
+import { openLivePage } from "#testing/testkit/live-page.tsx";
+import { createNews } from "#worker/views/run-view.ts";
+import { storyOf as whyOf } from "#worker/views/why-rows.ts";
 import { runStore } from "../shell/state/hooks.ts";
 import { outcomeOf } from "./decisions/ui/proposals/outcome.ts";
 import { readActivity } from "./decisions/view/proposals/activity.ts";

@@ -1,10 +1,10 @@
 // The sentences and pictures of Agents, Cluster, Processes and Services, from one real run.
 
 import { beforeAll, expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { inspectNode } from "../../worker/views/inspect-node.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { inspectNode } from "#worker/views/inspect-node.ts";
 import { LANDING_RUN } from "../shell/state/session-address.ts";
 import { agentsOutcome } from "./agents/ui/agent-details.tsx";
 import { createAgentsView } from "./agents/view/agents-view.ts";

@@ -1,7 +1,7 @@
 // The pages agree with each other under random faults. Serving's named-figures test does the same with requests.
 import { test } from "vitest";
-import { testSeeds } from "../../testing/testkit/seeds.ts";
-import { comparePages } from "../../testing/testkit/sim/page-agreement.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { comparePages } from "#testing/testkit/sim/page-agreement.ts";
 
 const CLUSTERS = [{}, { nodes: 7 }, { with: "edge" }];
 const RUNS = testSeeds([20_813, 20_814]).flatMap((first) =>

@@ -1,22 +1,22 @@
 // The pages agree with each other under faults, and what they say of the past stays.
 
 import { expect, test } from "vitest";
-import { describeOutcome } from "../../analysis/faults/outcome.ts";
-import { describeRequest } from "../../analysis/incident/request-outcome.ts";
-import { isYourProposal, withAuthor } from "../../analysis/run/proposers.ts";
-import { Run } from "../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { comparePages } from "../../testing/testkit/sim/page-agreement.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
+import { describeOutcome } from "#analysis/faults/outcome.ts";
+import { describeRequest } from "#analysis/incident/request-outcome.ts";
+import { isYourProposal, withAuthor } from "#analysis/run/proposers.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readQuorumStatus } from "#foundation/consensus/index.ts";
 import {
   readAgents,
   readPlacement,
   readProposals,
   readStatus,
   takePlatformSample,
-} from "../../mabeam/platform/index.ts";
-import { readQuorumStatus } from "../../foundation/consensus/index.ts";
-import { readVariables } from "../../mabeam/variables/index.ts";
+} from "#mabeam/platform/index.ts";
+import { readVariables } from "#mabeam/variables/index.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { comparePages } from "#testing/testkit/sim/page-agreement.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 

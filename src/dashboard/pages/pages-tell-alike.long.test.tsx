@@ -3,9 +3,9 @@
 
 import { act, fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { tellEvent } from "../../analysis/narration/narrate.ts";
-import { openLivePage } from "../../testing/testkit/live-page.tsx";
-import { createDomainRows } from "../../worker/views/domain-log-rows.ts";
+import { tellEvent } from "#analysis/narration/narrate.ts";
+import { openLivePage } from "#testing/testkit/live-page.tsx";
+import { createDomainRows } from "#worker/views/domain-log-rows.ts";
 import { uiStore } from "../shell/state/hooks.ts";
 
 const textOf = (selector: string): string =>

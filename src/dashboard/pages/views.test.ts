@@ -1,12 +1,12 @@
 // What the platform's pages are given, compared with what the run's own summary and processes say.
 
 import { beforeAll, describe, expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import type { Parameters } from "../../beam/world/scenario.ts";
-import type { LiveView, ViewParams } from "../../worker/live-view.ts";
-import { readTeam, summarizePlatform } from "../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { readTeam, summarizePlatform } from "#mabeam/platform/index.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
+import type { LiveView, ViewParams } from "#worker/live-view.ts";
 import { createAgentsView } from "./agents/view/agents-view.ts";
 import { createInspectorExtension } from "./agents/view/inspect-agent.ts";
 import { nodeWords } from "./cluster/ui/topology/words.ts";

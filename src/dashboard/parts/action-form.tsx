@@ -1,18 +1,18 @@
 /** The form of one action, made from the fields that the action declares. */
 
 import { type ReactNode, use, useState } from "react";
-import type { FaultFacade, FaultFacts, FaultParameter } from "../../worker/fault-facade.ts";
-import { loadFaults } from "../../worker/load-faults.ts";
-import { draftOf, meaningOf } from "./faults/draft.ts";
+import type { FaultFacade, FaultFacts, FaultParameter } from "#worker/fault-facade.ts";
+import { loadFaults } from "#worker/load-faults.ts";
 import { LoadFailure } from "../shell/loading/load-failure.tsx";
 import { useCode } from "../shell/loading/use-code.ts";
-import { ReadOnlyRun } from "./picture/page-topic.tsx";
 import { useSession } from "../shell/session-context.tsx";
 import { useRun } from "../shell/state/hooks.ts";
-import { spelled } from "./widgets/words.ts";
+import { draftOf, meaningOf } from "./faults/draft.ts";
 import { Form } from "./form.tsx";
 import { type Field, type FieldValue, rangeText } from "./form-fields.ts";
 import type { ActionFormSpec } from "./panel-types.ts";
+import { ReadOnlyRun } from "./picture/page-topic.tsx";
+import { spelled } from "./widgets/words.ts";
 
 type Values = Readonly<Record<string, FieldValue>>;
 

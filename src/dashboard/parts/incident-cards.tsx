@@ -1,15 +1,15 @@
 /** The open run's incident as three cards: problem, response and result. Where faults overlap, a timeline takes their place. */
 import { memo, type ReactNode } from "react";
-import { formatSeconds } from "../../analysis/figures/numbers.ts";
-import type { IncidentCard } from "../../analysis/incident/card.ts";
-import { incidentCards, nameSetting } from "../../analysis/incident/cards.ts";
-import { findResponse, type Incident } from "../../analysis/incident/incident.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import type { IncidentCard } from "#analysis/incident/card.ts";
+import { incidentCards, nameSetting } from "#analysis/incident/cards.ts";
+import { findResponse, type Incident } from "#analysis/incident/incident.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import { lazyComponent } from "../shell/loading/lazy-component.tsx";
 import { uiStore, useRun, useUi } from "../shell/state/hooks.ts";
 import { select, setPage, setParams } from "../shell/state/ui-store.ts";
-import { unbroken } from "./widgets/format.ts";
 import { type StoryCard, StoryCards } from "./story-cards.tsx";
+import { unbroken } from "./widgets/format.ts";
 
 interface IncidentCardsProps {
   /** The label of the page's main fault button, which the cards suggest until something has happened. */

@@ -1,23 +1,18 @@
 /** Overlapping faults on one time axis, above the agents' trials and the failed requests, beside one card with the present state. */
 
 import { type CSSProperties, type ReactNode, useRef, useState } from "react";
-import { formatCount, formatSeconds } from "../../analysis/figures/numbers.ts";
-import {
-  actionTarget,
-  type Incident,
-  type Timeline,
-  type TimelineBar,
-} from "../../analysis/incident/incident.ts";
-import { resultCard } from "../../analysis/incident/result-card.ts";
-import { describeBar, describeMark, listTimeline } from "../../analysis/incident/timeline-text.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { useComparison } from "../tools/compare/use-comparison.ts";
+import { formatCount, formatSeconds } from "#analysis/figures/numbers.ts";
+import { actionTarget, type Incident, type Timeline, type TimelineBar } from "#analysis/incident/incident.ts";
+import { resultCard } from "#analysis/incident/result-card.ts";
+import { describeBar, describeMark, listTimeline } from "#analysis/incident/timeline-text.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import { lazyComponent } from "../shell/loading/lazy-component.tsx";
 import { compareStore } from "../shell/state/compare-store.ts";
 import { uiStore, useUi } from "../shell/state/hooks.ts";
 import { select, setPage } from "../shell/state/ui-store.ts";
-import { unbroken } from "./widgets/format.ts";
+import { useComparison } from "../tools/compare/use-comparison.ts";
 import { StoryCards } from "./story-cards.tsx";
+import { unbroken } from "./widgets/format.ts";
 import "./incident-timeline.css";
 
 const Menu = lazyComponent(async () => (await import("./aria/menu.tsx")).Menu, {

@@ -3,10 +3,10 @@
 import { type ReactNode, use, useRef, useState } from "react";
 import { saveFile } from "../shell/save-file.ts";
 import { SessionContext } from "../shell/session-context.tsx";
-import { Button } from "./widgets/button.tsx";
 import { ActionForm } from "./action-form.tsx";
 import { Choice } from "./choice.tsx";
 import type { ActionFormSpec, Control } from "./panel-types.ts";
+import { Button } from "./widgets/button.tsx";
 
 /** A row of controls, and below it the one action's form that is unfolded. */
 export function PanelControls({ controls }: { readonly controls: readonly (Control | false)[] }): ReactNode {

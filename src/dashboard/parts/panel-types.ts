@@ -1,7 +1,7 @@
 /** What lies below a scenario's picture, as data. `panels.tsx` draws it with the shared tables and charts. */
 
 import type { ReactElement } from "react";
-import type { Action } from "../../worker/protocol.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { BarDatum, XyData } from "./charts/chart-types.ts";
 import type { FormProps } from "./form.tsx";
 import type { Stat } from "./stat-cards.tsx";

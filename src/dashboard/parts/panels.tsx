@@ -6,9 +6,6 @@ import type { BarDatum } from "./charts/chart-types.ts";
 import { LazyPlot } from "./charts/lazy-plot.tsx";
 import { ValueTable } from "./charts/value-table.tsx";
 import { XyChart } from "./charts/xy-chart.tsx";
-import { Details } from "./picture/topic.tsx";
-import { ScoreSeries } from "./report/score-series.tsx";
-import { formatNumber } from "./widgets/format.ts";
 import { Form } from "./form.tsx";
 import { Card, Grid } from "./page.tsx";
 import { PanelControls } from "./panel-control.tsx";
@@ -22,10 +19,13 @@ import type {
   TableData,
   TableRow,
 } from "./panel-types.ts";
+import { Details } from "./picture/topic.tsx";
 import { PlainTable } from "./plain-table.tsx";
+import { ScoreSeries } from "./report/score-series.tsx";
 import { StatCards } from "./stat-cards.tsx";
 import { type Column, Table } from "./table.tsx";
 import { TimeSeries } from "./time-series.tsx";
+import { formatNumber } from "./widgets/format.ts";
 import "./panels.css";
 
 const PLOT_HEIGHT_PX = 200;

@@ -1,7 +1,7 @@
 /** Shades the values within which agents move a variable, on a track whose element is positioned. */
 
 import type { ReactNode } from "react";
-import type { VariableRange } from "../../mabeam/tuning/model/index.ts";
+import type { VariableRange } from "#mabeam/tuning/model/index.ts";
 import { placeText, type VariableAxis } from "./picture/search/scales.ts";
 import "./range-shade.css";
 

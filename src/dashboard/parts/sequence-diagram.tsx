@@ -3,10 +3,9 @@
  * happened before the selected event, after it, or concurrently.
  */
 import { Fragment, type KeyboardEvent, type ReactNode, useMemo, useState } from "react";
-import { formatDuration } from "../../analysis/figures/numbers.ts";
-import type { Sequence, SequenceArrow } from "../../worker/assigns/sequence.ts";
+import { formatDuration } from "#analysis/figures/numbers.ts";
+import type { Sequence, SequenceArrow } from "#worker/assigns/sequence.ts";
 import { useWidth } from "./charts/use-width.ts";
-import { useMedia } from "./widgets/use-media.ts";
 import { MessageArrow } from "./sequence-arrow.tsx";
 import {
   isNote,
@@ -17,6 +16,7 @@ import {
   type SequenceLayout,
   type SequenceRow,
 } from "./sequence-layout.ts";
+import { useMedia } from "./widgets/use-media.ts";
 import "./sequence-diagram.css";
 
 const WIDTH_MIN_PX = 240;

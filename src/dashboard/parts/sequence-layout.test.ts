@@ -1,6 +1,6 @@
 /** The layout of sequence diagrams, for names and messages of any length. */
 import { expect, it } from "vitest";
-import type { SequenceArrow } from "../../worker/assigns/sequence.ts";
+import type { SequenceArrow } from "#worker/assigns/sequence.ts";
 import { LINE_PX, layOutSequence } from "./sequence-layout.ts";
 
 const NAMES = ["iex", 'Chat.Room "lobby"', "Todo.Database.Worker 2", "#PID<0.11.0>", "会議室"];

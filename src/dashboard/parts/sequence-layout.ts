@@ -1,5 +1,5 @@
 /** Places the lifelines, arrows and labels of a sequence diagram, in pixels. Each label has room of its own, so none covers another. */
-import type { Participant, Sequence, SequenceArrow } from "../../worker/assigns/sequence.ts";
+import type { Participant, Sequence, SequenceArrow } from "#worker/assigns/sequence.ts";
 
 export const LINE_PX = 16;
 /** Of the monospaced font at 13 px, and a generous mean for the names' font. */

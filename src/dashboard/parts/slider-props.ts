@@ -1,7 +1,7 @@
 /** The role, keys and pointer handling of a slider over a variable's values. The element that gets them is the whole track. */
 
 import type { HTMLAttributes, KeyboardEvent, PointerEvent } from "react";
-import type { VariableValue } from "../../mabeam/variables/index.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
 import { nearestStop, placeText, type VariableAxis } from "./picture/search/scales.ts";
 
 const STEPS: Readonly<Record<string, number>> = {

@@ -1,13 +1,13 @@
 /** The controls of a page that tells a story of its own: buttons that play the run, and "Why?" on the result. */
 
 import { type ReactNode, use } from "react";
-import { ensure } from "../../beam/base/index.ts";
+import { ensure } from "#beam/base/index.ts";
+import { SessionContext } from "../shell/session-context.tsx";
+import { runStore } from "../shell/state/hooks.ts";
 import { commandsOnDashboard } from "./figures/dashboard-run.ts";
 import type { TopicCommands } from "./picture/contract.ts";
 import { ReadOnlyRun } from "./picture/page-topic.tsx";
 import { useExactPress } from "./picture/use-exact-press.ts";
-import { SessionContext } from "../shell/session-context.tsx";
-import { runStore } from "../shell/state/hooks.ts";
 import type { StoryCard } from "./story-cards.tsx";
 
 /** Gives the commands for the moment of a press. Undefined where the page shows another run than the dashboard's. */

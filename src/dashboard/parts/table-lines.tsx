@@ -1,9 +1,9 @@
 /** How to read a table's file: the lines that hold its names and its first row, and its encoding. The browser validates the two numbers. */
 
 import { type ReactNode, type SyntheticEvent, useEffect, useState } from "react";
-import { CHOSEN_LINE_MAX, type ReadingChoice } from "../../worker/attachments/table-name.ts";
-import { Button } from "./widgets/button.tsx";
+import { CHOSEN_LINE_MAX, type ReadingChoice } from "#worker/attachments/table-name.ts";
 import { Choice } from "./choice.tsx";
+import { Button } from "./widgets/button.tsx";
 import "./choice.css";
 
 type Lines = ReadingChoice["lines"];

@@ -1,7 +1,7 @@
 /** The sequence diagram of messages that a model has recorded with their times, in the order in which they were sent. */
 import type { ReactNode } from "react";
-import { formatDuration } from "../../analysis/figures/numbers.ts";
-import type { Sequence, SequenceArrow } from "../../worker/assigns/sequence.ts";
+import { formatDuration } from "#analysis/figures/numbers.ts";
+import type { Sequence, SequenceArrow } from "#worker/assigns/sequence.ts";
 import { SequenceDiagram } from "./sequence-diagram.tsx";
 
 interface TimedMessage {

@@ -1,8 +1,8 @@
 /** A slider whose two ends are each good for something. It reports a value once the thumb rests, so a drag is one change. */
 
 import { type ReactNode, type Ref, useEffect, useEffectEvent, useState } from "react";
-import type { VariableValue } from "../../mabeam/variables/index.ts";
-import type { VariableRange } from "../../mabeam/tuning/model/index.ts";
+import type { VariableRange } from "#mabeam/tuning/model/index.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
 import { placeText, type VariableAxis } from "./picture/search/scales.ts";
 import { describeRange, RangeShade } from "./range-shade.tsx";
 import { sliderProps } from "./slider-props.ts";

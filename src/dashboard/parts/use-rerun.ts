@@ -1,8 +1,8 @@
 /** Restarts the open run with other parameters, and keeps the curves of the run that it replaces for comparison. */
 
 import { create } from "zustand";
-import { defaultsOf, overridesIn } from "../../beam/world/parameter-defaults.ts";
-import type { Parameters } from "../../beam/world/scenario.ts";
+import { defaultsOf, overridesIn } from "#beam/world/parameter-defaults.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import { useSession } from "../shell/session-context.tsx";
 import { runStore, useRun } from "../shell/state/hooks.ts";
 import { reopenWith } from "../shell/state/reopen-with.ts";

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { uiStore } from "./state/hooks.ts";
 import { Presenter } from "./frame-bar.tsx";
+import { uiStore } from "./state/hooks.ts";
 
 vi.mock("./session-context.tsx", () => ({ useSession: () => undefined }));
 

@@ -1,12 +1,12 @@
 /** The presentation frame: a highlight ring around the pointer, and the keys of a presenter's remote. */
 
 import { useEffect, useRef } from "react";
-import { NOTHING_CARRIED } from "./state/carried.ts";
-import { WHOLE_PAGE } from "./state/display.ts";
-import { uiStore, useRun } from "./state/hooks.ts";
 import { IconButton } from "../parts/widgets/button.tsx";
 import { Icon } from "../parts/widgets/icon.tsx";
 import { useSession } from "./session-context.tsx";
+import { NOTHING_CARRIED } from "./state/carried.ts";
+import { WHOLE_PAGE } from "./state/display.ts";
+import { uiStore, useRun } from "./state/hooks.ts";
 import { TYPING } from "./use-shortcuts.ts";
 import "./frame-bar.css";
 

@@ -5,13 +5,13 @@
  */
 
 import { type RefObject, useLayoutEffect, useRef, useState } from "react";
-import type { Outcome } from "../../worker/assigns/views.ts";
-import { lazyComponent } from "./loading/lazy-component.tsx";
-import { useCompare } from "./state/compare-store.ts";
-import { useAssigns, useRun, useUi } from "./state/hooks.ts";
+import type { Outcome } from "#worker/assigns/views.ts";
 import { formatTime, unbroken } from "../parts/widgets/format.ts";
 import { Icon } from "../parts/widgets/icon.tsx";
 import { IncidentLine } from "./incident-line.tsx";
+import { lazyComponent } from "./loading/lazy-component.tsx";
+import { useCompare } from "./state/compare-store.ts";
+import { useAssigns, useRun, useUi } from "./state/hooks.ts";
 import "./headline.css";
 
 /** What fits on one line of a usual window. */

@@ -1,9 +1,6 @@
 /** The help sheet: what this is, every shortcut from the one table, the switch that turns single keys off, and the theme. */
 import { useEffect, useId, useRef } from "react";
-import { hasOwnTeam } from "../../catalog/folders.ts";
-import { PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf, pathOf } from "./navigation/index.ts";
-import { runStore, uiStore, useUi } from "./state/hooks.ts";
-import type { ThemeChoice } from "./state/ui-store.ts";
+import { hasOwnTeam } from "#catalog/folders.ts";
 import { IconButton } from "../parts/widgets/button.tsx";
 import type { GlyphKind, GlyphState } from "../parts/widgets/glyph-shapes.ts";
 import { Icon } from "../parts/widgets/icon.tsx";
@@ -11,7 +8,10 @@ import { StateGlyph } from "../parts/widgets/state-glyph.tsx";
 import { useCloseOnBack } from "../parts/widgets/use-close-on-back.ts";
 import { LICENCES } from "./licences.ts";
 import { MarkKey } from "./mark-key.tsx";
+import { PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf, pathOf } from "./navigation/index.ts";
 import { SHORTCUTS, type Shortcut } from "./shortcuts.ts";
+import { runStore, uiStore, useUi } from "./state/hooks.ts";
+import type { ThemeChoice } from "./state/ui-store.ts";
 import "./help-sheet.css";
 
 const close = () => uiStore.setState({ helpOpen: false });

@@ -3,8 +3,8 @@
 
 import { render } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { runStore } from "./state/hooks.ts";
 import { IncidentLine, ShowsOpenRun } from "./incident-line.tsx";
+import { runStore } from "./state/hooks.ts";
 
 function lineOf(harmNow, nodes = ["up"]): string {
   const incident = { cause: { kind: "action", text: "agent_01 was killed" }, impact: { harmNow } };

@@ -1,12 +1,12 @@
 /** What is wrong with the open run now, in one line, for pages that have no cards. Only the cards tell an incident's story. */
 
 import { createContext, type ReactNode, use } from "react";
-import { joinFaults, listMarked } from "../../analysis/faults/fault.ts";
-import { absenceClauses, HARM_SENTENCES } from "../../analysis/incident/words.ts";
-import { listedUpTo } from "../../beam/base/index.ts";
-import type { RunAssigns } from "../../worker/assigns/views.ts";
-import { useRun, useUi } from "./state/hooks.ts";
+import { joinFaults, listMarked } from "#analysis/faults/fault.ts";
+import { absenceClauses, HARM_SENTENCES } from "#analysis/incident/words.ts";
+import { listedUpTo } from "#beam/base/index.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 import { unbroken } from "../parts/widgets/format.ts";
+import { useRun, useUi } from "./state/hooks.ts";
 import "./incident-line.css";
 
 /** True around a page of the dashboard's own run. Figures and comparisons show other runs. */

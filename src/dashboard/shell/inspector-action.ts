@@ -5,7 +5,7 @@
  * right after a click must act on the new selection, never on the old one.
  */
 
-import type { InspectorAssigns } from "../../worker/assigns/views.ts";
+import type { InspectorAssigns } from "#worker/assigns/views.ts";
 import { isSameRunAs, type RunStore } from "./state/run-store.ts";
 import { whenExact } from "./state/scrubbing.ts";
 import type { Session } from "./state/session.ts";

@@ -1,12 +1,14 @@
 /** What can be done to the selection. A process shows Kill and what would resume it, and has its other actions in a menu. */
 import { type ReactNode, useRef, useState } from "react";
-import type { InspectorAction, InspectorAssigns } from "../../worker/assigns/views.ts";
-import { lazyComponent } from "./loading/lazy-component.tsx";
+import type { InspectorAction, InspectorAssigns } from "#worker/assigns/views.ts";
 import { Button } from "../parts/widgets/button.tsx";
 import { Icon } from "../parts/widgets/icon.tsx";
+import { lazyComponent } from "./loading/lazy-component.tsx";
 import { useSession } from "./session-context.tsx";
 
-const Menu = lazyComponent(async () => (await import("../parts/aria/menu.tsx")).Menu, { subject: "The menu" });
+const Menu = lazyComponent(async () => (await import("../parts/aria/menu.tsx")).Menu, {
+  subject: "The menu",
+});
 
 const isMain = ({ key, action }: InspectorAction): boolean =>
   key === "K" || /^(resume|start)_/.test(action.kind);

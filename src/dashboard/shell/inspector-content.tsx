@@ -1,14 +1,14 @@
 /** The inspector's content for the selection: facts, actions and causes. */
 import { type ReactNode, useEffect, useState } from "react";
-import type { InspectorAssigns, InspectorSection } from "../../worker/assigns/views.ts";
+import type { InspectorAssigns, InspectorSection } from "#worker/assigns/views.ts";
 import { SequenceDiagram } from "../parts/sequence-diagram.tsx";
-import { uiStore, useAssigns, useUi } from "./state/hooks.ts";
-import { select, setParams } from "./state/ui-store.ts";
 import { useCloseOnBack } from "../parts/widgets/use-close-on-back.ts";
 import { PHONE, useMedia } from "../parts/widgets/use-media.ts";
 import { Actions } from "./inspector-actions.tsx";
 import { Facts, keyed, Rows, Sections } from "./inspector-facts.tsx";
 import { useSession } from "./session-context.tsx";
+import { uiStore, useAssigns, useUi } from "./state/hooks.ts";
+import { select, setParams } from "./state/ui-store.ts";
 import { WhyChain } from "./why-chain.tsx";
 
 export function InspectorContent({ selection }: { readonly selection: string }) {

@@ -1,6 +1,6 @@
 /** The inspector's facts and lists. A reference to another entity links to it. */
 import type { ReactNode } from "react";
-import type { InspectorAssigns, InspectorSection } from "../../worker/assigns/views.ts";
+import type { InspectorAssigns, InspectorSection } from "#worker/assigns/views.ts";
 import { uiStore } from "./state/hooks.ts";
 import { select } from "./state/ui-store.ts";
 

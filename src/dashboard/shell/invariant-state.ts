@@ -1,5 +1,5 @@
 /** The states of an invariant, and their icons. */
-import type { InvariantLight } from "../../worker/assigns/views.ts";
+import type { InvariantLight } from "#worker/assigns/views.ts";
 import type { IconName } from "../parts/widgets/icon.tsx";
 
 /** With nothing to compare, a built-in invariant is "inapplicable". A user's is "unchecked", which may be a mistake in it. */

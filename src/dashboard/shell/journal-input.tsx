@@ -2,9 +2,9 @@
 
 import type { ChangeEvent, ReactNode } from "react";
 import { withCode } from "./loading/retry.ts";
+import { useSession } from "./session-context.tsx";
 import { uiStore } from "./state/hooks.ts";
 import type { Session } from "./state/session.ts";
-import { useSession } from "./session-context.tsx";
 
 const INPUT_ID = "journal-file";
 

@@ -1,16 +1,16 @@
 // @vitest-environment happy-dom
 import { act, render, screen } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
-import { runFixture } from "../../testing/testkit/assigns/run.ts";
-import { recordingSession } from "../../testing/testkit/session-fixture.ts";
-import { isLabRun } from "../../worker/user-code.ts";
-import { closeLabs } from "../../course/labs/ui/close-labs.ts";
+import { closeLabs } from "#course/labs/ui/close-labs.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import { isLabRun } from "#worker/user-code.ts";
+import { SessionProvider } from "./session-context.tsx";
+import { LabsSlot } from "./shell.tsx";
 import { runStore, uiStore } from "./state/hooks.ts";
 import { openLabs } from "./state/open-labs.ts";
 import { EMPTY_RUN } from "./state/run-store.ts";
 import { INITIAL_UI } from "./state/ui-store.ts";
-import { SessionProvider } from "./session-context.tsx";
-import { LabsSlot } from "./shell.tsx";
 
 afterEach(() => {
   runStore.setState(EMPTY_RUN, true);

@@ -1,5 +1,5 @@
 /** The shapes of the timeline's marks, and the key that names them. */
-import type { MarkKind } from "../../worker/assigns/views.ts";
+import type { MarkKind } from "#worker/assigns/views.ts";
 import { MARK_KINDS, MARK_STYLES } from "./strip-marks.ts";
 
 export function MarkKey({ className }: { readonly className: string }) {

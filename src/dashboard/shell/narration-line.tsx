@@ -5,16 +5,16 @@
  * not tell the story. Otherwise it is not announced, and the history can still be read.
  */
 
-import type { NarrationLine as Line } from "../../worker/assigns/views.ts";
-import { lazyComponent } from "./loading/lazy-component.tsx";
-import { useRun } from "./state/hooks.ts";
+import type { NarrationLine as Line } from "#worker/assigns/views.ts";
 import { formatTime, unbroken } from "../parts/widgets/format.ts";
 import { Icon } from "../parts/widgets/icon.tsx";
 import { PHONE, useMedia } from "../parts/widgets/use-media.ts";
 import { useHasSpokenCards } from "./announcer.tsx";
 import { NO_EVENTS } from "./event-link.tsx";
 import { EventsButton } from "./events-button.tsx";
+import { lazyComponent } from "./loading/lazy-component.tsx";
 import { PastNote } from "./past-note.tsx";
+import { useRun } from "./state/hooks.ts";
 import "./narration-line.css";
 
 const IMPORTANCE_MIN = 2;

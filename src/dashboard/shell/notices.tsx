@@ -1,9 +1,9 @@
 /** Toast notices: problems stay until dismissed, and other notices disappear by themselves. */
 import { useEffect, useRef } from "react";
-import { uiStore, useUi } from "./state/hooks.ts";
-import { dismissNotice, type Notice } from "./state/ui-store.ts";
 import { Button, IconButton } from "../parts/widgets/button.tsx";
 import { Icon } from "../parts/widgets/icon.tsx";
+import { uiStore, useUi } from "./state/hooks.ts";
+import { dismissNotice, type Notice } from "./state/ui-store.ts";
 import "./notices.css";
 
 const INFO_SHOWN_MS = 6_000;

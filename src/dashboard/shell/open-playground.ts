@@ -1,8 +1,8 @@
 /** Opens the Playground, whose code is fetched on first use, and tells whether it is shown. */
 
-import { isSessionRun } from "../../worker/session-file.ts";
-import { withCode } from "./loading/retry.ts";
+import { isSessionRun } from "#worker/session-file.ts";
 import type { PlaygroundCode } from "../tools/playground/playground-store.ts";
+import { withCode } from "./loading/retry.ts";
 import { runStore, uiStore, useRunState, useUi } from "./state/hooks.ts";
 import type { RunState } from "./state/run-store.ts";
 import { isLocked, showPlayground } from "./state/ui-store.ts";

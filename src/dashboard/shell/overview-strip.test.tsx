@@ -3,18 +3,18 @@
 
 import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { runFixture } from "../../testing/testkit/assigns/run.ts";
-import { timelineFixture } from "../../testing/testkit/assigns/timeline.ts";
-import { recordingSession } from "../../testing/testkit/session-fixture.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { TimelineAssigns } from "../../worker/assigns/views.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { timelineFixture } from "#testing/testkit/assigns/timeline.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import type { TimelineAssigns } from "#worker/assigns/views.ts";
+import { NarrationLine } from "./narration-line.tsx";
+import { REST_MS } from "./scrubber.ts";
+import { SessionProvider } from "./session-context.tsx";
 import { runStore, uiStore } from "./state/hooks.ts";
 import { EMPTY_RUN } from "./state/run-store.ts";
 import type { Session } from "./state/session.ts";
 import { INITIAL_UI } from "./state/ui-store.ts";
-import { NarrationLine } from "./narration-line.tsx";
-import { REST_MS } from "./scrubber.ts";
-import { SessionProvider } from "./session-context.tsx";
 import { keyTargetUs } from "./strip-slider.tsx";
 import { TransportBar } from "./transport-bar.tsx";
 import { useShortcuts } from "./use-shortcuts.ts";

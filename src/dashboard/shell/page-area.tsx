@@ -6,11 +6,22 @@
  */
 
 import { type ReactNode, startTransition, useCallback, useLayoutEffect, useState } from "react";
-import type { AssignsByView } from "../../worker/assigns/views.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
+import { Button } from "../parts/widgets/button.tsx";
+import { formatTime } from "../parts/widgets/format.ts";
+import { AwaitedFile } from "./awaited-file.tsx";
+import { ConnectionPanel } from "./connection-panel.tsx";
+import { ErrorBoundary } from "./error-boundary.tsx";
+import { Headline } from "./headline.tsx";
+import { ShowsOpenRun, TellsIncident } from "./incident-line.tsx";
 import { lazyComponent } from "./loading/lazy-component.tsx";
 import { LoadFailure } from "./loading/load-failure.tsx";
 import { PAGE_ENTRIES, type PageId } from "./navigation/index.ts";
 import { type AnyPage, prefetchPage, usePage } from "./navigation/use-page.tsx";
+import { Notices } from "./notices.tsx";
+import { useIsPlayground } from "./open-playground.ts";
+import { RunPace } from "./run-pace.tsx";
+import { useSession } from "./session-context.tsx";
 import { beginDrawing } from "./state/drawing.ts";
 import { runStore, uiStore, useRun, useRunState, useUi } from "./state/hooks.ts";
 import { isSameRunAs } from "./state/run-store.ts";
@@ -25,17 +36,6 @@ import {
   themeOf,
   type UiState,
 } from "./state/ui-store.ts";
-import { Button } from "../parts/widgets/button.tsx";
-import { formatTime } from "../parts/widgets/format.ts";
-import { AwaitedFile } from "./awaited-file.tsx";
-import { ConnectionPanel } from "./connection-panel.tsx";
-import { ErrorBoundary } from "./error-boundary.tsx";
-import { Headline } from "./headline.tsx";
-import { ShowsOpenRun, TellsIncident } from "./incident-line.tsx";
-import { Notices } from "./notices.tsx";
-import { useIsPlayground } from "./open-playground.ts";
-import { RunPace } from "./run-pace.tsx";
-import { useSession } from "./session-context.tsx";
 import { useNavigation, usePageOfLaterTab } from "./use-navigation.ts";
 import "../parts/widgets/empty-state.css";
 import "./page-tabs.css";
@@ -43,11 +43,14 @@ import "./page-area.css";
 
 const NO_PARAMS: Params = {};
 
-const Playground = lazyComponent(async () => (await import("../tools/playground/playground.tsx")).Playground, {
-  subject: "The Playground",
-  place: "floating",
-  close: () => uiStore.setState({ playground: null }),
-});
+const Playground = lazyComponent(
+  async () => (await import("../tools/playground/playground.tsx")).Playground,
+  {
+    subject: "The Playground",
+    place: "floating",
+    close: () => uiStore.setState({ playground: null }),
+  },
+);
 
 const CodeBesidePage = lazyComponent(
   async () => (await import("../tools/editor/code-beside-page.tsx")).CodeBesidePage,

@@ -3,9 +3,10 @@
  *
  * Invariant: screen readers hear once that the view is in the past, but not the distance, which changes with every step.
  */
-import { runStore, useAssigns } from "./state/hooks.ts";
+
 import { Icon } from "../parts/widgets/icon.tsx";
 import { useSession } from "./session-context.tsx";
+import { runStore, useAssigns } from "./state/hooks.ts";
 import { pastWords, pastWordsShort } from "./strip-messages.ts";
 import "./past-note.css";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { timelineFixture } from "../../testing/testkit/assigns/timeline.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { timelineFixture } from "#testing/testkit/assigns/timeline.ts";
 import { type Frame, nearestFrame, ownerOf, RecordedFrames } from "./recorded-frames.ts";
 
 function frameAt(atUs: number, { owner = "main", layout = "overview", assigns = {} } = {}): Frame {

@@ -7,7 +7,7 @@
  * - All frames together stay within the budget. Thinning is even over the run, as the timeline's pixels are.
  */
 
-import type { TimelineAssigns } from "../../worker/assigns/views.ts";
+import type { TimelineAssigns } from "#worker/assigns/views.ts";
 import type { RunState } from "./state/run-store.ts";
 
 export interface Frame {

@@ -1,9 +1,9 @@
 /** The headline's button, which plays the last intervention again slowly. */
 
-import type { Outcome } from "../../worker/assigns/views.ts";
-import type { Session } from "./state/session.ts";
+import type { Outcome } from "#worker/assigns/views.ts";
 import { Button } from "../parts/widgets/button.tsx";
 import { useSession } from "./session-context.tsx";
+import type { Session } from "./state/session.ts";
 import "./replay-button.css";
 
 const SLOW_MOTION = 0.1;

@@ -2,16 +2,16 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, test } from "vitest";
-import { GALLERY } from "../../catalog/gallery.ts";
-import { FIXTURE_SCENARIOS } from "../../testing/testkit/assigns/facts.ts";
-import { inspectorFixture } from "../../testing/testkit/assigns/inspector.ts";
-import { runFixture } from "../../testing/testkit/assigns/run.ts";
-import { recordingSession } from "../../testing/testkit/session-fixture.ts";
-import type { RunAssigns } from "../../worker/assigns/views.ts";
+import { GALLERY } from "#catalog/gallery.ts";
+import { FIXTURE_SCENARIOS } from "#testing/testkit/assigns/facts.ts";
+import { inspectorFixture } from "#testing/testkit/assigns/inspector.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
+import { Shell } from "./shell.tsx";
 import { runStore, uiStore } from "./state/hooks.ts";
 import { EMPTY_RUN } from "./state/run-store.ts";
 import { INITIAL_UI, select } from "./state/ui-store.ts";
-import { Shell } from "./shell.tsx";
 
 // The page fetches them on demand; here they are loaded before the first test waits for one.
 await import("./menus/index.tsx");

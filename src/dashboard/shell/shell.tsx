@@ -1,38 +1,38 @@
 /** The shell's layout. It renders once; state that changes per frame is read by the small components that show it. */
 
 import { type ReactNode, useEffect } from "react";
-import { ACTION_TARGET } from "../../analysis/incident/incident.ts";
+import { ACTION_TARGET } from "#analysis/incident/incident.ts";
+import { isEventId } from "#beam/base/index.ts";
 import {
   LiveSlot,
   loadCourseScreen,
   loadLabRunBar,
   loadLabsScreen,
   TeachSlot,
-} from "../../catalog/course/screens.ts";
-import { FEATURE_PAGES } from "../../catalog/generated/pages.ts";
-import { isEventId } from "../../beam/base/index.ts";
-import { isLabRun } from "../../worker/user-code.ts";
-import { CompareSlot } from "../tools/compare/compare-slot.tsx";
+} from "#catalog/course/screens.ts";
+import { FEATURE_PAGES } from "#catalog/generated/pages.ts";
+import { isLabRun } from "#worker/user-code.ts";
 import { BreakSlot } from "../parts/faults/break-slot.tsx";
 import { GlossarySheet } from "../parts/glossary/glossary-sheet.tsx";
-import { lazyComponent } from "./loading/lazy-component.tsx";
-import { MeasureSlot } from "../tools/measure/measure-slot.tsx";
-import { SavedSlot } from "./saved/saved-slot.tsx";
-import { partsOff } from "./state/display.ts";
-import { uiStore, useRun, useUi } from "./state/hooks.ts";
-import type { Session } from "./state/session.ts";
-import { toggleConsole, type UiState } from "./state/ui-store.ts";
 import { takeFocus } from "../parts/widgets/panel-focus.ts";
+import { CompareSlot } from "../tools/compare/compare-slot.tsx";
+import { MeasureSlot } from "../tools/measure/measure-slot.tsx";
 import { Announcer } from "./announcer.tsx";
 import { Headline } from "./headline.tsx";
 import { Inspector } from "./inspector.tsx";
+import { lazyComponent } from "./loading/lazy-component.tsx";
 import { NarrationLine } from "./narration-line.tsx";
 import { Navigation } from "./navigation.tsx";
 import { Notices } from "./notices.tsx";
 import { useIsPlayground } from "./open-playground.ts";
 import { PageArea } from "./page-area.tsx";
 import { PaletteSheet } from "./palette-sheet.tsx";
+import { SavedSlot } from "./saved/saved-slot.tsx";
 import { SessionProvider } from "./session-context.tsx";
+import { partsOff } from "./state/display.ts";
+import { uiStore, useRun, useUi } from "./state/hooks.ts";
+import type { Session } from "./state/session.ts";
+import { toggleConsole, type UiState } from "./state/ui-store.ts";
 import { TopBar } from "./top-bar.tsx";
 import { TransportBar } from "./transport-bar.tsx";
 import { useShortcuts } from "./use-shortcuts.ts";
@@ -88,22 +88,28 @@ function DemoSlot(): ReactNode {
   return isOpen ? <Demo /> : null;
 }
 
-const ConsolePanel = lazyComponent(async () => (await import("../tools/console/console-panel.tsx")).ConsolePanel, {
-  subject: "The console",
-  place: "floating",
-  close: () => toggleConsole(uiStore),
-});
+const ConsolePanel = lazyComponent(
+  async () => (await import("../tools/console/console-panel.tsx")).ConsolePanel,
+  {
+    subject: "The console",
+    place: "floating",
+    close: () => toggleConsole(uiStore),
+  },
+);
 
 /** Shows the console, which is fetched when it is first opened. */
 function ConsoleSlot(): ReactNode {
   return useUi((state) => state.consoleOpen) ? <ConsolePanel /> : null;
 }
 
-const EditorPanel = lazyComponent(async () => (await import("../tools/editor/editor-panel.tsx")).EditorPanel, {
-  subject: "The editor",
-  place: "floating",
-  close: closeEditor,
-});
+const EditorPanel = lazyComponent(
+  async () => (await import("../tools/editor/editor-panel.tsx")).EditorPanel,
+  {
+    subject: "The editor",
+    place: "floating",
+    close: closeEditor,
+  },
+);
 
 function closeEditor(): void {
   uiStore.getState().codeOffer?.postpone();

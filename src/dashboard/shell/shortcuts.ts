@@ -7,9 +7,10 @@
  * - K, P, X and C carry no knowledge of the domain: they press the inspector's action with that key.
  */
 
-import { isEventId } from "../../beam/base/index.ts";
-import type { Transport } from "../../worker/protocol.ts";
+import { isEventId } from "#beam/base/index.ts";
+import type { Transport } from "#worker/protocol.ts";
 import { toggleMeasure } from "../tools/measure/measure-slot.tsx";
+import { pressInspectorAction, withInspector } from "./inspector-action.ts";
 import { PAGE_ENTRIES, PAGE_IDS, type PageId, pathOf } from "./navigation/index.ts";
 import { ABOUT_THIS_RUN, openPalette } from "./palette/open-palette.ts";
 import { compareStore, toggleCompare, toggleGhosts } from "./state/compare-store.ts";
@@ -19,7 +20,6 @@ import type { Session } from "./state/session.ts";
 import { select, setPage, toggleBreak, toggleConsole, toggleTeach, type UiStore } from "./state/ui-store.ts";
 import { SPEEDS } from "./state/url-state.ts";
 import { noteDeliberateSave } from "./storage/persistence.ts";
-import { pressInspectorAction, withInspector } from "./inspector-action.ts";
 
 export interface ShortcutContext {
   readonly session: Session;

@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import { type Axis, axisEndUs, densityOutline, ticksOf, timeAt, xOf } from "./strip-axis.ts";
 
 const AXIS: Axis = { endUs: 20_000_000, left: 10, width: 1000 };

@@ -8,8 +8,8 @@
  * - `timeAt(axis, xOf(axis, us))` is `us` up to half a pixel.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { EventDensity } from "../../worker/assigns/views.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { EventDensity } from "#worker/assigns/views.ts";
 import { listMultiples, roundAbove } from "../parts/charts/ticks.ts";
 
 export interface Axis {

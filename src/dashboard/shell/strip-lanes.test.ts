@@ -1,7 +1,7 @@
 // Tests where other branches diverge from the open one, and which branches get a lane.
 import { describe, expect, test } from "vitest";
-import { timelineFixture } from "../../testing/testkit/assigns/timeline.ts";
-import type { TimelineAssigns } from "../../worker/assigns/views.ts";
+import { timelineFixture } from "#testing/testkit/assigns/timeline.ts";
+import type { TimelineAssigns } from "#worker/assigns/views.ts";
 import { layLanes, partingUs } from "./strip-lanes.ts";
 
 /** main ─┬ b2 (at 10) ─ b3 (at 20); main ─ b4 (at 5). */

@@ -6,7 +6,7 @@
  *   a branch, the lane of `main` begins where that branch forked.
  * - Only the newest `lanesMax` branches get a lane. The others are counted, and the menu lists all of them.
  */
-import type { TimelineAssigns } from "../../worker/assigns/views.ts";
+import type { TimelineAssigns } from "#worker/assigns/views.ts";
 
 type Branches = TimelineAssigns["branches"];
 

@@ -1,7 +1,7 @@
 // Marks that stand too close become one, and none is lost.
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { MarkKind, TimelineMark } from "../../worker/assigns/views.ts";
+import type { MarkKind, TimelineMark } from "#worker/assigns/views.ts";
 import type { Axis } from "./strip-axis.ts";
 import { layMarks, MARK_KINDS, MARK_STYLES, markIndexAt, nearestMark } from "./strip-marks.ts";
 

@@ -6,7 +6,7 @@
  *   wrong below it.
  * - A mark is never lost: those too close to be told apart are drawn as one, the most important on top, and counted.
  */
-import type { MarkKind, TimelineMark } from "../../worker/assigns/views.ts";
+import type { MarkKind, TimelineMark } from "#worker/assigns/views.ts";
 import { type Axis, xOf } from "./strip-axis.ts";
 
 export interface MarkStyle {

@@ -1,5 +1,5 @@
 /** The timeline's text: the slider's value, its tooltip, and the note shown while viewing the past. */
-import type { BranchAssigns, TimelineAssigns, TimelineMark } from "../../worker/assigns/views.ts";
+import type { BranchAssigns, TimelineAssigns, TimelineMark } from "#worker/assigns/views.ts";
 import { formatDuration, formatTime } from "../parts/widgets/format.ts";
 
 /** "t 12.345 s of 60 s known, branch main". */

@@ -8,7 +8,7 @@
  *     0 s     10 s    20 s
  *          ╰── main        other branches
  */
-import type { TimelineAssigns } from "../../worker/assigns/views.ts";
+import type { TimelineAssigns } from "#worker/assigns/views.ts";
 import { type Axis, densityOutline, ticksOf, xOf } from "./strip-axis.ts";
 import { type Lanes, laneY, STRIP } from "./strip-lanes.ts";
 import { type DrawnMark, MARK_STYLES } from "./strip-marks.ts";

@@ -9,11 +9,11 @@
  * - Playback does not make the focused slider speak: its value text changes only on pause or when the user moves it.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { TimelineAssigns } from "../../worker/assigns/views.ts";
-import { prefetchCode } from "../../worker/load-code.ts";
-import type { RunStore } from "./state/run-store.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { TimelineAssigns } from "#worker/assigns/views.ts";
+import { prefetchCode } from "#worker/load-code.ts";
 import { formatTime } from "../parts/widgets/format.ts";
+import type { RunStore } from "./state/run-store.ts";
 import { type Axis, axisEndUs, timeAt, xOf } from "./strip-axis.ts";
 import { type Lane, type Lanes, laneY, layLanes, STRIP } from "./strip-lanes.ts";
 import { type DrawnMark, layMarks, nearestMark } from "./strip-marks.ts";

@@ -1,11 +1,14 @@
 /** Sends dropped files where they belong: a journal to a run, chapters to the course, code to the Playground, the editor or the tree import, and a table or a model to the data dialog. */
 
-import { loadChapterFiles, loadLabFiles, loadProgressFiles } from "../../catalog/course/files.ts";
-import { decodeFile, INPUT_LIMITS, type Result } from "../../beam/base/index.ts";
-import { tryLoadCode } from "../../worker/load-code.ts";
-import { CHAPTER_ENDING, LIST_FILE } from "../../analysis/chapter-file.ts";
-import { withCode } from "./loading/retry.ts";
+import { CHAPTER_ENDING, LIST_FILE } from "#analysis/chapter-file.ts";
+import { decodeFile, INPUT_LIMITS, type Result } from "#beam/base/index.ts";
+import { loadChapterFiles, loadLabFiles, loadProgressFiles } from "#catalog/course/files.ts";
+import { tryLoadCode } from "#worker/load-code.ts";
 import { NOTEBOOK_ENDING } from "../tools/notebook/notebook-file.ts";
+import { openJournal } from "./journal-input.tsx";
+import { withCode } from "./loading/retry.ts";
+import { openDataDialog } from "./open-data-dialog.ts";
+import { withEditor } from "./open-editor.ts";
 import { uiStore } from "./state/hooks.ts";
 import { definesLab, placeOfLabFile } from "./state/lab-file.ts";
 import { FILE_BYTES_MAX } from "./state/link-files.ts";
@@ -15,9 +18,6 @@ import { itemOfEntry } from "./state/project-files.ts";
 import type { Session } from "./state/session.ts";
 import { importTree, TREE_PAGE } from "./state/tree-import.ts";
 import { addNotice } from "./state/ui-store.ts";
-import { openJournal } from "./journal-input.tsx";
-import { openDataDialog } from "./open-data-dialog.ts";
-import { withEditor } from "./open-editor.ts";
 
 export type Dropped = FileSystemEntry | File;
 

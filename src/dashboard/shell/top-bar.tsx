@@ -1,15 +1,15 @@
 /** The top bar: the scenario, the course, the Playground, two menus, search and the demo. A narrow window has most of them in one menu. */
 
 import type { ReactNode } from "react";
-import { SCENARIO_OUTLINES } from "../../catalog/outlines.ts";
-import { uiStore, useRun, useRunState, useUi } from "./state/hooks.ts";
-import { openCourse } from "./state/open-course.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
 import { Icon } from "../parts/widgets/icon.tsx";
 import { NARROW, useMedia } from "../parts/widgets/use-media.ts";
 import { JournalInput } from "./journal-input.tsx";
 import { openPlayground, useIsPlayground } from "./open-playground.ts";
 import { PopoverButton } from "./popover-button.tsx";
 import { startDemo } from "./start-demo.ts";
+import { uiStore, useRun, useRunState, useUi } from "./state/hooks.ts";
+import { openCourse } from "./state/open-course.ts";
 import { useTabTitle } from "./use-tab-title.ts";
 import "./top-bar.css";
 

@@ -2,13 +2,13 @@
 // @vitest-environment happy-dom
 import { act, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test } from "vitest";
-import { timelineFixture } from "../../testing/testkit/assigns/timeline.ts";
-import { recordingSession } from "../../testing/testkit/session-fixture.ts";
-import type { TimelineAssigns } from "../../worker/assigns/views.ts";
+import { timelineFixture } from "#testing/testkit/assigns/timeline.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import type { TimelineAssigns } from "#worker/assigns/views.ts";
 import { recordingWords } from "./menus/branch-panel.tsx";
+import { SessionProvider } from "./session-context.tsx";
 import { runStore } from "./state/hooks.ts";
 import { EMPTY_RUN } from "./state/run-store.ts";
-import { SessionProvider } from "./session-context.tsx";
 import { BranchMenu } from "./transport-bar.tsx";
 
 // The app loads this lazily; the tests preload it.

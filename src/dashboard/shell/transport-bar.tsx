@@ -1,9 +1,6 @@
 /** The bottom bar: play, step, speed, the timeline, undo and invariants. */
 import { type ReactNode, useState } from "react";
-import type { Transport } from "../../worker/protocol.ts";
-import { partsOff } from "./state/display.ts";
-import { runStore, useAssigns, useRun, useRunState, useUi } from "./state/hooks.ts";
-import { SPEEDS } from "./state/url-state.ts";
+import type { Transport } from "#worker/protocol.ts";
 import { IconButton } from "../parts/widgets/button.tsx";
 import { formatSpeed, formatTime } from "../parts/widgets/format.ts";
 import { Icon, type IconName } from "../parts/widgets/icon.tsx";
@@ -15,6 +12,9 @@ import { PastNote } from "./past-note.tsx";
 import { PopoverButton } from "./popover-button.tsx";
 import { useSession } from "./session-context.tsx";
 import { STEP_US, togglePlay } from "./shortcuts.ts";
+import { partsOff } from "./state/display.ts";
+import { runStore, useAssigns, useRun, useRunState, useUi } from "./state/hooks.ts";
+import { SPEEDS } from "./state/url-state.ts";
 import "./transport-bar.css";
 
 /** A frame further from the target than this is no preview of it. */

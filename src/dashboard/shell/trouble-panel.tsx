@@ -3,11 +3,11 @@
  * a recovery button.
  */
 
-import { runStore, uiStore, useRun, useRunState } from "./state/hooks.ts";
-import type { Connection } from "./state/run-store.ts";
 import { Button } from "../parts/widgets/button.tsx";
 import { formatTime } from "../parts/widgets/format.ts";
 import { useSession } from "./session-context.tsx";
+import { runStore, uiStore, useRun, useRunState } from "./state/hooks.ts";
+import type { Connection } from "./state/run-store.ts";
 import "./trouble.css";
 
 type Trouble = Exclude<Connection, { readonly kind: "connecting" | "live" }>;

@@ -1,5 +1,5 @@
 /** The pages of the open run. */
-import { isLabRun } from "../../worker/user-code.ts";
+import { isLabRun } from "#worker/user-code.ts";
 import { type NavigationPage, navigationOf } from "./navigation/navigation-pages.ts";
 import { useRun, useUi } from "./state/hooks.ts";
 

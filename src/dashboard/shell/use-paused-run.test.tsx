@@ -2,11 +2,11 @@
 // A covering screen pauses the run behind it, but not one that it has started itself.
 import { act, cleanup, renderHook } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import type { RunAssigns } from "../../worker/assigns/views.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
+import { SessionProvider } from "./session-context.tsx";
 import { runStore } from "./state/hooks.ts";
 import { countOpenRequest } from "./state/run-store.ts";
 import type { Session } from "./state/session.ts";
-import { SessionProvider } from "./session-context.tsx";
 import { usePausedRun } from "./use-paused-run.ts";
 
 afterEach(cleanup);

@@ -1,8 +1,8 @@
 /** Keeps the run paused while a screen covers it. */
 
 import { useEffect, useRef } from "react";
-import { runStore, useRun } from "./state/hooks.ts";
 import { useSession } from "./session-context.tsx";
+import { runStore, useRun } from "./state/hooks.ts";
 
 /** A screen that `startsRuns` closes only once its run has opened, and that run's first frame may come sooner. It must play on. */
 export function usePausedRun({ startsRuns = false } = {}): void {

@@ -1,14 +1,14 @@
 /** The inspector's causal chain: the causes of the selection's last event, back to the root cause. */
 
 import type { ReactNode } from "react";
-import type { WhyAssigns } from "../../worker/assigns/views.ts";
-import { uiStore, useUi } from "./state/hooks.ts";
-import { select, setPage, setParams } from "./state/ui-store.ts";
+import type { WhyAssigns } from "#worker/assigns/views.ts";
 import { Button } from "../parts/widgets/button.tsx";
 import { unbroken } from "../parts/widgets/format.ts";
 import { sayWhy } from "../parts/widgets/why-messages.ts";
 import { WhyStory } from "../parts/widgets/why-story.tsx";
 import { useSession } from "./session-context.tsx";
+import { uiStore, useUi } from "./state/hooks.ts";
+import { select, setPage, setParams } from "./state/ui-store.ts";
 
 interface WhyChainProps {
   readonly rows: WhyAssigns | null;

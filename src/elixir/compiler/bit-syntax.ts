@@ -1,6 +1,6 @@
 /** Compiles `<<…>>`, as an expression and as a pattern. */
 
-import { error } from "../../beam/kernel/index.ts";
+import { error } from "#beam/kernel/index.ts";
 import { badSegment, checkedBits, segmentSize } from "../runtime/support.ts";
 import { ANY, type Ast, argument, type Call, call, isCall, literal } from "../syntax/ast.ts";
 import { binary, textOf } from "../terms/binaries.ts";

@@ -1,6 +1,6 @@
 /** Collects the statements and constants of one function, and makes JavaScript of them. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { SITES, type Site, UNFINISHED } from "../runtime/closures.ts";
 import { type Code, MACHINE, SUSPEND, saveFrame } from "../runtime/machine.ts";
 import { withCaller } from "../runtime/stack-trace.ts";

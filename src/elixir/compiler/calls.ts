@@ -6,7 +6,7 @@
  * @difference Compilation
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { canFail } from "../natives/failed-calls.ts";
 import { callRemote, codeOf, externalFun } from "../runtime/closures.ts";
 import { realKindOf } from "../runtime/elixir-modules.ts";

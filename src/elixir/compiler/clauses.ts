@@ -1,6 +1,6 @@
 /** Compiles the forms that choose between clauses: `case`, `cond`, `with`, `receive`, `try` and `fn`. */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import type { ClauseHead } from "../lints/clauses.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { caught, errorIn, reraise } from "../runtime/errors.ts";

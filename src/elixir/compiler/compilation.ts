@@ -3,7 +3,7 @@
  * time, for a struct, a macro or a call in its body, so files and modules may come in any order.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import { FileLints } from "../lints/linter.ts";
 import type { BodyChange } from "../natives/settings.ts";
 import { isTestModule, queueTestModule } from "../natives/test-queue.ts";

@@ -7,7 +7,7 @@
  * @difference Compilation
  */
 
-import { editDistance } from "../../beam/base/index.ts";
+import { editDistance } from "#beam/base/index.ts";
 import { FileLints } from "../lints/linter.ts";
 import { isKinoAbsent } from "../natives/kino.ts";
 import { CLOSURES } from "../runtime/closures.ts";

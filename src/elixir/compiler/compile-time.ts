@@ -1,6 +1,6 @@
 /** Running Elixir code while compiling: macros and module bodies, and the environment that they see. */
 
-import { Raise, type Term } from "../../beam/kernel/index.ts";
+import { Raise, type Term } from "#beam/kernel/index.ts";
 import { onDisk } from "../project/files.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { traced } from "../runtime/errors.ts";

@@ -19,9 +19,9 @@
  * @difference Compilation
  */
 
-import { createPrng } from "../../beam/base/index.ts";
-import { type Context, Pid, Ref, type TableKey, type Term } from "../../beam/kernel/index.ts";
-import { termKey } from "../../beam/otp/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { type Context, Pid, Ref, type TableKey, type Term } from "#beam/kernel/index.ts";
+import { termKey } from "#beam/otp/index.ts";
 import { dictionaryOf } from "../runtime/dictionary.ts";
 import { raiseNoProcess } from "../runtime/errors.ts";
 import type { Program } from "../runtime/modules.ts";

@@ -1,6 +1,6 @@
 /** A module while its body runs: attributes, and the clauses that `def` adds. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Linter } from "../lints/linter.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { raiseMessage } from "../runtime/errors.ts";

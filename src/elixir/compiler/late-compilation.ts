@@ -7,7 +7,7 @@
  * @difference Compilation
  */
 
-import { type Context, Raise, type Term } from "../../beam/kernel/index.ts";
+import { type Context, Raise, type Term } from "#beam/kernel/index.ts";
 import { copySettings, environmentRows } from "../natives/settings.ts";
 import { isTestModule, queueTestModule } from "../natives/test-queue.ts";
 import { CHANGE_KINDS, changeCode, digestOf, type OpenProgram } from "../runtime/code-changes.ts";

@@ -4,7 +4,7 @@
  * In a library file, each `defmodule`, `defprotocol` and `defimpl` begins and ends in the first column.
  */
 
-import { mistake } from "../../beam/base/index.ts";
+import { mistake } from "#beam/base/index.ts";
 import { canFail, describeFailedCall } from "../natives/failed-calls.ts";
 import type { NativeModule } from "../natives/native-module.ts";
 import { atCompileTime } from "../runtime/execution.ts";

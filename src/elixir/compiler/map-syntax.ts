@@ -1,6 +1,6 @@
 /** Compiles maps and structs: construction, update and `map.key`. */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import { inspected } from "../runtime/execution.ts";
 import { mayBeUnavailable, requireModule, type StructDefinition } from "../runtime/modules.ts";
 import { fieldOrCall, updateMap } from "../runtime/support.ts";

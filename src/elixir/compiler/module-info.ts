@@ -1,6 +1,6 @@
 /** What `Module.__info__/1` answers. */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import { activeProgram, type DefinitionKind, type ElixirModule } from "../runtime/modules.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";
 import { isList, moduleText, type Tuple } from "../terms/kinds.ts";

@@ -1,6 +1,6 @@
 /** `defmodule` and `def`. A module's body is compiled and run at compile time, and each `def` in it adds a clause. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { Linter } from "../lints/linter.ts";
 import {
   applyBodyChanges,

@@ -6,7 +6,7 @@
  * @difference Compilation
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { raiseMessage } from "../runtime/errors.ts";
 import {
   ANY,

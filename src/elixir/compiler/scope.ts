@@ -1,6 +1,6 @@
 /** What is known at a place in the source: variables, aliases, imports, and the module and function being compiled. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Linter } from "../lints/linter.ts";
 import { lineProbe } from "../runtime/line-probes.ts";
 import { MACHINE } from "../runtime/machine.ts";

@@ -5,7 +5,7 @@
  * Variables are `$0`, `$1` … in the order in which they were made, and all are declared at the top.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 
 export interface CallStatement {
   readonly kind: "call";

@@ -1,6 +1,6 @@
 /** Finds which variables, modules and aliases a notebook's cell takes from earlier cells, and which it defines for later ones. */
 
-import type { CellDependencies } from "../../beam/world/console.ts";
+import type { CellDependencies } from "#beam/world/console.ts";
 import type { Scope } from "../compiler/scope.ts";
 import { isDefinition, statementsOf } from "../compiler/top-level.ts";
 import { digestOf } from "../runtime/code-changes.ts";

@@ -1,7 +1,7 @@
 /** Completes the end of an entry from what a node's console knows. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { CONSOLE_SERVER, CONSOLE_TABLE, type Completions } from "../../beam/world/console.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { CONSOLE_SERVER, CONSOLE_TABLE, type Completions } from "#beam/world/console.ts";
 import { SPECIAL_FORMS } from "../compiler/expand.ts";
 import { ROW } from "../runtime/console-state.ts";
 import type { Definition, Library, Program } from "../runtime/modules.ts";

@@ -10,7 +10,7 @@
  * @difference Console
  */
 
-import { CONSOLE_TABLE } from "../../beam/world/console.ts";
+import { CONSOLE_TABLE } from "#beam/world/console.ts";
 import { type Compiled, compileSource } from "../compiler/compile-source.ts";
 import { type Binding, KERNEL, keyOf, type Scope } from "../compiler/scope.ts";
 import { statementsOf } from "../compiler/top-level.ts";

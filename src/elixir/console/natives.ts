@@ -7,7 +7,7 @@ import {
   markConsoleProcess,
   type Pid,
   type Term,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   CELL_LOG,
   CONSOLE_EVENT,
@@ -19,7 +19,7 @@ import {
   EVALUATOR_LABEL,
   LINT_LOG,
   type SourceWarning,
-} from "../../beam/world/console.ts";
+} from "#beam/world/console.ts";
 import type { NativeModule } from "../natives/native-module.ts";
 import { CHANGE_KINDS, changeCode, withChanges } from "../runtime/code-changes.ts";
 import { CONSOLE_PROGRAMS, countUp, ROW, transcribe } from "../runtime/console-state.ts";

@@ -4,7 +4,7 @@
  * Invariant: a prompt inside a module or a heredoc is part of that code, so a file with doctests is no transcript.
  */
 
-import { normaliseText } from "../../beam/base/index.ts";
+import { normaliseText } from "#beam/base/index.ts";
 import { isIncomplete } from "./incomplete.ts";
 
 export interface PastedEntry {

@@ -25,13 +25,8 @@ import {
   REX,
   sendFromOutside,
   spawnFromOutside,
-} from "../../beam/kernel/index.ts";
-import {
-  CONSOLE_SERVER,
-  CONSOLE_TABLE,
-  type ConsoleRuntime,
-  consoleSessionOf,
-} from "../../beam/world/console.ts";
+} from "#beam/kernel/index.ts";
+import { CONSOLE_SERVER, CONSOLE_TABLE, type ConsoleRuntime, consoleSessionOf } from "#beam/world/console.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { CALLS_MAX } from "../runtime/execution.ts";
 import { EMPTY_PROGRAM, type Library, type Program } from "../runtime/modules.ts";

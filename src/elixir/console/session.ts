@@ -3,9 +3,9 @@
  * application, and the first node's console evaluates the scripts. `library/console/session.ex` runs it.
  */
 
-import type { Mfa, Module } from "../../beam/kernel/index.ts";
-import { CONSOLE_SESSION, type ConsoleSession } from "../../beam/world/console.ts";
-import type { Parameters } from "../../beam/world/scenario.ts";
+import type { Mfa, Module } from "#beam/kernel/index.ts";
+import { CONSOLE_SESSION, type ConsoleSession } from "#beam/world/console.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import { isSetting } from "../compiler/compilation.ts";
 import { isDefinition, statementsOf } from "../compiler/top-level.ts";
 import { PROJECT_DISKS } from "../natives/files.ts";

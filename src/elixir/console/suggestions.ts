@@ -3,9 +3,9 @@
  * of what is running. It reads the source and the node, and runs none of the user's code.
  */
 
-import { type Node, Pid, type Term } from "../../beam/kernel/index.ts";
-import { callbackStateOf } from "../../beam/otp/index.ts";
-import { CONSOLE_TABLE } from "../../beam/world/console.ts";
+import { type Node, Pid, type Term } from "#beam/kernel/index.ts";
+import { callbackStateOf } from "#beam/otp/index.ts";
+import { CONSOLE_TABLE } from "#beam/world/console.ts";
 import { WITH_DEFAULTS } from "../compiler/definitions.ts";
 import { writtenName } from "../compiler/top-level.ts";
 import { supervisorModuleOf } from "../natives/initial-call.ts";

@@ -15,8 +15,8 @@
  * @format Diagnosis
  */
 
-import { pluralize } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { failureIn } from "../ex-unit/drive.ts";
 import { type ListedTest, TEST_EVENTS } from "../natives/ex-unit.ts";
 import { failureOn, hasStartedOn } from "../project/node-facts.ts";

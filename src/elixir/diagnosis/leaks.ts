@@ -8,8 +8,8 @@
  * @format Diagnosis
  */
 
-import type { Node, Term } from "../../beam/kernel/index.ts";
-import { isSupervisor } from "../../beam/otp/index.ts";
+import type { Node, Term } from "#beam/kernel/index.ts";
+import { isSupervisor } from "#beam/otp/index.ts";
 import { ROW, STORE_PREFIX, type Stored } from "../natives/tables/ets-store.ts";
 import { moduleText } from "../terms/kinds.ts";
 import type { Line } from "./lines.ts";

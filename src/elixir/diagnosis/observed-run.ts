@@ -1,9 +1,9 @@
 /** A run of one node, with watchers that are told of each line, spawn and event. */
 
-import type { Node, TraceRecord } from "../../beam/kernel/index.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
-import { World } from "../../beam/world/world.ts";
-import type { WorldSnapshot } from "../../beam/world/world-snapshot.ts";
+import type { Node, TraceRecord } from "#beam/kernel/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { World } from "#beam/world/world.ts";
+import type { WorldSnapshot } from "#beam/world/world-snapshot.ts";
 import { METER } from "../terms/meter.ts";
 import type { Line, Lines } from "./lines.ts";
 import { ProcessLog, type ProcessRecord } from "./process-log.ts";

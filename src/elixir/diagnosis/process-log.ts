@@ -1,8 +1,8 @@
 /** Who started each process of a node, and at which line. It only reads the node. */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { Node, Process } from "../../beam/kernel/index.ts";
-import { callbackStateOf, isSupervisor, serverModuleOf } from "../../beam/otp/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import { callbackStateOf, isSupervisor, serverModuleOf } from "#beam/otp/index.ts";
 import { isLibraryModule } from "../runtime/modules.ts";
 import { moduleText } from "../terms/kinds.ts";
 import type { Line } from "./lines.ts";

@@ -14,9 +14,9 @@
  * @format Diagnosis
  */
 
-import { groupBy, percentText, pluralize } from "../../beam/base/index.ts";
-import { EVENT_KIND, isTagged, type Term, type TraceRecord } from "../../beam/kernel/index.ts";
-import { callbackStateOf, isSupervisor } from "../../beam/otp/index.ts";
+import { groupBy, percentText, pluralize } from "#beam/base/index.ts";
+import { EVENT_KIND, isTagged, type Term, type TraceRecord } from "#beam/kernel/index.ts";
+import { callbackStateOf, isSupervisor } from "#beam/otp/index.ts";
 import { moduleText } from "../terms/kinds.ts";
 import type { Draft } from "./findings.ts";
 import { BLOCKING_REMEDY } from "./handlers.ts";

@@ -9,7 +9,7 @@
  * @format Diagnosis
  */
 
-import { EVENT_KIND, type TraceRecord } from "../../beam/kernel/index.ts";
+import { EVENT_KIND, type TraceRecord } from "#beam/kernel/index.ts";
 import type { Draft } from "./findings.ts";
 import { keyOf, type Line, type Lines, placeOf } from "./lines.ts";
 import type { ObservedRun, Watcher } from "./observed-run.ts";

@@ -1,7 +1,7 @@
 /** Judges each process that the project's code starts in a run: is anybody responsible for it? */
 
-import { EVENT_KIND, type Node, Pid, type Process, type TraceRecord } from "../../beam/kernel/index.ts";
-import { isSupervisor, readSupervisor, serverModuleOf } from "../../beam/otp/index.ts";
+import { EVENT_KIND, type Node, Pid, type Process, type TraceRecord } from "#beam/kernel/index.ts";
+import { isSupervisor, readSupervisor, serverModuleOf } from "#beam/otp/index.ts";
 import { moduleText } from "../terms/kinds.ts";
 import { keyOf, type Line } from "./lines.ts";
 import type { ObservedRun, RunPlan, Watcher } from "./observed-run.ts";

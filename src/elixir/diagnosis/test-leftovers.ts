@@ -1,7 +1,7 @@
 /** What a test leaves behind, for `mabeam test`. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 import type { TestObserver } from "../ex-unit/drive.ts";
 import { TEST_EVENTS } from "../natives/ex-unit.ts";
 import { GRACE_US, LeakWatcher } from "./leaks.ts";

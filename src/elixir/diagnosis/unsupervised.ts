@@ -13,7 +13,7 @@
  * @format Diagnosis
  */
 
-import { EVENT_KIND, exitFromOutside, isTagged, type Process, type Term } from "../../beam/kernel/index.ts";
+import { EVENT_KIND, exitFromOutside, isTagged, type Process, type Term } from "#beam/kernel/index.ts";
 import { failureOn } from "../project/node-facts.ts";
 import { byPlace, type Draft } from "./findings.ts";
 import { keyOf, placeOf } from "./lines.ts";

@@ -1,6 +1,6 @@
 /** Counts, lists and times in the sentences of a diagnosis. */
 
-import { listedUpTo, pluralize } from "../../beam/base/index.ts";
+import { listedUpTo, pluralize } from "#beam/base/index.ts";
 import type { Leftovers } from "./report.ts";
 
 const LISTED_MAX = 4;

@@ -8,12 +8,12 @@
  * - Two nodes connect again only when both have heard of the loss.
  */
 
-import { createPrng, type Lanes } from "../../beam/base/index.ts";
-import type { Node, RemoteSignal } from "../../beam/kernel/index.ts";
-import { CONNECT_US, connectAll, NET_TICK_US } from "../../beam/world/connections.ts";
-import type { Distribution } from "../../beam/world/distribution.ts";
-import { isDeadLink } from "../../beam/world/link-state.ts";
-import type { World } from "../../beam/world/world.ts";
+import { createPrng, type Lanes } from "#beam/base/index.ts";
+import type { Node, RemoteSignal } from "#beam/kernel/index.ts";
+import { CONNECT_US, connectAll, NET_TICK_US } from "#beam/world/connections.ts";
+import type { Distribution } from "#beam/world/distribution.ts";
+import { isDeadLink } from "#beam/world/link-state.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   announceDown,
   announceUnreachable,

@@ -7,7 +7,7 @@
  * - A run does not depend on how many nodes are left unused, so one that runs out of them can be repeated in a larger world.
  */
 
-import type { Lanes } from "../../beam/base/index.ts";
+import type { Lanes } from "#beam/base/index.ts";
 import {
   mixSignal,
   mixTerm,
@@ -17,11 +17,11 @@ import {
   type RemoteSignal,
   SIGNAL,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { takeDown } from "../../beam/world/connections.ts";
-import type { Distribution } from "../../beam/world/distribution.ts";
-import type { LinkModel } from "../../beam/world/network.ts";
-import type { World } from "../../beam/world/world.ts";
+} from "#beam/kernel/index.ts";
+import { takeDown } from "#beam/world/connections.ts";
+import type { Distribution } from "#beam/world/distribution.ts";
+import type { LinkModel } from "#beam/world/network.ts";
+import type { World } from "#beam/world/world.ts";
 import { NO_NAME } from "../runtime/node-names.ts";
 import { ErlangDistribution } from "./erlang-distribution.ts";
 import { hasName, tellSubscribers } from "./net-kernel.ts";
@@ -36,7 +36,7 @@ const CRASH_NOTICE_US = 1_000;
 
 export const NAMED_EVENT = "elixir.node_named";
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents {
     [NAMED_EVENT]: { readonly name: string };
   }

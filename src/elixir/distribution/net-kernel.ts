@@ -12,7 +12,7 @@ import {
   type RemoteSignal,
   SIGNAL,
   type Term,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import { settingOn } from "../runtime/dictionary.ts";
 import { NO_NAME } from "../runtime/node-names.ts";
 import type { Tuple } from "../terms/kinds.ts";
@@ -30,7 +30,7 @@ export const DEFAULT_COOKIE = "mabeam";
 export const NODEUP_EVENT = "elixir.nodeup";
 export const NODEDOWN_EVENT = "elixir.nodedown";
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents {
     [NODEUP_EVENT]: { readonly peer: string };
     [NODEDOWN_EVENT]: { readonly peer: string; readonly cause: Closing["cause"] };

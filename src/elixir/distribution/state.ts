@@ -1,7 +1,7 @@
 /** The settings and the state of Erlang's distribution. The state is plain data, which snapshots copy and the hash covers. */
 
-import { type Lanes, mixNumber } from "../../beam/base/index.ts";
-import { mixSignal, mixTerm, type RemoteSignal } from "../../beam/kernel/index.ts";
+import { type Lanes, mixNumber } from "#beam/base/index.ts";
+import { mixSignal, mixTerm, type RemoteSignal } from "#beam/kernel/index.ts";
 
 export const JOIN_MODES = ["connected", "seeded", "manual"] as const;
 

@@ -1,8 +1,8 @@
 /** One direction of a connection, as TCP makes it of a faulty link: signals arrive once and in order, however late. */
 
-import { type Node, type RemoteSignal, SIGNAL } from "../../beam/kernel/index.ts";
-import { NET_TICK_US } from "../../beam/world/connections.ts";
-import type { World } from "../../beam/world/world.ts";
+import { type Node, type RemoteSignal, SIGNAL } from "#beam/kernel/index.ts";
+import { NET_TICK_US } from "#beam/world/connections.ts";
+import type { World } from "#beam/world/world.ts";
 import type { Pair } from "./state.ts";
 
 /** Shortened, as the net tick is. */

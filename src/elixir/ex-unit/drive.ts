@@ -1,8 +1,8 @@
 /** Steps a world that runs tests, within a budget of counted work, and collects what happens. */
 
-import type { Node, Pid, Term } from "../../beam/kernel/index.ts";
-import { DeadlockLog, describeDeadlock } from "../../beam/world/deadlock.ts";
-import type { World } from "../../beam/world/world.ts";
+import type { Node, Pid, Term } from "#beam/kernel/index.ts";
+import { DeadlockLog, describeDeadlock } from "#beam/world/deadlock.ts";
+import type { World } from "#beam/world/world.ts";
 import { hasName, NODEDOWN_EVENT } from "../distribution/net-kernel.ts";
 import { nodeAt } from "../distribution/stream.ts";
 import { TEST_EVENTS, type TestNews } from "../natives/ex-unit.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { Node, restoreSnapshot, takeSnapshot } from "../../beam/kernel/index.ts";
+import { Node, restoreSnapshot, takeSnapshot } from "#beam/kernel/index.ts";
 import { failureIn, loadElixir, OPERATION_EVENT, runScript, TEST_NODE, TestSuite } from "../index.ts";
 
 const elixir = await loadElixir();

@@ -13,10 +13,10 @@
  * @difference ExUnit
  */
 
-import type { Code, Mfa, Node, Term } from "../../beam/kernel/index.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
-import { World } from "../../beam/world/world.ts";
-import type { WorldSnapshot } from "../../beam/world/world-snapshot.ts";
+import type { Code, Mfa, Node, Term } from "#beam/kernel/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { World } from "#beam/world/world.ts";
+import type { WorldSnapshot } from "#beam/world/world-snapshot.ts";
 import { LOOPBACK, Localhost } from "../distribution/localhost.ts";
 import { nodeAt } from "../distribution/stream.ts";
 import { type ListedTest, SEED_STREAM, TEST_EVENTS, type TestConfiguration } from "../natives/ex-unit.ts";

@@ -1,11 +1,11 @@
 /** An exchange as a sequence diagram, and as a count for the transcript. */
 
-import { type Participant, type SequenceArrow, withSharedLifeline } from "../../analysis/console/sequence.ts";
-import { eventIdText } from "../../analysis/narration/why.ts";
-import type { EntrySequence, Kill } from "../../analysis/timeline/exchanges.ts";
-import { nodeName, pluralize } from "../../beam/base/index.ts";
-import type { Node, Pid, Term } from "../../beam/kernel/index.ts";
-import { isOrderly, isRpcResult } from "../../beam/otp/index.ts";
+import { type Participant, type SequenceArrow, withSharedLifeline } from "#analysis/console/sequence.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import type { EntrySequence, Kill } from "#analysis/timeline/exchanges.ts";
+import { nodeName, pluralize } from "#beam/base/index.ts";
+import type { Node, Pid, Term } from "#beam/kernel/index.ts";
+import { isOrderly, isRpcResult } from "#beam/otp/index.ts";
 import { type Exchange, STEPS_MAX, type Step } from "./exchange-log.ts";
 import { identityOf } from "./identities.ts";
 import { stepText } from "./step-text.ts";

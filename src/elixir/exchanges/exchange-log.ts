@@ -4,9 +4,9 @@
  * Invariant: everything is appended, and names its event. So a rewind changes nothing here, and a fork's log is a prefix of its parent's.
  */
 
-import type { SequenceArrow } from "../../analysis/console/sequence.ts";
-import type { Kill } from "../../analysis/timeline/exchanges.ts";
-import type { EventId, Pid, Term } from "../../beam/kernel/index.ts";
+import type { SequenceArrow } from "#analysis/console/sequence.ts";
+import type { Kill } from "#analysis/timeline/exchanges.ts";
+import type { EventId, Pid, Term } from "#beam/kernel/index.ts";
 import type { Program } from "../runtime/modules.ts";
 import type { ServerTurn } from "./server-turns.ts";
 

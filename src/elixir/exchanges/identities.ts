@@ -1,8 +1,8 @@
 /** Notes the names of an exchange's processes while they live, as the supervision tree gives them. */
 
-import { type EventId, type Node, Pid, type Process, type Term } from "../../beam/kernel/index.ts";
-import { isSupervisor, readSupervisor, serverModuleOf } from "../../beam/otp/index.ts";
-import { isRuntimeProcess, processName } from "../../beam/world/process-name.ts";
+import { type EventId, type Node, Pid, type Process, type Term } from "#beam/kernel/index.ts";
+import { isSupervisor, readSupervisor, serverModuleOf } from "#beam/otp/index.ts";
+import { isRuntimeProcess, processName } from "#beam/world/process-name.ts";
 import type { Exchange, Identity } from "./exchange-log.ts";
 
 /** Reading a supervisor takes time for each child. One with more has dynamic children, which have no ids. */

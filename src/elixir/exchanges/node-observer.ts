@@ -5,8 +5,8 @@
  * Invariant: it only reads the world, and sees each event of a branch once. A replay is ignored.
  */
 
-import { unwrap } from "../../analysis/console/sequence.ts";
-import { readTranscript } from "../../analysis/console/transcript.ts";
+import { unwrap } from "#analysis/console/sequence.ts";
+import { readTranscript } from "#analysis/console/transcript.ts";
 import {
   type Address,
   EVENT_KIND,
@@ -24,9 +24,9 @@ import {
   type SignalObserver,
   type Term,
   type TraceRecord,
-} from "../../beam/kernel/index.ts";
-import { callbackStateOf, isSupervisor, sameTerm } from "../../beam/otp/index.ts";
-import { CONSOLE_SERVER, consoleSessionOf, EVALUATOR_LABEL } from "../../beam/world/console.ts";
+} from "#beam/kernel/index.ts";
+import { callbackStateOf, isSupervisor, sameTerm } from "#beam/otp/index.ts";
+import { CONSOLE_SERVER, consoleSessionOf, EVALUATOR_LABEL } from "#beam/world/console.ts";
 import { programOn } from "../project/print-values.ts";
 import { type Exchange, type ExchangeLog, RECORDED_STEPS_MAX, STEPS_MAX, type Step } from "./exchange-log.ts";
 import { identify, identifyAfterTurn } from "./identities.ts";

@@ -1,12 +1,12 @@
 /** Records the exchanges of a timeline's console entries, with one log for each branch. No checkpoint holds any of it. */
 
-import type { EntryOutcome, QueuedRequest, Store } from "../../analysis/console/entry-outcome.ts";
-import { readTranscript, type TranscriptLine } from "../../analysis/console/transcript.ts";
-import type { Branch } from "../../analysis/timeline/branch.ts";
-import type { Exchanges } from "../../analysis/timeline/exchanges.ts";
-import type { Timeline } from "../../analysis/timeline/timeline.ts";
-import { groupBy } from "../../beam/base/index.ts";
-import type { EventId, Node, Pid, Term } from "../../beam/kernel/index.ts";
+import type { EntryOutcome, QueuedRequest, Store } from "#analysis/console/entry-outcome.ts";
+import { readTranscript, type TranscriptLine } from "#analysis/console/transcript.ts";
+import type { Branch } from "#analysis/timeline/branch.ts";
+import type { Exchanges } from "#analysis/timeline/exchanges.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
+import { groupBy } from "#beam/base/index.ts";
+import type { EventId, Node, Pid, Term } from "#beam/kernel/index.ts";
 import { isMap, isTuple } from "../terms/kinds.ts";
 import { mapGet } from "../terms/maps.ts";
 import { asSeenFrom, countOf, entrySequence, killOf } from "./entry-sequence.ts";

@@ -1,6 +1,6 @@
 /** Records the turns in which a server handles an entry's calls and casts, with what they write. */
 
-import { unwrap } from "../../analysis/console/sequence.ts";
+import { unwrap } from "#analysis/console/sequence.ts";
 import {
   EVENT_KIND,
   type EventId,
@@ -10,9 +10,9 @@ import {
   type TableContents,
   type Term,
   type TraceRecord,
-} from "../../beam/kernel/index.ts";
-import { EVALUATOR_LABEL } from "../../beam/world/console.ts";
-import { isRuntimeProcess } from "../../beam/world/process-name.ts";
+} from "#beam/kernel/index.ts";
+import { EVALUATOR_LABEL } from "#beam/world/console.ts";
+import { isRuntimeProcess } from "#beam/world/process-name.ts";
 
 /** Tables that are watched, and rows that are kept of each. */
 const TABLES_MAX = 8;

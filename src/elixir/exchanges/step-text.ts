@@ -1,7 +1,7 @@
 /** The text of a step of an exchange, in Elixir's notation. */
 
-import { formatTerm, type Term } from "../../beam/kernel/index.ts";
-import { sameTerm } from "../../beam/otp/index.ts";
+import { formatTerm, type Term } from "#beam/kernel/index.ts";
+import { sameTerm } from "#beam/otp/index.ts";
 import { describeCrash, printValue } from "../project/print-values.ts";
 import type { Program } from "../runtime/modules.ts";
 import { isMap, isTuple } from "../terms/kinds.ts";

@@ -1,6 +1,6 @@
 /** Takes the runtime's own processes and handshakes out of an exchange, and gives the engine's messages the form that they have in OTP. */
 
-import { isTagged, Pid, REX, Ref, type Term } from "../../beam/kernel/index.ts";
+import { isTagged, Pid, REX, Ref, type Term } from "#beam/kernel/index.ts";
 import { isTuple } from "../terms/kinds.ts";
 import type { Exchange, Step } from "./exchange-log.ts";
 import { identityOf } from "./identities.ts";

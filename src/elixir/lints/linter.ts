@@ -15,7 +15,7 @@
  * @difference Compilation
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { activeProgram, type Definition, type ElixirModule, findModule } from "../runtime/modules.ts";
 import type { Ast, Variable } from "../syntax/ast.ts";
 import type { Problem } from "../syntax/compile-error.ts";

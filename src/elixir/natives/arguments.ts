@@ -1,6 +1,6 @@
 /** Checks of the arguments of native functions, with the BEAM's messages. Positions count from 1. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { COST_NS, countWork } from "../runtime/work.ts";
 import { textOf } from "../terms/binaries.ts";

@@ -1,6 +1,6 @@
 /** Making atoms from text. An atom exists if the program or the library names it, or if this node has made it. */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import { CALLERS } from "../compiler/compile-time.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { badArgument } from "../runtime/errors.ts";

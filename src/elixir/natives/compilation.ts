@@ -1,6 +1,6 @@
 /** What macros and module bodies call: attributes, struct definitions and macro expansion. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { astOf, scopeOf } from "../compiler/compile-time.ts";
 import { nativeDefinition, OPEN_MODULES, openModule } from "../compiler/definitions.ts";
 import { expand, expandOnce, findImported } from "../compiler/expand.ts";

@@ -6,7 +6,7 @@
  * @difference Data modules
  */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { INTEGER_BITS_MAX } from "../runtime/operators.ts";
 import { binary, stringOf } from "../terms/binaries.ts";

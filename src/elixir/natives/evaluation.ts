@@ -1,6 +1,6 @@
 /** What `Code.eval_quoted`, `Module.create` and their like are built on. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { Builder } from "../compiler/builder.ts";
 import { survey } from "../compiler/compile-source.ts";
 import { astOf, CALLERS, PLACES } from "../compiler/compile-time.ts";

@@ -1,6 +1,6 @@
 /** What ExUnit's runner, captures and doctests need from the simulator. */
 
-import type { Pid, Term } from "../../beam/kernel/index.ts";
+import type { Pid, Term } from "#beam/kernel/index.ts";
 import {
   capturedInput,
   closeCapture,
@@ -52,7 +52,7 @@ export type TestConfiguration = {
 /** A run draws from this stream when its code reads ExUnit's seed, which tells that another seed may give another result. */
 export const SEED_STREAM = "exunit";
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents {
     [TEST_EVENTS.listed]: ListedTest;
     [TEST_EVENTS.configured]: TestConfiguration;

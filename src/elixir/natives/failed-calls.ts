@@ -1,6 +1,6 @@
 /** The stack trace entry of a native function that has failed. Elixir compiles many of its functions to Erlang's, which a trace then names. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { isSmall, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
 

@@ -10,7 +10,7 @@
  * @difference Files
  */
 
-import { type Context, isDamaged, Raise, type Term } from "../../beam/kernel/index.ts";
+import { type Context, isDamaged, Raise, type Term } from "#beam/kernel/index.ts";
 import { CALLERS } from "../compiler/compile-time.ts";
 import { folderOf, inProject, normalised } from "../project/files.ts";
 import { absolute, ProjectDisk, USER_HOME } from "../project/project-disk.ts";

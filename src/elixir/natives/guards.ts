@@ -1,6 +1,6 @@
 /** The built-in functions that guards may use, under their names in `Kernel`, `:erlang` and `Bitwise`. */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import { argumentError, badArgument, raiseMessage, raiseNoProcess } from "../runtime/errors.ts";
 import { inspected } from "../runtime/execution.ts";
 import { type Code, MACHINE } from "../runtime/machine.ts";

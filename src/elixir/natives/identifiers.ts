@@ -7,8 +7,8 @@
  * @difference Data modules
  */
 
-import { resumePrng } from "../../beam/base/index.ts";
-import { type Context, Pid, type Term } from "../../beam/kernel/index.ts";
+import { resumePrng } from "#beam/base/index.ts";
+import { type Context, Pid, type Term } from "#beam/kernel/index.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { badArgument, context } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";

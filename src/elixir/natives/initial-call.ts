@@ -1,7 +1,7 @@
 /** `$initial_call` in the dictionary of a server or a task. */
 
-import type { Node, Process, Term } from "../../beam/kernel/index.ts";
-import { SUPERVISOR_MODULES } from "../../beam/otp/index.ts";
+import type { Node, Process, Term } from "#beam/kernel/index.ts";
+import { SUPERVISOR_MODULES } from "#beam/otp/index.ts";
 import { dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
 import { isLibraryModule } from "../runtime/modules.ts";

@@ -6,7 +6,7 @@
  * @difference Values and printing
  */
 
-import type { Pid, Term } from "../../beam/kernel/index.ts";
+import type { Pid, Term } from "#beam/kernel/index.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { codePointAt, stringOf, utf8Length } from "../terms/binaries.ts";
 import { isPid } from "../terms/kinds.ts";

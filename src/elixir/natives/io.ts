@@ -6,7 +6,7 @@
  * @difference Values and printing
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { writeOutput } from "../runtime/output.ts";
 import { COST_NS, countWork } from "../runtime/work.ts";

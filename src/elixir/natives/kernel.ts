@@ -1,6 +1,6 @@
 /** Raising, applying functions, tuples, and the dispatch of protocols. */
 
-import { error, exit, raiseThrow, type Term } from "../../beam/kernel/index.ts";
+import { error, exit, raiseThrow, type Term } from "#beam/kernel/index.ts";
 import { callFun, callRemote, externalFun, publicModule } from "../runtime/closures.ts";
 import { badArgument, currentStack } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";

@@ -1,7 +1,7 @@
 /** Writes the pictures of Kino (library/packages/kino.ex) to the console's transcript. */
 
-import type { Term } from "../../beam/kernel/index.ts";
-import type { ConsoleFigure } from "../../beam/world/console.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { ConsoleFigure } from "#beam/world/console.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { activeProgram } from "../runtime/modules.ts";
 import { writeOutput } from "../runtime/output.ts";

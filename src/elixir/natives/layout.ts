@@ -1,6 +1,6 @@
 /** Lays out the documents of `Inspect.Algebra` within a width, by Lindig's strict version of Wadler's algorithm. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { binary } from "../terms/binaries.ts";
 import { type Binary, isBinary, isTuple, type Tuple } from "../terms/kinds.ts";
 

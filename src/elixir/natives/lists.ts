@@ -1,6 +1,6 @@
 /** The functions on lists that call no Elixir code. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { argumentError, badArgument } from "../runtime/errors.ts";
 import { COST_NS, countComparisons, countWork } from "../runtime/work.ts";
 import { isCons, isList, isTuple } from "../terms/kinds.ts";

@@ -22,7 +22,7 @@
  * @format Nodes of a test
  */
 
-import { exit, type Term } from "../../beam/kernel/index.ts";
+import { exit, type Term } from "#beam/kernel/index.ts";
 import { context } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { raiseUndefined } from "../runtime/modules.ts";

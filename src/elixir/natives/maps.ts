@@ -1,6 +1,6 @@
 /** The functions on maps that call no Elixir code. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { argumentError } from "../runtime/errors.ts";
 import { checkedMap, missingKey } from "../runtime/support.ts";
 import { COST_NS, countWork } from "../runtime/work.ts";

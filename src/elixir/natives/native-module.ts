@@ -1,6 +1,6 @@
 /** The part of a library module that is written in TypeScript. Functions are keyed by `name/arity`. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Code } from "../runtime/machine.ts";
 import { linkTo, raiseUndefined } from "../runtime/modules.ts";
 

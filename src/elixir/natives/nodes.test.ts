@@ -1,9 +1,9 @@
 /** `Node`, `:rpc` and servers across nodes, which the recorded programs cannot show on their one node. */
 
 import { expect, it } from "vitest";
-import type { Term } from "../../beam/kernel/index.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
-import { World } from "../../beam/world/world.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { World } from "#beam/world/world.ts";
 import { loadElixir } from "../index.ts";
 import { CALLS_MAX } from "../runtime/execution.ts";
 import { OUTPUT_EVENT } from "../runtime/output.ts";

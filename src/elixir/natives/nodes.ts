@@ -8,7 +8,7 @@
  * @difference Processes
  */
 
-import type { Context, Pid, Term } from "../../beam/kernel/index.ts";
+import type { Context, Pid, Term } from "#beam/kernel/index.ts";
 import { cookieKey, DEFAULT_COOKIE, NET_KERNEL, PASSIVE, SUBSCRIPTIONS } from "../distribution/net-kernel.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";

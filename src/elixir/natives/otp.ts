@@ -1,14 +1,6 @@
 /** The clients of the behaviours in `beam/otp`. A server is a pid or `{name, node}`, and the library converts exit reasons. */
 
-import {
-  type Blocking,
-  type Context,
-  error,
-  exit,
-  isTagged,
-  Pid,
-  type Term,
-} from "../../beam/kernel/index.ts";
+import { type Blocking, type Context, error, exit, isTagged, Pid, type Term } from "#beam/kernel/index.ts";
 import {
   cast,
   type From,
@@ -17,7 +9,7 @@ import {
   type ServerName,
   stopServer,
   tryAsk,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { thenOf } from "../runtime/behaviours.ts";
 import { putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";

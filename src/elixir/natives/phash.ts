@@ -1,6 +1,6 @@
 /** `:erlang.phash2`, whose values are the same on every BEAM, so that programs shard by them. It is Bob Jenkins's lookup2 hash. */
 
-import type { Pid, Term } from "../../beam/kernel/index.ts";
+import type { Pid, Term } from "#beam/kernel/index.ts";
 import { encodeUtf8 } from "../terms/binaries.ts";
 import * as kinds from "../terms/kinds.ts";
 import { head, tail } from "../terms/lists.ts";

@@ -1,6 +1,6 @@
 /** Checks of pids, references, addresses and options, and their forms in the kernel. */
 
-import type { Context, Pid, Ref, RemoteName, Term } from "../../beam/kernel/index.ts";
+import type { Context, Pid, Ref, RemoteName, Term } from "#beam/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { inspected } from "../runtime/execution.ts";
 import { indexOfNode, nameOfNode, ownName } from "../runtime/node-names.ts";

@@ -20,7 +20,7 @@ import {
   type Pid,
   type ProcessInfoItem,
   type Term,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import { capturedInput } from "../runtime/captures.ts";
 import { externalFun, publicModule } from "../runtime/closures.ts";
 import { findCurrentStack } from "../runtime/current-function.ts";
@@ -102,7 +102,7 @@ const FLAG_MODULE: NativeModule = {
   },
 };
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents {
     [HALT_EVENT]: Term;
   }

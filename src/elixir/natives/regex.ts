@@ -8,7 +8,7 @@
  * @difference Data modules
  */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";
 import { encodeUtf8, stringOf, textOf } from "../terms/binaries.ts";
 import { type Binary, isSmall } from "../terms/kinds.ts";

@@ -1,7 +1,7 @@
 /** The parts of `Registry` that the engine's registry does as they are. */
 
-import { type Context, isTagged, type Pid, Raise, type Term } from "../../beam/kernel/index.ts";
-import * as otp from "../../beam/otp/index.ts";
+import { type Context, isTagged, type Pid, Raise, type Term } from "#beam/kernel/index.ts";
+import * as otp from "#beam/otp/index.ts";
 import { errorIn, raiseMessage } from "../runtime/errors.ts";
 import { inspected } from "../runtime/execution.ts";
 import type { Code } from "../runtime/machine.ts";

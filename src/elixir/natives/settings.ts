@@ -1,7 +1,7 @@
 /** The settings of a node. At compile time each program has its own, which the run does not see. */
 
-import { type Context, isTagged, type Term } from "../../beam/kernel/index.ts";
-import { termKey } from "../../beam/otp/index.ts";
+import { type Context, isTagged, type Term } from "#beam/kernel/index.ts";
+import { termKey } from "#beam/otp/index.ts";
 import { NODE_STORE, putStored, storedAt, storedRows } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
 import { type Host, hostOf } from "../runtime/execution.ts";

@@ -6,7 +6,7 @@
  * @difference Processes
  */
 
-import { type AliasMode, type Context, receiveWithin, type Term, work } from "../../beam/kernel/index.ts";
+import { type AliasMode, type Context, receiveWithin, type Term, work } from "#beam/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { MACHINE, waitFor } from "../runtime/machine.ts";
 import { nameOfNode, ownName } from "../runtime/node-names.ts";

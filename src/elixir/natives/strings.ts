@@ -1,6 +1,6 @@
 /** Searching in binaries, and Unicode. Case, normalisation and character classes come from the JavaScript engine's tables. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import { COST_NS, countWork } from "../runtime/work.ts";
 import { binary, codePointAt, encodeUtf8, textOf, utf8Length } from "../terms/binaries.ts";

@@ -1,7 +1,7 @@
 /** Makes `:telemetry` events visible: each is a domain event, and the node keeps a count and the last measurements of each name. */
 
-import { emit, type Term } from "../../beam/kernel/index.ts";
-import { TELEMETRY_TOTALS } from "../../beam/world/telemetry-totals.ts";
+import { emit, type Term } from "#beam/kernel/index.ts";
+import { TELEMETRY_TOTALS } from "#beam/world/telemetry-totals.ts";
 import { hostOf } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { type ElixirMap, isAtom, isNumber } from "../terms/kinds.ts";
@@ -13,7 +13,7 @@ import type { NativeModule } from "./native-module.ts";
 /** Its data is `{event, measurements, metadata}`, with the parts of the event's name joined by dots. */
 export const TELEMETRY_EVENT = "elixir.telemetry";
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents {
     [TELEMETRY_EVENT]: { readonly event: Term; readonly measurements: Term; readonly metadata: Term };
   }

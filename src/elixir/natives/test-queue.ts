@@ -1,6 +1,6 @@
 /** The test modules that a node has defined since its last `ExUnit.run/0`. */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import { NODE_STORE, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context } from "../runtime/errors.ts";
 import type { ElixirModule } from "../runtime/modules.ts";

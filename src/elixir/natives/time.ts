@@ -8,7 +8,7 @@
  * @difference Tables and time
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import { badArgument, context } from "../runtime/errors.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { COST_NS, chargeWork } from "../runtime/work.ts";

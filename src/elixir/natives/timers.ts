@@ -1,6 +1,6 @@
 /** Timers. Elixir counts milliseconds, and the kernel microseconds. */
 
-import type { Context, Pid, Ref, Term } from "../../beam/kernel/index.ts";
+import type { Context, Pid, Ref, Term } from "#beam/kernel/index.ts";
 import { badArgument } from "../runtime/errors.ts";
 import type { Code } from "../runtime/machine.ts";
 import { onSharedState } from "../runtime/shared-state.ts";

@@ -21,8 +21,8 @@
  * @format Agents in Elixir
  */
 
-import { type Context, type Module, Raise, type RaiseClass, type Term } from "../../beam/kernel/index.ts";
-import type { Violation } from "../../beam/world/checkers/checker.ts";
+import { type Context, type Module, Raise, type RaiseClass, type Term } from "#beam/kernel/index.ts";
+import type { Violation } from "#beam/world/checkers/checker.ts";
 import { APPLICATION, observe } from "../project/observe.ts";
 import { printValue } from "../project/print-values.ts";
 import { externalFun } from "../runtime/closures.ts";

@@ -23,8 +23,8 @@
  * @format Agents in Elixir
  */
 
-import { nearestName } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import { nearestName } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { NativeModule } from "../natives/native-module.ts";
 import { raiseMessage } from "../runtime/errors.ts";
 import { inspected } from "../runtime/execution.ts";

@@ -1,6 +1,6 @@
 /** Checks the functions of a module with `use MABEAM.Agent`, so that a misspelt callback is found before the run. */
 
-import { editDistance } from "../../beam/base/index.ts";
+import { editDistance } from "#beam/base/index.ts";
 import type { Definition, ElixirModule, Program } from "../runtime/modules.ts";
 import { type Ast, atomIn, type Call, isCall } from "../syntax/ast.ts";
 import { CompileError } from "../syntax/compile-error.ts";

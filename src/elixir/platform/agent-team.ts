@@ -29,8 +29,8 @@
  * @format Agents in Elixir
  */
 
-import { nearestName } from "../../beam/base/index.ts";
-import { Raise, type Term } from "../../beam/kernel/index.ts";
+import { nearestName } from "#beam/base/index.ts";
+import { Raise, type Term } from "#beam/kernel/index.ts";
 import type { CompiledProject } from "../project/compile-project.ts";
 import { type Fields, pairsIn, pairsOf, plain, type Values, valuesOf } from "../project/feature-options.ts";
 import { observe } from "../project/observe.ts";

@@ -1,6 +1,6 @@
 /** Converts between the plain data of the platform's agents and the terms of a user's Elixir callbacks. */
 
-import { isTagged, type Term } from "../../beam/kernel/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
 import { pairsIn } from "../project/feature-options.ts";
 import { stringOf, textOf } from "../terms/binaries.ts";
 import { isBinary, isEmptyList, isMap, isNumber, isRef, isTreeMap, isTuple } from "../terms/kinds.ts";

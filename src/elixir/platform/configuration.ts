@@ -1,22 +1,17 @@
 /** The settings as Elixir sees them: nested maps, read through the config server or a client's cache. */
 
-import { type Blocking, type Context, isTagged, type Term } from "../../beam/kernel/index.ts";
-import { tryAsk } from "../../beam/otp/index.ts";
-import type { AgentState } from "../../mabeam/platform/index.ts";
+import { type Blocking, type Context, isTagged, type Term } from "#beam/kernel/index.ts";
+import { tryAsk } from "#beam/otp/index.ts";
 import {
   type ConfigClient,
   createConfigClient,
   type ElixirRequests,
   readSettings,
-} from "../../foundation/config/index.ts";
-import { lookupService } from "../../foundation/service-discovery/index.ts";
-import {
-  CONFIG_SERVER,
-  keepOnNode,
-  keptOnNode,
-  type Settings,
-} from "../../foundation/service/index.ts";
-import { localView } from "../../mabeam/coordination/index.ts";
+} from "#foundation/config/index.ts";
+import { CONFIG_SERVER, keepOnNode, keptOnNode, type Settings } from "#foundation/service/index.ts";
+import { lookupService } from "#foundation/service-discovery/index.ts";
+import { localView } from "#mabeam/coordination/index.ts";
+import type { AgentState } from "#mabeam/platform/index.ts";
 import type { Functions } from "../natives/native-module.ts";
 import { textOf } from "../terms/binaries.ts";
 import { isBinary, isTuple } from "../terms/kinds.ts";

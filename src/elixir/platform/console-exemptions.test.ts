@@ -1,9 +1,9 @@
 /** Checkers excuse what the console has started or changed, and nothing else. */
 
 import { describe, expect, it } from "vitest";
-import { defineScenario } from "../../api/define-scenario.ts";
-import { defineServer, namedServer, noreply, started } from "../../beam/otp/index.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
+import { defineScenario } from "#api/define-scenario.ts";
+import { defineServer, namedServer, noreply, started } from "#beam/otp/index.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
 import { loadElixir } from "../index.ts";
 import { CALLS_MAX } from "../runtime/execution.ts";
 import { createElixirCode } from "../runtime/processes.ts";

@@ -1,10 +1,10 @@
 /** Emitting and reading agents' events from Elixir. */
 
-import { whyBadEventName } from "../../analysis/narration/event-names.ts";
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import { CONSOLE_EVENT } from "../../beam/world/console.ts";
-import * as store from "../../foundation/event-store/index.ts";
-import { keepOnNode, keptOnNode } from "../../foundation/service/index.ts";
+import { whyBadEventName } from "#analysis/narration/event-names.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { CONSOLE_EVENT } from "#beam/world/console.ts";
+import * as store from "#foundation/event-store/index.ts";
+import { keepOnNode, keptOnNode } from "#foundation/service/index.ts";
 import type { Functions } from "../natives/native-module.ts";
 import { inspected } from "../runtime/execution.ts";
 import { stringOf } from "../terms/binaries.ts";

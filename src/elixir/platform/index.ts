@@ -20,12 +20,12 @@
  * @format Platform API in Elixir
  */
 
-import { installNotes } from "../../analysis/console/transcript.ts";
-import { installExchanges } from "../../analysis/timeline/exchanges.ts";
-import type { Module } from "../../beam/kernel/index.ts";
-import type { ConsoleRuntime } from "../../beam/world/console.ts";
-import { CONSOLE_REQUESTS, PROGRAM_REQUESTS } from "../../foundation/config/index.ts";
-import { hookModules } from "../../foundation/hooks/index.ts";
+import { installNotes } from "#analysis/console/transcript.ts";
+import { installExchanges } from "#analysis/timeline/exchanges.ts";
+import type { Module } from "#beam/kernel/index.ts";
+import type { ConsoleRuntime } from "#beam/world/console.ts";
+import { CONSOLE_REQUESTS, PROGRAM_REQUESTS } from "#foundation/config/index.ts";
+import { hookModules } from "#foundation/hooks/index.ts";
 import { nativeDefinition } from "../compiler/definitions.ts";
 import { createLibrary } from "../compiler/library.ts";
 import { observeExchanges } from "../exchanges/observe-exchanges.ts";

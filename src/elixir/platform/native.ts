@@ -1,7 +1,7 @@
 /** What the native functions of the platform's Elixir API share. */
 
-import { type Blocking, type Context, isBlocking, type Term, work } from "../../beam/kernel/index.ts";
-import { PLATFORM_ROOT } from "../../mabeam/platform/index.ts";
+import { type Blocking, type Context, isBlocking, type Term, work } from "#beam/kernel/index.ts";
+import { PLATFORM_ROOT } from "#mabeam/platform/index.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";
 import { inspected } from "../runtime/execution.ts";
 import { type Code, waitFor } from "../runtime/machine.ts";

@@ -1,10 +1,10 @@
 /** The roadmap's three snippets, typed at the console as they are written, and their neighbours. */
 
 import { describe, expect, it } from "vitest";
-import { isYourProposal } from "../../analysis/run/proposers.ts";
-import { defineFeature } from "../../api/define-feature.ts";
-import { scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { readProposals, readStoredEvents, readStoredHistory } from "../../mabeam/platform/index.ts";
+import { isYourProposal } from "#analysis/run/proposers.ts";
+import { defineFeature } from "#api/define-feature.ts";
+import { readProposals, readStoredEvents, readStoredHistory } from "#mabeam/platform/index.ts";
+import { scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { Session, SMALL } from "./testkit/session.ts";
 
 const LOOKUP = "{:ok, config_pid} = Foundation.ProcessRegistry.lookup(:production, :config_server)";

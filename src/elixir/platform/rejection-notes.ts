@@ -1,8 +1,8 @@
 /** Says why the agents rejected a proposal from the console. The result of the call is hashed, so the reason is a note beside it. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { REJECTION_LOG } from "../../beam/world/console.ts";
-import { describeMeasurement, readProposals, type VoteReading } from "../../mabeam/platform/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { REJECTION_LOG } from "#beam/world/console.ts";
+import { describeMeasurement, readProposals, type VoteReading } from "#mabeam/platform/index.ts";
 
 const REASONS_MAX = 3;
 

@@ -1,10 +1,10 @@
 /** The roadmap's snippets in the console of the landing run. */
 
 import { expect, test } from "vitest";
+import { readTranscript } from "#analysis/console/transcript.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { ROADMAP_SNIPPETS } from "#worker/console/roadmap-snippets.ts";
 import { bindNames, listFreeNames, PLATFORM_CODE_AT_US } from "../console/platform-code.ts";
-import { readTranscript } from "../../analysis/console/transcript.ts";
-import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { ROADMAP_SNIPPETS } from "../../worker/console/roadmap-snippets.ts";
 import { Session } from "./testkit/session.ts";
 
 const openLandingRun = (ms: number): Session =>

@@ -1,11 +1,11 @@
 /** Finding the platform's processes from Elixir. */
 
-import { receiveWithin, type Term } from "../../beam/kernel/index.ts";
-import { listEntries, lookup } from "../../foundation/registry/index.ts";
-import { lookupService, SERVICE_NAMES } from "../../foundation/service-discovery/index.ts";
-import { isService } from "../../foundation/service/index.ts";
-import { TELEMETRY } from "../../foundation/telemetry/index.ts";
-import { AGENT_NAMES } from "../../mabeam/agents/core/index.ts";
+import { receiveWithin, type Term } from "#beam/kernel/index.ts";
+import { listEntries, lookup } from "#foundation/registry/index.ts";
+import { isService } from "#foundation/service/index.ts";
+import { lookupService, SERVICE_NAMES } from "#foundation/service-discovery/index.ts";
+import { TELEMETRY } from "#foundation/telemetry/index.ts";
+import { AGENT_NAMES } from "#mabeam/agents/core/index.ts";
 import type { Functions } from "../natives/native-module.ts";
 import { listOf } from "../terms/lists.ts";
 import { failure, nameOf, onPlatform } from "./native.ts";

@@ -1,9 +1,9 @@
 /** A console can read every TypeScript process and send it anything, without stopping the run. */
 
 import { expect, it } from "vitest";
-import { readTranscript } from "../../analysis/console/transcript.ts";
-import { defineScenario } from "../../api/define-scenario.ts";
-import { defineServer, namedServer, reply, started } from "../../beam/otp/index.ts";
+import { readTranscript } from "#analysis/console/transcript.ts";
+import { defineScenario } from "#api/define-scenario.ts";
+import { defineServer, namedServer, reply, started } from "#beam/otp/index.ts";
 import { Session, SMALL } from "./testkit/session.ts";
 import { DEFINE_STRANGE, READ_STATES } from "./testkit/sweeps.ts";
 

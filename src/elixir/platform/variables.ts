@@ -15,16 +15,16 @@
  * @format Platform API in Elixir
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import { type Blocking, type Context, receiveWithin, type Term } from "../../beam/kernel/index.ts";
-import { REJECTION_LOG } from "../../beam/world/console.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { type Blocking, type Context, receiveWithin, type Term } from "#beam/kernel/index.ts";
+import { REJECTION_LOG } from "#beam/world/console.ts";
 import {
   DECISION_TIMEOUT_MAX_US,
   DECISION_TIMEOUT_US,
   endingOf,
   localView,
   proposeAndAwait,
-} from "../../mabeam/coordination/index.ts";
+} from "#mabeam/coordination/index.ts";
 import {
   agentOf,
   agentsOf,
@@ -39,7 +39,7 @@ import {
   type VariableValue,
   variableOf,
   variablesOf,
-} from "../../mabeam/variables/index.ts";
+} from "#mabeam/variables/index.ts";
 import { integerArgument } from "../natives/arguments.ts";
 import type { Functions } from "../natives/native-module.ts";
 import { floatOrAtom } from "../terms/foreign.ts";

@@ -12,15 +12,15 @@
  * @format Elixir cluster
  */
 
-import { nodeName, SECOND_US } from "../../beam/base/index.ts";
-import { formatTerm, type Node } from "../../beam/kernel/index.ts";
-import { serverModuleOf } from "../../beam/otp/index.ts";
-import type { WorldView } from "../../beam/world/checkers/checker.ts";
-import { Cell } from "../../beam/world/checkers/memory/memory.ts";
-import { type DomainEvent, eventsNamed } from "../../beam/world/domain-log.ts";
-import { CORE_ACTIONS } from "../../beam/world/faults/core-actions.ts";
-import { parsePid, parseRegistered } from "../../beam/world/faults/targets.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
+import { nodeName, SECOND_US } from "#beam/base/index.ts";
+import { formatTerm, type Node } from "#beam/kernel/index.ts";
+import { serverModuleOf } from "#beam/otp/index.ts";
+import type { WorldView } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { type DomainEvent, eventsNamed } from "#beam/world/domain-log.ts";
+import { CORE_ACTIONS } from "#beam/world/faults/core-actions.ts";
+import { parsePid, parseRegistered } from "#beam/world/faults/targets.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import { moduleText } from "../terms/kinds.ts";
 import { ownFaultsOn } from "./node-facts.ts";
 

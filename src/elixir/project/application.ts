@@ -15,9 +15,9 @@
  * @format Elixir simulation module
  */
 
-import type { Mfa, Module } from "../../beam/kernel/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import type { ActionSpec } from "../../beam/world/faults/action-spec.ts";
+import type { Mfa, Module } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { atCompileTime, CALLS_MAX, type Settings } from "../runtime/execution.ts";
 import { activate, type ElixirModule } from "../runtime/modules.ts";

@@ -1,8 +1,8 @@
 /** Whether a cluster is free of faults, and for how long it has been. */
 
-import type { WorldView } from "../../beam/world/checkers/checker.ts";
-import { isFaultFree } from "../../beam/world/checkers/fault-free.ts";
-import { endOfInputUs } from "../../beam/world/input.ts";
+import type { WorldView } from "#beam/world/checkers/checker.ts";
+import { isFaultFree } from "#beam/world/checkers/fault-free.ts";
+import { endOfInputUs } from "#beam/world/input.ts";
 import { hasLastingFault } from "./application-exit.ts";
 import { ownFaultsOn } from "./node-facts.ts";
 

@@ -7,7 +7,7 @@
  * @difference Mix projects
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { Compilation } from "../compiler/compilation.ts";
 import { type Compiled, check } from "../compiler/compile-source.ts";
 import { PROJECT_DISKS } from "../natives/files.ts";

@@ -8,7 +8,7 @@
  * @difference Mix projects
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { check } from "../compiler/compile-source.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import { isTuple } from "../terms/kinds.ts";

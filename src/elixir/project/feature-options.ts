@@ -1,6 +1,6 @@
 /** Reads `platform_feature/0` of a simulation module, which gives the options of `defineFeature` in Elixir's spelling. */
 
-import { Raise, type Term } from "../../beam/kernel/index.ts";
+import { Raise, type Term } from "#beam/kernel/index.ts";
 import { exitReason, traced } from "../runtime/errors.ts";
 import { CompileError } from "../syntax/compile-error.ts";
 import type { SourceFile } from "../syntax/read-source.ts";

@@ -1,9 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  fillLeftOutFiles,
-  leaveOutIgnoredFiles,
-  listLeftOutFiles,
-} from "../../beam/world/private-files.ts";
+import { fillLeftOutFiles, leaveOutIgnoredFiles, listLeftOutFiles } from "#beam/world/private-files.ts";
 import { bundleOf, filesOfBundle } from "./bundle.ts";
 import { createIgnoreTest, listPublicPackages } from "./git-ignore.ts";
 

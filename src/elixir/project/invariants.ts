@@ -22,10 +22,10 @@
  * @format Elixir simulation module
  */
 
-import { type Node, type Process, Raise, type Term } from "../../beam/kernel/index.ts";
-import type { Checker, RunningChecker, WorldView } from "../../beam/world/checkers/checker.ts";
-import { Cell } from "../../beam/world/checkers/memory/memory.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
+import { type Node, type Process, Raise, type Term } from "#beam/kernel/index.ts";
+import type { Checker, RunningChecker, WorldView } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
 import { withEnvironment } from "../natives/settings.ts";
 import { NO_PROCESS, traced } from "../runtime/errors.ts";
 import type { Definition, Program } from "../runtime/modules.ts";

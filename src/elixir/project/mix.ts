@@ -17,7 +17,7 @@
  * @difference Mix projects
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Compilation } from "../compiler/compilation.ts";
 import { runAtCompileTime } from "../compiler/compile-time.ts";
 import { newScope } from "../compiler/library.ts";

@@ -1,7 +1,7 @@
 /** Looks a name up in a node's own copy of `:global`, Horde or Swarm. */
 
-import { Pid } from "../../beam/kernel/index.ts";
-import type { NameTables } from "../../beam/world/scenario.ts";
+import { Pid } from "#beam/kernel/index.ts";
+import type { NameTables } from "#beam/world/scenario.ts";
 import { layoutOf } from "../natives/tables/cluster-names.ts";
 import { EtsTable, NAMES, type Stored } from "../natives/tables/ets-store.ts";
 import { namedTableOn } from "./node-facts.ts";

@@ -8,8 +8,8 @@ import {
   type Process,
   type Ref,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { callbackStateOf, serverModuleOf, serverStateOf, statemStateOf } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { callbackStateOf, serverModuleOf, serverStateOf, statemStateOf } from "#beam/otp/index.ts";
 import { withHostEntries } from "../natives/settings.ts";
 import { allObjects, EtsTable, NAMES, ROW, type Stored, storeOf } from "../natives/tables/ets-store.ts";
 import { TELEMETRY_TABLE, type TelemetryRow } from "../natives/telemetry.ts";

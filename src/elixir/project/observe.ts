@@ -1,7 +1,7 @@
 /** Runs Elixir code beside a run, for invariants and for printing. It has no process, so it cannot change the run. */
 
-import type { Term } from "../../beam/kernel/index.ts";
-import { reportDone, reportRefused } from "../../beam/world/outcomes.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { reportDone, reportRefused } from "#beam/world/outcomes.ts";
 import type { NativeModule } from "../natives/native-module.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { context, raiseMessage } from "../runtime/errors.ts";

@@ -17,11 +17,11 @@
  * @format Elixir simulation module
  */
 
-import { type Node, type Pid, sendFromOutside } from "../../beam/kernel/index.ts";
-import type { Control } from "../../beam/world/controls.ts";
-import type { Action, ActionKind } from "../../beam/world/faults/action.ts";
-import type { ActionSpec, Affected } from "../../beam/world/faults/action-spec.ts";
-import { holdsRequest } from "../../beam/world/faults/request-action.ts";
+import { type Node, type Pid, sendFromOutside } from "#beam/kernel/index.ts";
+import type { Control } from "#beam/world/controls.ts";
+import type { Action, ActionKind } from "#beam/world/faults/action.ts";
+import type { ActionSpec, Affected } from "#beam/world/faults/action-spec.ts";
+import { holdsRequest } from "#beam/world/faults/request-action.ts";
 import { functionIn, nodesIn } from "../diagnosis/source-syntax.ts";
 import type { Definition } from "../runtime/modules.ts";
 import type { CompiledProject } from "./compile-project.ts";

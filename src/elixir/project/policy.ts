@@ -3,14 +3,7 @@
  * seed and time, although it may use all of Elixir.
  */
 
-import {
-  type Blocking,
-  type Code,
-  type Context,
-  Node,
-  type Term,
-  withinTurn,
-} from "../../beam/kernel/index.ts";
+import { type Blocking, type Code, type Context, Node, type Term, withinTurn } from "#beam/kernel/index.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { callElixir } from "../runtime/execution.ts";
 import { OUTPUT_EVENT } from "../runtime/output.ts";

@@ -7,8 +7,8 @@
  * @difference Values and printing
  */
 
-import { formatTerm, type Node, Raise, type Term } from "../../beam/kernel/index.ts";
-import { CONSOLE_TABLE } from "../../beam/world/console.ts";
+import { formatTerm, type Node, Raise, type Term } from "#beam/kernel/index.ts";
+import { CONSOLE_TABLE } from "#beam/world/console.ts";
 import { CONSOLE_PROGRAMS, ROW } from "../runtime/console-state.ts";
 import { ELIXIR, type Settings } from "../runtime/execution.ts";
 import { activeProgram, type Program } from "../runtime/modules.ts";

@@ -7,11 +7,11 @@
  * @format Elixir simulation module
  */
 
-import { pluralize } from "../../beam/base/index.ts";
-import { formatTerm, isTagged, type Node, type Process, type Term } from "../../beam/kernel/index.ts";
-import { decideRestart, isRpcResult, serverModuleOf, statemStateOf } from "../../beam/otp/index.ts";
-import type { Warning, WorldView } from "../../beam/world/checkers/checker.ts";
-import { Cell } from "../../beam/world/checkers/memory/memory.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { formatTerm, isTagged, type Node, type Process, type Term } from "#beam/kernel/index.ts";
+import { decideRestart, isRpcResult, serverModuleOf, statemStateOf } from "#beam/otp/index.ts";
+import type { Warning, WorldView } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
 import { ELIXIR } from "../runtime/execution.ts";
 import { isList, isTuple, moduleText } from "../terms/kinds.ts";
 import { hasRecovered, lastInputUs, undisturbedUs } from "./cluster-health.ts";

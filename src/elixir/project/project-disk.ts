@@ -11,7 +11,7 @@
  * @difference Files
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { digestOf } from "../runtime/code-changes.ts";
 import type { ProjectFile } from "./bundle.ts";
 import { contentsOf, type Manifest, pathOf, withManifest } from "./checkout.ts";

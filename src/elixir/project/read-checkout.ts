@@ -28,7 +28,7 @@
  * @difference Files
  */
 
-import { decodeBytes, decodeFile } from "../../beam/base/index.ts";
+import { decodeBytes, decodeFile } from "#beam/base/index.ts";
 import type { ProjectFile } from "./bundle.ts";
 import { byteString, dataFileOf, type Fetched, type Manifest, pathOf, withManifest } from "./checkout.ts";
 import {

@@ -1,6 +1,6 @@
 /** A project that solves a lab, and the conversions between its terms and the lab's plain data. */
 
-import type { Mfa, Module, Term } from "../../beam/kernel/index.ts";
+import type { Mfa, Module, Term } from "#beam/kernel/index.ts";
 import { atCompileTime } from "../runtime/execution.ts";
 import { activate } from "../runtime/modules.ts";
 import { createElixirCode } from "../runtime/processes.ts";

@@ -1,7 +1,7 @@
 /** Reduces any Elixir value to a few fields: atoms, short strings, numbers and the sizes of collections. Pids, references, functions and times are left out. */
 
-import { isTagged, type Node, type Term } from "../../beam/kernel/index.ts";
-import type { StateField, StateReader } from "../../beam/world/state-field.ts";
+import { isTagged, type Node, type Term } from "#beam/kernel/index.ts";
+import type { StateField, StateReader } from "#beam/world/state-field.ts";
 import { NODE_STORE } from "../runtime/dictionary.ts";
 import { textOf } from "../terms/binaries.ts";
 import {

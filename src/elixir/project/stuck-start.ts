@@ -1,7 +1,7 @@
 /** Tells a start that hangs from one that is merely slow, and says where it waits. Nothing here changes a node. */
 
-import { type Node, Pid, type Process, replayFrame } from "../../beam/kernel/index.ts";
-import type { WorldView } from "../../beam/world/checkers/checker.ts";
+import { type Node, Pid, type Process, replayFrame } from "#beam/kernel/index.ts";
+import type { WorldView } from "#beam/world/checkers/checker.ts";
 import { MACHINE } from "../runtime/machine.ts";
 import { placeOf } from "../runtime/unsupported.ts";
 import { moduleText } from "../terms/kinds.ts";

@@ -4,7 +4,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { delimiter } from "node:path";
 import { expect, it } from "vitest";
-import { testSeeds } from "../../testing/testkit/seeds.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
 import { CompileError, loadElixir, runScript } from "../index.ts";
 
 const MODULES =

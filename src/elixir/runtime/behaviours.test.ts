@@ -9,8 +9,8 @@ import {
   receive,
   receiveWithin,
   type Term,
-} from "../../beam/kernel/index.ts";
-import * as otp from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import * as otp from "#beam/otp/index.ts";
 import { loadElixir } from "../index.ts";
 import { CALLS_MAX, callElixir } from "./execution.ts";
 import { createElixirCode } from "./processes.ts";

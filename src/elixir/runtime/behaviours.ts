@@ -13,8 +13,8 @@ import {
   type Module,
   type ProcessFunction,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { DECLINED, type Then } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { DECLINED, type Then } from "#beam/otp/index.ts";
 import { monotonicUs } from "../natives/time.ts";
 import { convertInit } from "../supervisors/child-specs.ts";
 import { adoptNotice, adoptReason } from "../terms/foreign.ts";

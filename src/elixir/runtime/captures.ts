@@ -1,6 +1,6 @@
 /** The output that `capture_io` and `capture_log` collect. */
 
-import type { Context, Pid, Term } from "../../beam/kernel/index.ts";
+import type { Context, Pid, Term } from "#beam/kernel/index.ts";
 import { binary } from "../terms/binaries.ts";
 
 /** It exists from the first capture on. Its keys count up. */

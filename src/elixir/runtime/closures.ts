@@ -5,8 +5,8 @@
  * its program, so an id means the same code in every thread and run.
  */
 
-import { mistake } from "../../beam/base/index.ts";
-import { error, type Raise, type Term } from "../../beam/kernel/index.ts";
+import { mistake } from "#beam/base/index.ts";
+import { error, type Raise, type Term } from "#beam/kernel/index.ts";
 import { atomName, type Fun, isAtom, isFun, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
 import { errorIn } from "./errors.ts";

@@ -12,9 +12,9 @@
  * @difference Compilation
  */
 
-import { createLanes, mixString } from "../../beam/base/index.ts";
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import { termKey } from "../../beam/otp/index.ts";
+import { createLanes, mixString } from "#beam/base/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { termKey } from "#beam/otp/index.ts";
 import { isCons, isFun, isMap, isPid, isRef, isTuple, type Tuple } from "../terms/kinds.ts";
 import { head, tail } from "../terms/lists.ts";
 import { entriesOf } from "../terms/map-entries.ts";

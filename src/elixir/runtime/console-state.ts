@@ -4,14 +4,14 @@
  * Invariant: it is read through the context, so a process that is restored sees the modules that it saw the first time.
  */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import {
   CONSOLE_TABLE,
   type ConsoleFact,
   type ConsoleFigure,
   ENTRY_LOG,
   OUTPUT_LOG,
-} from "../../beam/world/console.ts";
+} from "#beam/world/console.ts";
 import type { Program } from "./modules.ts";
 
 /** By id, each program that a node's table has ever named. */

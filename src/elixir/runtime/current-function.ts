@@ -1,6 +1,6 @@
 /** Where a process waits, for `Process.info/2`. */
 
-import type { Pid, Term, WaitingPlace } from "../../beam/kernel/index.ts";
+import type { Pid, Term, WaitingPlace } from "#beam/kernel/index.ts";
 import type { Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
 import { METER } from "../terms/meter.ts";

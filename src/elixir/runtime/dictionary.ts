@@ -1,7 +1,7 @@
 /** Key-value stores in kernel tables: the dictionary of each process, and the settings of the node. A row is `{key, value}`. */
 
-import type { Context, Node, Pid, TableKey, Term } from "../../beam/kernel/index.ts";
-import { termKey } from "../../beam/otp/index.ts";
+import type { Context, Node, Pid, TableKey, Term } from "#beam/kernel/index.ts";
+import { termKey } from "#beam/otp/index.ts";
 import type { Tuple } from "../terms/kinds.ts";
 
 /** The application environment, the logger's configuration and the like. It lasts until the node stops. */

@@ -6,7 +6,7 @@
  * @difference Values and printing
  */
 
-import { type Context, Raise, type RaiseClass, type Term } from "../../beam/kernel/index.ts";
+import { type Context, Raise, type RaiseClass, type Term } from "#beam/kernel/index.ts";
 import { stringOf } from "../terms/binaries.ts";
 import type { Tuple } from "../terms/kinds.ts";
 import { cons, EMPTY, itemsOf, listOf } from "../terms/lists.ts";

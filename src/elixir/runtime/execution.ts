@@ -20,8 +20,8 @@ import {
   noteWaitingPlace,
   type Term,
   work,
-} from "../../beam/kernel/index.ts";
-import { CONSOLE_TABLE } from "../../beam/world/console.ts";
+} from "#beam/kernel/index.ts";
+import { CONSOLE_TABLE } from "#beam/world/console.ts";
 import { textOf } from "../terms/binaries.ts";
 import { type Binary, isCons, isTreeMap, isTuple, type Tuple } from "../terms/kinds.ts";
 import { lengthOf } from "../terms/lists.ts";

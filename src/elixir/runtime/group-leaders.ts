@@ -1,6 +1,6 @@
 /** Stores the group leaders of a node's processes. The leader of a process without a row is the node's `:user`. */
 
-import type { Context, Pid } from "../../beam/kernel/index.ts";
+import type { Context, Pid } from "#beam/kernel/index.ts";
 import { MACHINE } from "./machine.ts";
 
 /** The table from a pid's serial number to `[pid, leader]`. It is created when the first process gets a leader of its own. */

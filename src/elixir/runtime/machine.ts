@@ -6,7 +6,7 @@
  * Frames are terms, so a waiting process is plain data.
  */
 
-import type { Blocking, Context, Term } from "../../beam/kernel/index.ts";
+import type { Blocking, Context, Term } from "#beam/kernel/index.ts";
 import type { Tuple } from "../terms/kinds.ts";
 
 /** A compiled or native function. That of a closure takes the captured values first. */

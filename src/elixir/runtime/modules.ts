@@ -5,7 +5,7 @@
  * finds its function on first use and again after another program has become active.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { type Ast, NIL } from "../syntax/ast.ts";
 import type { Problem } from "../syntax/compile-error.ts";
 import { type ElixirMap, moduleText, type Tuple } from "../terms/kinds.ts";

@@ -1,7 +1,7 @@
 /** What Elixir code calls the nodes. Plans, pids and pages always say `n1`, `n2` and so on. */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { Context } from "../../beam/kernel/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { MACHINE } from "./machine.ts";
 import { remarkOnUnknownNode } from "./remarks.ts";
 

@@ -1,6 +1,6 @@
 /** Arithmetic. Each operator tries small integers first, and is short enough for an engine to inline. */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import { isBig, isFloat, isInteger, isNumber, isSmall } from "../terms/kinds.ts";
 import { float, integer, toBigInt, toNumber } from "../terms/numbers.ts";
 import { compare } from "../terms/order.ts";

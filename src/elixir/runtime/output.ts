@@ -1,7 +1,7 @@
 /** What Elixir code prints. It is a domain event, so it rewinds with the run. */
 
-import type { Term } from "../../beam/kernel/index.ts";
-import { CONSOLE_TABLE, type ConsoleFigure } from "../../beam/world/console.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { CONSOLE_TABLE, type ConsoleFigure } from "#beam/world/console.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
 import { capture } from "./captures.ts";
@@ -14,7 +14,7 @@ export type Output = readonly [device: "stdio" | "stderr", text: Binary];
 /** Its data is an `Output`. */
 export const OUTPUT_EVENT = "elixir.output";
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents {
     [OUTPUT_EVENT]: Output;
   }

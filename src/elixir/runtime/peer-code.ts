@@ -1,6 +1,6 @@
 /** The modules of a test's `.exs` files exist only in the memory of the test's node, so a peer lacks them until it loads them. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";
 import { NODE_STORE, putStored, storedAt } from "./dictionary.ts";
 import { context, errorIn } from "./errors.ts";

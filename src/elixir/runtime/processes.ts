@@ -11,8 +11,8 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { enterServer, enterStatem, OTP_MODULES } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { enterServer, enterStatem, OTP_MODULES } from "#beam/otp/index.ts";
 import { MILLISECOND_TIMERS } from "../scheduling/timers.ts";
 import { ADAPTER_MODULE } from "../supervisors/adapter.ts";
 import { isTuple, type Tuple } from "../terms/kinds.ts";

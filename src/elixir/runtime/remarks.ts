@@ -1,7 +1,7 @@
 /** Prints advice in the Playground's console. A remark is an observation, so no process can see it. */
 
-import { listed } from "../../beam/base/index.ts";
-import { CONSOLE_SESSION, REMARK_LOG } from "../../beam/world/console.ts";
+import { listed } from "#beam/base/index.ts";
+import { CONSOLE_SESSION, REMARK_LOG } from "#beam/world/console.ts";
 import { MACHINE } from "./machine.ts";
 
 export function remark(text: string): void {

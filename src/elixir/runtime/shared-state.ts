@@ -1,6 +1,6 @@
 /** Operations on what processes share: signals, names, registries and tables. */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import { context } from "./errors.ts";
 import { type Code, MACHINE } from "./machine.ts";
 import { countOperation } from "./work.ts";

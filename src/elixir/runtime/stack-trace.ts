@@ -8,7 +8,7 @@
  * @difference Values and printing
  */
 
-import { andThen, Raise, type RaiseClass, type Term } from "../../beam/kernel/index.ts";
+import { andThen, Raise, type RaiseClass, type Term } from "#beam/kernel/index.ts";
 import type { Tuple } from "../terms/kinds.ts";
 import { itemsOf, keywordValue, listOf } from "../terms/lists.ts";
 import { structName } from "../terms/maps.ts";

@@ -9,7 +9,7 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import { bitSize } from "../terms/bits.ts";
 import { adoptNotice } from "../terms/foreign.ts";
 import { type ElixirMap, isBitstring, isMap, isSmall, isTreeMap, type Tuple } from "../terms/kinds.ts";

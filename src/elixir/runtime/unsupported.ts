@@ -1,6 +1,6 @@
 /** What happens when code reaches valid Elixir that the simulator lacks: an event, which no `rescue` can hide, and a raise. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { isTuple } from "../terms/kinds.ts";
 import { itemsOf, keywordValue } from "../terms/lists.ts";
 import { NODE_STORE, putStored } from "./dictionary.ts";
@@ -18,7 +18,7 @@ export type UnsupportedUse = {
 
 export const UNSUPPORTED_EVENT = "elixir.unsupported";
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents {
     [UNSUPPORTED_EVENT]: UnsupportedUse;
   }

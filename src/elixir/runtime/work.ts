@@ -5,7 +5,7 @@
  * because observers call them during a turn too.
  */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { MACHINE } from "./machine.ts";
 
 /** Calls between two unwindings of the JavaScript stack. */

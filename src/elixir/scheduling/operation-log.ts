@@ -1,6 +1,6 @@
 /** Describes shared operations in the words of the user's code, as domain events. */
 
-import { type Context, emit, isTagged, type Term } from "../../beam/kernel/index.ts";
+import { type Context, emit, isTagged, type Term } from "#beam/kernel/index.ts";
 import { dictionaryOf, storedAt } from "../runtime/dictionary.ts";
 import { atCompileTime, elixirText } from "../runtime/execution.ts";
 import type { SourceFile } from "../syntax/read-source.ts";
@@ -10,7 +10,7 @@ import type { Schedule } from "./policies.ts";
 
 export const OPERATION_EVENT = "elixir.operation";
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents {
     [OPERATION_EVENT]: LoggedOperation;
   }

@@ -14,15 +14,8 @@
  * @difference ExUnit
  */
 
-import { createLanes, mix, mixString } from "../../beam/base/index.ts";
-import {
-  type Blocking,
-  type Context,
-  type Node,
-  type Pid,
-  type Term,
-  work,
-} from "../../beam/kernel/index.ts";
+import { createLanes, mix, mixString } from "#beam/base/index.ts";
+import { type Blocking, type Context, type Node, type Pid, type Term, work } from "#beam/kernel/index.ts";
 import type { Tuple } from "../terms/kinds.ts";
 import { keywordValue } from "../terms/lists.ts";
 

@@ -44,8 +44,8 @@ import {
   type Term,
   type Timing,
   timerLeadUs,
-} from "../../beam/kernel/index.ts";
-import { type From, replyTo, serverModuleOf } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { type From, replyTo, serverModuleOf } from "#beam/otp/index.ts";
 import { NATIVE_MODULES } from "../natives/all.ts";
 import { deleteStored, dictionaryOf, putStored, storedAt } from "../runtime/dictionary.ts";
 import { context, currentStack } from "../runtime/errors.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { Node, restoreSnapshot, takeSnapshot } from "../../beam/kernel/index.ts";
+import { Node, restoreSnapshot, takeSnapshot } from "#beam/kernel/index.ts";
 import {
   failureIn,
   type LoggedOperation,

@@ -3,7 +3,7 @@
  * that begins after its time has passed, so `Process.sleep(5)` moves the clock by 6. A time of 0 is due at once.
  */
 
-import type { Context, Timing } from "../../beam/kernel/index.ts";
+import type { Context, Timing } from "#beam/kernel/index.ts";
 import { ELIXIR, type Settings } from "../runtime/execution.ts";
 
 export const TICK_US = 1000;

@@ -9,7 +9,7 @@ import {
   type Module,
   Pid,
   type Term,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   type Adapter,
   type AnyCallbacks,
@@ -21,7 +21,7 @@ import {
   reply,
   type SupervisorState,
   unpackSupervisor,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { callFunction, noteLastMessage } from "../runtime/behaviours.ts";
 import { dictionaryOf, storedAt } from "../runtime/dictionary.ts";
 import { callElixir } from "../runtime/execution.ts";

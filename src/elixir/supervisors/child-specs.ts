@@ -1,13 +1,6 @@
 /** Child specifications and supervisor flags, between OTP's form and the engine's, whose lists are tuples and whose keys are in camel case. */
 
-import {
-  type Context,
-  exit,
-  findFunction,
-  isTagged,
-  type Mfa,
-  type Term,
-} from "../../beam/kernel/index.ts";
+import { type Context, exit, findFunction, isTagged, type Mfa, type Term } from "#beam/kernel/index.ts";
 import {
   type AutoShutdown,
   type Checked,
@@ -16,7 +9,7 @@ import {
   OTP_ADAPTER,
   refused,
   supervisor,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { adopted } from "../terms/foreign.ts";
 import { isMap, isTuple, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, itemsOf, listOf } from "../terms/lists.ts";

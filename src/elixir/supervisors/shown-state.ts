@@ -6,14 +6,9 @@
  * @difference OTP
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import {
-  type Child,
-  type StateView,
-  type SupervisorState,
-  unpackSupervisor,
-} from "../../beam/otp/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { type Child, type StateView, type SupervisorState, unpackSupervisor } from "#beam/otp/index.ts";
 import { monotonicUs } from "../natives/time.ts";
 import { enter } from "../runtime/execution.ts";
 import { raiseUnsupported } from "../runtime/unsupported.ts";

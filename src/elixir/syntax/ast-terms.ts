@@ -1,6 +1,6 @@
 /** Converts between the compiler's syntax tree and the quoted expressions that macros take and return. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { atomName, isAtom, isList, isTuple, type Tuple } from "../terms/kinds.ts";
 import { collectItems, itemsOf, listOf } from "../terms/lists.ts";
 import { type Ast, call, isCall, list, literal, type Meta, tuple } from "./ast.ts";

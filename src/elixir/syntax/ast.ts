@@ -1,6 +1,6 @@
 /** Elixir's abstract syntax tree, in a form that is convenient in TypeScript. Macros see it as terms (`ast-terms.ts`). */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Atom } from "../terms/kinds.ts";
 
 /** The metadata of a node, without its line. */

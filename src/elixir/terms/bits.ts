@@ -1,6 +1,6 @@
 /** Bit syntax: building bitstrings from segments, and reading segments. Offsets and sizes are in bits. */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import { binary, codePointAt, encodeCodePoint, isCodePoint } from "./binaries.ts";
 import { type Bitstring, isSmall } from "./kinds.ts";
 import { float, integer, toBigInt, toNumber } from "./numbers.ts";

@@ -7,8 +7,8 @@
  * @difference Console
  */
 
-import { STACK, type Term } from "../../beam/kernel/index.ts";
-import { listItems } from "../../beam/otp/index.ts";
+import { STACK, type Term } from "#beam/kernel/index.ts";
+import { listItems } from "#beam/otp/index.ts";
 import { isRecord, isTuple, type RecordMap } from "./kinds.ts";
 import { EMPTY, listOf } from "./lists.ts";
 import { entriesOf } from "./map-entries.ts";

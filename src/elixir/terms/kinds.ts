@@ -5,7 +5,7 @@
  * records whose field `$` names their kind. Each value has exactly one form.
  */
 
-import { Pid, Ref, type Term } from "../../beam/kernel/index.ts";
+import { Pid, Ref, type Term } from "#beam/kernel/index.ts";
 
 export type Atom = string | boolean | null;
 export type Tuple = readonly Term[];

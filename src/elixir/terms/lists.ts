@@ -3,7 +3,7 @@
  * recursive digests and codecs can take any length. An improper list ends in its tail instead of the empty list.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { isCons, isEmptyList, isTuple, type List, type Tuple } from "./kinds.ts";
 import { CELL_WORK, METER } from "./meter.ts";
 

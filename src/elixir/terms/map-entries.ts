@@ -6,7 +6,7 @@
  * @difference Values and printing
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { type ElixirMap, isTreeMap, type Treap } from "./kinds.ts";
 import { METER } from "./meter.ts";
 

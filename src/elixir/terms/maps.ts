@@ -1,6 +1,6 @@
 /** Maps: a record while all keys are plain atoms and few, which makes structs fast, and a treap otherwise. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { type ElixirMap, isMap, isTreeMap, type Treap, type TreeMap } from "./kinds.ts";
 import { type Entry, entriesOf, mapSize } from "./map-entries.ts";
 import { treapDelete, treapGet, treapPut } from "./treap.ts";

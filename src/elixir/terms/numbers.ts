@@ -1,6 +1,6 @@
 /** Conversions between Elixir's numbers and JavaScript's `number` and `bigint`. */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import { type BigInteger, isBig, type WholeFloat } from "./kinds.ts";
 
 const SAFE_MAX = BigInt(Number.MAX_SAFE_INTEGER);

@@ -1,8 +1,8 @@
 /** Each value has one form, so that equal states have equal digests however they were reached. */
 
 import { expect, it } from "vitest";
-import { createLanes } from "../../beam/base/index.ts";
-import { mixTerm } from "../../beam/kernel/index.ts";
+import { createLanes } from "#beam/base/index.ts";
+import { mixTerm } from "#beam/kernel/index.ts";
 import { add, multiply, subtract } from "../runtime/operators.ts";
 import { stringOf } from "./binaries.ts";
 import { cons, listOf, tail } from "./lists.ts";

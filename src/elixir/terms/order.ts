@@ -1,6 +1,6 @@
 /** Erlang's order of terms, and both kinds of equality. */
 
-import type { Pid, Term } from "../../beam/kernel/index.ts";
+import type { Pid, Term } from "#beam/kernel/index.ts";
 import {
   type Atom,
   atomName,

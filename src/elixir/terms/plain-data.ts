@@ -1,6 +1,6 @@
 /** Conversions between Elixir's values and the JSON-like data of TypeScript code, whose arrays are lists and whose strings are text. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { stringOf, textOf } from "./binaries.ts";
 import { adopted } from "./foreign.ts";
 import {

@@ -3,7 +3,7 @@
  * therefore have equal digests, however they were built.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import {
   type Fun,
   isAtom,

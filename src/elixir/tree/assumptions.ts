@@ -3,7 +3,7 @@
  * one setting agree. A setting is taken as not set, and any other call as successful, unless the question is flipped.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { binary } from "../terms/binaries.ts";
 import { isEmptyList, isTruthy } from "../terms/kinds.ts";
 import { same } from "../terms/order.ts";

@@ -1,6 +1,6 @@
 /** Finds what a call refers to: the user's function or macro, the library's, a stand-in, or nothing. */
 
-import { error, Raise, type RaiseClass, type Term } from "../../beam/kernel/index.ts";
+import { error, Raise, type RaiseClass, type Term } from "#beam/kernel/index.ts";
 import { expandOnce, isMacro } from "../compiler/expand.ts";
 import { KERNEL, keyOf } from "../compiler/scope.ts";
 import { type Definition, isLibraryModule, findModule as libraryModule } from "../runtime/modules.ts";

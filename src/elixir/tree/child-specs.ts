@@ -1,6 +1,6 @@
 /** Child specifications, by Elixir's rules. A module whose code is missing gets the usual one, with an id that is only a guess. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { raiseMessage } from "../runtime/errors.ts";
 import { type ElixirMap, isMap, isTuple, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, listOf } from "../terms/lists.ts";

@@ -1,6 +1,6 @@
 /** Branches, comprehensions and `try`. */
 
-import { error, Raise, type Term } from "../../beam/kernel/index.ts";
+import { error, Raise, type Term } from "#beam/kernel/index.ts";
 import { traced } from "../runtime/errors.ts";
 import { type Ast, argument, type Call, isCall, keywordsIn, NIL, splitOptions } from "../syntax/ast.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";

@@ -1,6 +1,6 @@
 /** The state of one evaluation of a project, under one set of flipped assumptions. */
 
-import { Raise, type Term } from "../../beam/kernel/index.ts";
+import { Raise, type Term } from "#beam/kernel/index.ts";
 import { newScope } from "../compiler/library.ts";
 import type { Scope } from "../compiler/scope.ts";
 import type { ProjectFile } from "../project/bundle.ts";

@@ -1,6 +1,6 @@
 /** Evaluates an expression. Whatever the source does not define is an unknown value, never an error. */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import { environmentOf } from "../compiler/compile-time.ts";
 import { expand } from "../compiler/expand.ts";
 import { evaluate as compileAndRun } from "../compiler/modules.ts";

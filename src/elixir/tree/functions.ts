@@ -1,6 +1,6 @@
 /** Calls of the user's functions and closures. */
 
-import { error, type Term } from "../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import { CLOSURES } from "../runtime/closures.ts";
 import { raiseMessage } from "../runtime/errors.ts";
 import type { Fun, Tuple } from "../terms/kinds.ts";

@@ -24,7 +24,7 @@
  * @format Supervision tree import
  */
 
-import { err, nearestName, ok, type Result } from "../../beam/base/index.ts";
+import { err, nearestName, ok, type Result } from "#beam/base/index.ts";
 import type { ProjectFile } from "../project/bundle.ts";
 import { atCompileTime } from "../runtime/execution.ts";
 import { activate, EMPTY_PROGRAM } from "../runtime/modules.ts";

@@ -1,6 +1,6 @@
 /** Calls the compiled standard library. A result that depends on an unknown value is unknown, but a list keeps its known items. */
 
-import { Raise, type Term } from "../../beam/kernel/index.ts";
+import { Raise, type Term } from "#beam/kernel/index.ts";
 import { externalFun } from "../runtime/closures.ts";
 import { Execution } from "../runtime/execution.ts";
 import { MACHINE } from "../runtime/machine.ts";

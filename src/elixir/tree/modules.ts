@@ -1,6 +1,6 @@
 /** Runs module bodies: definitions, attributes, `use`, and the loading of a module when it is first named. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { addAlias, compileDirective } from "../compiler/directives.ts";
 import { fill, withHoles } from "../compiler/quote.ts";
 import type { ProjectFile } from "../project/bundle.ts";

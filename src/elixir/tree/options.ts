@@ -1,6 +1,6 @@
 /** Keyword lists and maps of which some or all entries are unknown. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { isMap, isTuple } from "../terms/kinds.ts";
 import { mapGet } from "../terms/maps.ts";
 import { same } from "../terms/order.ts";

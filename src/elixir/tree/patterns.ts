@@ -1,6 +1,6 @@
 /** Pattern matching and the choice of a clause, on values that may be unknown. */
 
-import { Raise, type Term } from "../../beam/kernel/index.ts";
+import { Raise, type Term } from "#beam/kernel/index.ts";
 import { evaluate as compileAndRun } from "../compiler/modules.ts";
 import { keyOf } from "../compiler/scope.ts";
 import {

@@ -1,6 +1,6 @@
 /** Finds where a project's tree begins, and evaluates it from there. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { keyOf } from "../compiler/scope.ts";
 import type { ProjectFile } from "../project/bundle.ts";
 import { ANY, type Ast, isCall } from "../syntax/ast.ts";

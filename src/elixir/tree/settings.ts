@@ -1,6 +1,6 @@
 /** Stand-ins for configuration and the environment. What config/*.exs or the code has set is known, and the rest is assumed. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { textOf } from "../terms/binaries.ts";
 import { isBinary, isTuple, type Tuple } from "../terms/kinds.ts";
 import { itemsOf, listOf } from "../terms/lists.ts";

@@ -1,6 +1,6 @@
 /** Stand-ins for the functions that start processes. They record the process; a supervisor's also call its children's start functions. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { raiseMessage } from "../runtime/errors.ts";
 import { type ElixirMap, isList, isMap, isTuple, type Tuple } from "../terms/kinds.ts";
 import { EMPTY, itemsOf, listOf } from "../terms/lists.ts";

@@ -1,6 +1,6 @@
 /** Writes the recorded processes in the JSON format of a supervision tree, with a sentence for all that was left out or guessed. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { type ElixirMap, isTuple } from "../terms/kinds.ts";
 import { itemsOf } from "../terms/lists.ts";
 import { mapGet } from "../terms/maps.ts";

@@ -1,6 +1,6 @@
 /** Values that the source does not determine. They are opaque funs, so that the library can store, compare and pass them on. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { stringOf, textOf } from "../terms/binaries.ts";
 import { atomName, type Fun, isAtom, isBinary, isList, isMap, isTuple, moduleText } from "../terms/kinds.ts";
 import { itemsOf } from "../terms/lists.ts";

@@ -1,18 +1,18 @@
 /** Operator commands to an alert server: change a rule's threshold, or silence it for a while. */
 
-import type { Process } from "../../beam/kernel/index.ts";
-import type { ActionOf } from "../../beam/world/faults/action.ts";
+import type { Process } from "#beam/kernel/index.ts";
+import type { ActionOf } from "#beam/world/faults/action.ts";
 import {
   type ActionSpec,
   defineAction,
   type FieldSpec,
   numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { checkProcess, sendToProcess } from "../../beam/world/faults/process-target.ts";
-import { unknownName } from "../../beam/world/faults/unknown-name.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { checkProcess, sendToProcess } from "#beam/world/faults/process-target.ts";
+import { unknownName } from "#beam/world/faults/unknown-name.ts";
 import { readAlerts } from "./alerts-state.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     set_threshold: { readonly rule: string; readonly threshold: number };
     silence_alert: { readonly rule: string; readonly subject: string; readonly seconds: number };

@@ -8,9 +8,9 @@
  * - A threshold change affects one rule, from the next evaluation on.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import { type Context, isTagged, type Module, type Term } from "../../beam/kernel/index.ts";
-import { type ChildSpec, defineServer, noreply, started } from "../../beam/otp/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, noreply, started } from "#beam/otp/index.ts";
 import { record } from "../telemetry/index.ts";
 import { ALERTS, type AlertsPlan, type AlertsState } from "./alerts-state.ts";
 import { hangBells } from "./bell.ts";

@@ -1,7 +1,7 @@
 /** The alert server's name and state, separate from its code. */
 
-import type { Process } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
+import type { Process } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
 import type { AlertBook } from "./book.ts";
 import type { AlertRule } from "./rule.ts";
 import type { Watch } from "./watch.ts";

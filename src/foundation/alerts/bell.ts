@@ -5,7 +5,7 @@
  * The caller never blocks, even if the server is down. Other metrics are seen at the next periodic evaluation.
  */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { METRICS_TABLE } from "../telemetry/index.ts";
 import { ALERTS } from "./alerts-state.ts";
 import type { Alert } from "./book.ts";

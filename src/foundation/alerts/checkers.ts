@@ -1,6 +1,6 @@
 /** A1, A2: no duplicate alerts, and no lost ones. */
 
-import type { Checker } from "../../beam/world/checkers/checker.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
 import { serverRule, serviceChanges } from "../checkers/index.ts";
 import { ALERTS, type AlertsState, readAlerts } from "./alerts-state.ts";
 import { keyOf } from "./watch.ts";

@@ -1,6 +1,6 @@
 /** Domain events of alerts. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const ALERT_EVENTS = {
@@ -30,6 +30,6 @@ export const ALERT_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof ALERT_EVENTS> {}
 }

@@ -1,6 +1,6 @@
 /** Reads the state of every node's alert server, for observers. */
 
-import type { Node } from "../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { ALERTS, type AlertsState, readAlerts } from "./alerts-state.ts";
 
 export interface AlertsReading extends AlertsState {

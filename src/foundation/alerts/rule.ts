@@ -6,7 +6,7 @@
  * - An alert is identified by its rule and subject, which deduplicates it.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 import type { Labels } from "../telemetry/index.ts";
 
 /**

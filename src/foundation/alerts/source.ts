@@ -1,6 +1,6 @@
 /** Where an alert server reads its values, and where it keeps what must survive its restart. */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { METRICS_TABLE, type Series, seriesHere } from "../telemetry/index.ts";
 import type { AlertsState } from "./alerts-state.ts";
 import { type Alert, LATELY_MAX } from "./book.ts";

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { histogramOf } from "../../testing/testkit/histogram-of.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { meanOfHistogram, quantileOfHistogram } from "../../beam/numeric/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { meanOfHistogram, quantileOfHistogram } from "#beam/numeric/index.ts";
+import { histogramOf } from "#testing/testkit/histogram-of.ts";
 import type { AlertRule, Measure } from "./rule.ts";
 import { nothingBy, readWindow, type Total, together, withinWindow } from "./watch.ts";
 

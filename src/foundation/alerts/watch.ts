@@ -6,7 +6,7 @@ import {
   mergeHistograms,
   quantileOfHistogram,
   subtractHistogram,
-} from "../../beam/numeric/index.ts";
+} from "#beam/numeric/index.ts";
 import type { Series } from "../telemetry/index.ts";
 import { type AlertRule, type Measure, subjectOf } from "./rule.ts";
 

@@ -7,8 +7,8 @@
  * Invariant: spans are observations, so they change neither a run nor its hash.
  */
 
-import { memoizeByName } from "../../beam/base/index.ts";
-import type { Context, Node, ObservationLog, Term } from "../../beam/kernel/index.ts";
+import { memoizeByName } from "#beam/base/index.ts";
+import type { Context, Node, ObservationLog, Term } from "#beam/kernel/index.ts";
 import { isFlagOff } from "../feature-flags/index.ts";
 
 /** A node keeps the newest intervals in which it traced anything: ten seconds of a frequent operation, more of a rare one. */

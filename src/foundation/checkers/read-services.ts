@@ -1,6 +1,6 @@
 /** Reads the state of a node's cluster services without sending a message. */
 
-import type { Node, Process } from "../../beam/kernel/index.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
 import { type DetectorView, FAILURE_DETECTOR, readDetector } from "../detectors/index.ts";
 import {
   DISTRIBUTED_SUPERVISOR,
@@ -10,8 +10,8 @@ import {
 import { type ElectionView, readElectionOn } from "../election/index.ts";
 import { MEMBERSHIP, type MembershipView, readMembership } from "../membership/index.ts";
 import { type Claim, LOCK, PRIMITIVES, readPrimitives } from "../primitives/index.ts";
-import { PROCESS_REGISTRY } from "../registry/index.ts";
 import { readSharedNames, standingNames } from "../registry/backends/replicated/index.ts";
+import { PROCESS_REGISTRY } from "../registry/index.ts";
 import { itemValue, readSharedData, SHARED_DATA } from "../shared-data/index.ts";
 
 /** Undefined where the node is down or runs no such service. */

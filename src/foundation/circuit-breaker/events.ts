@@ -1,6 +1,6 @@
 /** Domain events of the circuit breakers. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const CIRCUIT_EVENTS = {
@@ -24,6 +24,6 @@ export const CIRCUIT_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof CIRCUIT_EVENTS> {}
 }

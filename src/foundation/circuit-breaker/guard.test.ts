@@ -1,9 +1,9 @@
 // Calls through a breaker inside a running node.
 
 import { expect, test } from "vitest";
-import { otpWorld } from "../../testing/testkit/otp-world.ts";
-import { ok } from "../../beam/base/index.ts";
-import { call, startLink } from "../../beam/otp/index.ts";
+import { ok } from "#beam/base/index.ts";
+import { call, startLink } from "#beam/otp/index.ts";
+import { otpWorld } from "#testing/testkit/otp-world.ts";
 import type { BreakerConfig } from "./breaker.ts";
 import { circuitModule, throughBreaker } from "./guard.ts";
 

@@ -7,9 +7,9 @@
  * A call fails when its body returns `err`, raises or exits. A refusal is `err("circuit_open")`.
  */
 
-import { err, type Result } from "../../beam/base/index.ts";
-import type { Blocking, Context, Node, Term } from "../../beam/kernel/index.ts";
-import { type ChildSpec, defineServer, namedServer, started } from "../../beam/otp/index.ts";
+import { err, type Result } from "#beam/base/index.ts";
+import type { Blocking, Context, Node, Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, namedServer, started } from "#beam/otp/index.ts";
 import { reportError } from "../errors/index.ts";
 import { record } from "../telemetry/index.ts";
 import { admit, type Breaker, type BreakerConfig, CLOSED_BREAKER, settle } from "./breaker.ts";

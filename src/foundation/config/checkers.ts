@@ -1,6 +1,6 @@
 /** Invariants of the config server. */
 
-import type { Memory } from "../../beam/world/checkers/memory/memory.ts";
+import type { Memory } from "#beam/world/checkers/memory/memory.ts";
 import { serviceChanges, serviceChecker } from "../checkers/index.ts";
 import { CONFIG_SERVER } from "../service/index.ts";
 import { type ConfigState, configStateOf } from "./config-server.ts";

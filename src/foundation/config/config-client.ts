@@ -8,14 +8,14 @@
  *   ends in the dead letters.
  */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import { type Context, isTagged, type Ref, type Term } from "../../beam/kernel/index.ts";
-import { checkResponse, sameTerm, sendRequest } from "../../beam/otp/index.ts";
-import { reportDone, reportRefused } from "../../beam/world/outcomes.ts";
-import { type Destination, type Ticket, userRequestIn } from "../../beam/world/requests.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { type Context, isTagged, type Ref, type Term } from "#beam/kernel/index.ts";
+import { checkResponse, sameTerm, sendRequest } from "#beam/otp/index.ts";
+import { reportDone, reportRefused } from "#beam/world/outcomes.ts";
+import { type Destination, type Ticket, userRequestIn } from "#beam/world/requests.ts";
 import { type PlatformError, platformError, reportFailure, retryDelayUs } from "../errors/index.ts";
-import { awaitService, lookupService } from "../service-discovery/index.ts";
 import { CONFIG_SERVER, countOnNode, type Settings, type SettingValue } from "../service/index.ts";
+import { awaitService, lookupService } from "../service-discovery/index.ts";
 import { record } from "../telemetry/index.ts";
 import { SETTINGS_ROW, SUPERSEDED } from "./config-server.ts";
 

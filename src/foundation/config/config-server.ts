@@ -7,14 +7,8 @@
  * - A write is broadcast once; lost copies are repaired by anti-entropy with one peer at a time.
  */
 
-import { assert, err, ok, type Result } from "../../beam/base/index.ts";
-import {
-  type Context,
-  getDoubleWritten,
-  isTagged,
-  type Process,
-  type Term,
-} from "../../beam/kernel/index.ts";
+import { assert, err, ok, type Result } from "#beam/base/index.ts";
+import { type Context, getDoubleWritten, isTagged, type Process, type Term } from "#beam/kernel/index.ts";
 import {
   type CallResult,
   cast,
@@ -23,8 +17,8 @@ import {
   reply,
   serverStateOf,
   started,
-} from "../../beam/otp/index.ts";
-import { CONSOLE_TABLE } from "../../beam/world/console.ts";
+} from "#beam/otp/index.ts";
+import { CONSOLE_TABLE } from "#beam/world/console.ts";
 import { type PlatformError, platformError, reportFailure } from "../errors/index.ts";
 import {
   createEvent,

@@ -1,6 +1,6 @@
 /** Domain events of the config server and its clients. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const CONFIG_EVENTS = {
@@ -44,6 +44,6 @@ export const CONFIG_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof CONFIG_EVENTS> {}
 }

@@ -3,7 +3,7 @@
  * have seen the same writes have the same settings, whatever the order.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import type { Settings, SettingValue } from "../service/index.ts";
 import { brokenConstraints, type ConfigSchema, defaultsOf } from "./schema.ts";
 

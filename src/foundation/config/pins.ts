@@ -5,8 +5,8 @@
  * Invariant: a leased value ends at its time, whatever has become of the server that set it.
  */
 
-import type { Context, Node } from "../../beam/kernel/index.ts";
-import { cast } from "../../beam/otp/index.ts";
+import type { Context, Node } from "#beam/kernel/index.ts";
+import { cast } from "#beam/otp/index.ts";
 import { CONFIG_SERVER, type Settings } from "../service/index.ts";
 import { isNewer, type Override, type Overrides } from "./overrides.ts";
 import type { ConfigSchema } from "./schema.ts";

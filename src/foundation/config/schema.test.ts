@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { merge, settingsOf } from "./overrides.ts";
 import { type ConfigSchema, checkUpdate, defaultsOf } from "./schema.ts";
 

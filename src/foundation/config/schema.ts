@@ -1,6 +1,6 @@
 /** The rules for settings: which exist, which may change at run time, and to what. Pure, so a form can check input too. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { type PlatformError, platformError } from "../errors/index.ts";
 import type { Settings, SettingValue } from "../service/index.ts";
 

@@ -3,7 +3,7 @@
  * still knows them and nobody has to wait for a hung one to subscribe.
  */
 
-import { type Context, isTagged, type Node, type Pid, type Term } from "../../beam/kernel/index.ts";
+import { type Context, isTagged, type Node, type Pid, type Term } from "#beam/kernel/index.ts";
 import { keepOnNode, keptOnNode, readKeptOnNode, type Settings } from "../service/index.ts";
 
 const ROW = "config_subscribers";

@@ -1,12 +1,12 @@
 // Actions on the Raft servers, as the consensus page sends them.
 
 import { expect, it } from "vitest";
-import type { Run } from "../../analysis/run/run.ts";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { readConsensus } from "../../testing/testkit/sim/read-consensus.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { checkAction } from "../../beam/world/check-action.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { checkAction } from "#beam/world/check-action.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
+import { readConsensus } from "#testing/testkit/sim/read-consensus.ts";
 
 function leadersOf({ world }: Run): readonly (readonly [node: number, term: number])[] {
   return readConsensus(world)

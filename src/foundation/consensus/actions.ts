@@ -1,12 +1,12 @@
 /** Operator commands to the Raft servers: start an election, transfer leadership, align the election timers. */
 
-import { type Node, sendFromOutside, type Term } from "../../beam/kernel/index.ts";
-import type { Action } from "../../beam/world/faults/action.ts";
-import { type ActionSpec, type Affected, defineAction } from "../../beam/world/faults/action-spec.ts";
-import { nodeNamed } from "../../beam/world/faults/node-actions.ts";
+import { type Node, sendFromOutside, type Term } from "#beam/kernel/index.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import { type ActionSpec, type Affected, defineAction } from "#beam/world/faults/action-spec.ts";
+import { nodeNamed } from "#beam/world/faults/node-actions.ts";
 import { CONSENSUS } from "./server-state.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     campaign: NoFields;
     transfer_leadership: NoFields;

@@ -5,10 +5,10 @@
  * only once it is committed.
  */
 
-import type { Draft } from "../../beam/base/index.ts";
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import { cast } from "../../beam/otp/index.ts";
-import { reportDone, reportRefused } from "../../beam/world/outcomes.ts";
+import type { Draft } from "#beam/base/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { cast } from "#beam/otp/index.ts";
+import { reportDone, reportRefused } from "#beam/world/outcomes.ts";
 import { record } from "../telemetry/index.ts";
 import { readSynced, write } from "./durable.ts";
 import type { CommandEntry, LogEntry, Snapshot } from "./entry.ts";

@@ -1,7 +1,7 @@
 /** Blocking client calls and operator requests. Separate from the non-blocking calls, which are all that a node's services need. */
 
-import { type Blocking, type Context, receiveWithin } from "../../beam/kernel/index.ts";
-import { cast, tryCall } from "../../beam/otp/index.ts";
+import { type Blocking, type Context, receiveWithin } from "#beam/kernel/index.ts";
+import { cast, tryCall } from "#beam/otp/index.ts";
 import {
   type LocalRead,
   logTimeUs,

@@ -5,8 +5,8 @@
  * returns the same result. `timeout` means that the outcome is unknown.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import { cast } from "../../beam/otp/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { cast } from "#beam/otp/index.ts";
 import { TIME_TABLE } from "./advance.ts";
 import type { Configuration, Order } from "./entry.ts";
 import { outgoingCommand } from "./outgoing.ts";

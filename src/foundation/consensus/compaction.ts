@@ -7,8 +7,8 @@
  * - The log begins at or before the snapshot's index, so that snapshot and log together have everything.
  */
 
-import { assert } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import { assert } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { compactTo, termAt } from "./log.ts";
 import { configurationAt } from "./quorum.ts";
 import { configurationBefore } from "./raft-state.ts";

@@ -1,15 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { Cluster, type ClusterOptions, LIST_MACHINE } from "../../testing/testkit/raft/cluster.ts";
-import { ensure } from "../../beam/base/index.ts";
-import {
-  type Context,
-  Node,
-  receive,
-  restoreSnapshot,
-  type Term,
-  takeSnapshot,
-} from "../../beam/kernel/index.ts";
-import { cast, startLink } from "../../beam/otp/index.ts";
+import { ensure } from "#beam/base/index.ts";
+import { type Context, Node, receive, restoreSnapshot, type Term, takeSnapshot } from "#beam/kernel/index.ts";
+import { cast, startLink } from "#beam/otp/index.ts";
+import { Cluster, type ClusterOptions, LIST_MACHINE } from "#testing/testkit/raft/cluster.ts";
 import { RAFT_EVENTS } from "./events.ts";
 import {
   CONSENSUS,

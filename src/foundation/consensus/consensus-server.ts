@@ -8,7 +8,7 @@
  * - What it learns of the world it learns from messages, its disk and its context.
  */
 
-import { type Context, isTagged, type Module, type Pid, type Term } from "../../beam/kernel/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Term } from "#beam/kernel/index.ts";
 import {
   type CallResult,
   cast,
@@ -20,7 +20,7 @@ import {
   reply,
   started,
   stopInit,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { advance, compacted, isLeaderNew, TIME_TABLE, welcome } from "./advance.ts";
 import type { Order, Proposal } from "./entry.ts";
 import { admit, handOn, proposeNew, retryUsOf, sweep } from "./hand-on.ts";

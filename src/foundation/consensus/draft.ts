@@ -5,7 +5,7 @@
  * every event soon has hundreds and reads become slow. Explicit copies halve the time that Raft takes.
  */
 
-import type { Draft } from "../../beam/base/index.ts";
+import type { Draft } from "#beam/base/index.ts";
 import type { Progress, RaftState, Role } from "./raft-state.ts";
 
 type Leader = Extract<Role, { kind: "leader" }>;

@@ -13,7 +13,7 @@
  * is such that every prefix of it, with its last record damaged, leaves a state the server may go on from (`recovery.ts`).
  */
 
-import { type Context, exit, isDamaged, type Term } from "../../beam/kernel/index.ts";
+import { type Context, exit, isDamaged, type Term } from "#beam/kernel/index.ts";
 import { reportError } from "../errors/index.ts";
 import { mayWrite, writeUnlessRefused } from "../service/index.ts";
 import { COMMIT_KEY, END_KEY, entryKey, META_COPY_KEY, META_KEY } from "./disk-keys.ts";

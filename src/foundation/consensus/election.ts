@@ -6,7 +6,7 @@
  * paragraph), unless it has to learn the term. A server that lost acknowledged entries abstains until it has them again.
  */
 
-import { unreachable } from "../../beam/base/index.ts";
+import { unreachable } from "#beam/base/index.ts";
 import { becomeLeader } from "./leader.ts";
 import { lastIndexOf, lastTermOf } from "./log.ts";
 import type { VoteReply, VoteRequest } from "./message.ts";

@@ -5,7 +5,7 @@
  * mean equal entries (Raft paper §5.3, log matching).
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 
 /** A quorum is a majority of `voters` and, during joint consensus, also a majority of `outgoing` (§6). */
 export type Configuration = {

@@ -1,6 +1,6 @@
 /** Domain events of the consensus servers; `raft.entry_applied` comes for every entry on every server. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 
 /** Emitted with `ctx.emit`. Importance ranges from 3 (shown to everyone) to 1 (detail). Times are in µs. */
 export const RAFT_EVENTS = {
@@ -48,6 +48,6 @@ export const RAFT_EVENTS = {
   },
 } as const;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof RAFT_EVENTS, { reason: string }> {}
 }

@@ -6,7 +6,7 @@
  * hints at the last index at which the logs may match.
  */
 
-import { mistake } from "../../beam/base/index.ts";
+import { mistake } from "#beam/base/index.ts";
 import type { LogEntry } from "./entry.ts";
 import { agreementBound, lastIndexOf, type RaftLog, startLog, termAt } from "./log.ts";
 import type { AppendRequest, SnapshotRequest } from "./message.ts";

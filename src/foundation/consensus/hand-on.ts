@@ -1,7 +1,7 @@
 /** Gets pending requests into the log: proposes them on the leader, and forwards them to it elsewhere. */
 
-import type { Context } from "../../beam/kernel/index.ts";
-import { cast } from "../../beam/otp/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { cast } from "#beam/otp/index.ts";
 import { advance } from "./advance.ts";
 import type { Proposal } from "./entry.ts";
 import { entryAt, lastIndexOf } from "./log.ts";

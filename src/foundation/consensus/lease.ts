@@ -9,7 +9,7 @@
  * - After starting a leadership transfer, a leader has no lease for the rest of its term: the transfer lets others vote early.
  */
 
-import type { Draft } from "../../beam/base/index.ts";
+import type { Draft } from "#beam/base/index.ts";
 import type { AppendReply } from "./message.ts";
 import { leaderRole, progressOf } from "./progress.ts";
 import { quorumIndex } from "./quorum.ts";

@@ -1,15 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { CALM_NETWORK, Cluster, type ClusterOptions } from "../../testing/testkit/raft/cluster.ts";
-import {
-  type Context,
-  exitFromOutside,
-  isTagged,
-  sendFromOutside,
-  type Term,
-} from "../../beam/kernel/index.ts";
-import { defineServer, noreply, serverStateOf, started, startLink } from "../../beam/otp/index.ts";
-import { processAt } from "../../beam/world/process-at.ts";
-import type { Ticket } from "../../beam/world/requests.ts";
+import { type Context, exitFromOutside, isTagged, sendFromOutside, type Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, serverStateOf, started, startLink } from "#beam/otp/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import type { Ticket } from "#beam/world/requests.ts";
+import { CALM_NETWORK, Cluster, type ClusterOptions } from "#testing/testkit/raft/cluster.ts";
 import {
   CONSENSUS,
   consensusStateOf,

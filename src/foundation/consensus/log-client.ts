@@ -8,15 +8,8 @@
  * - The server never sees the log go back, although a restarted consensus server replays it.
  */
 
-import {
-  type Blocking,
-  type Context,
-  isTagged,
-  type Pid,
-  type Ref,
-  type Term,
-} from "../../beam/kernel/index.ts";
-import { userRequestIn } from "../../beam/world/requests.ts";
+import { type Blocking, type Context, isTagged, type Pid, type Ref, type Term } from "#beam/kernel/index.ts";
+import { userRequestIn } from "#beam/world/requests.ts";
 import { readLocal } from "./blocking-client.ts";
 import { type LocalRead, type SubmitResult, submitAsync, subscribe } from "./client.ts";
 import type { Order } from "./entry.ts";

@@ -10,7 +10,7 @@
  * - Every chunk but the last holds exactly CHUNK entries.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 import type { LogEntry } from "./entry.ts";
 
 /** Entries of a chunk: an append copies at most this many references. */

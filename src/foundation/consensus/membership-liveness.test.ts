@@ -1,8 +1,8 @@
 /** However a change of membership is interrupted, the cluster finds a leader again (dissertation §4.2.2). */
 
 import { describe, expect, it } from "vitest";
-import { among, Servers } from "../../testing/testkit/raft/servers.ts";
-import { createPrng, type Prng } from "../../beam/base/index.ts";
+import { createPrng, type Prng } from "#beam/base/index.ts";
+import { among, Servers } from "#testing/testkit/raft/servers.ts";
 import { lastIndexOf } from "./log.ts";
 import type { MembershipChange } from "./membership.ts";
 import type { Envelope } from "./message.ts";

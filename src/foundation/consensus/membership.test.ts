@@ -1,7 +1,7 @@
 /** Tests statements from §6 of the Raft paper and from chapters 3 and 4 of the dissertation (D). */
 
 import { describe, expect, it } from "vitest";
-import { among, Servers } from "../../testing/testkit/raft/servers.ts";
+import { among, Servers } from "#testing/testkit/raft/servers.ts";
 import { lastIndexOf } from "./log.ts";
 import { type MembershipChange, refusalOfChange } from "./membership.ts";
 

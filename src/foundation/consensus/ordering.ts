@@ -5,7 +5,7 @@
  * Invariant: the serials that take effect in a stream only grow, and none does before its `after`.
  */
 
-import { isTagged, type Term } from "../../beam/kernel/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
 import type { Order } from "./entry.ts";
 import { type Applied, type AppliedEntry, DEFERRED, type StateMachine } from "./state-machine.ts";
 

@@ -1,6 +1,6 @@
 /** The hook for commands on their way from a client into the log. */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import { defineHook } from "../hooks/index.ts";
 import type { Order } from "./entry.ts";
 

@@ -1,6 +1,6 @@
 /** The leader's replication progress for each follower, by server number, in the draft of its role. */
 
-import type { Draft } from "../../beam/base/index.ts";
+import type { Draft } from "#beam/base/index.ts";
 import type { LeaderDraft } from "./draft.ts";
 import type { Progress } from "./raft-state.ts";
 import type { Turn } from "./turn.ts";

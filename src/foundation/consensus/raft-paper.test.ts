@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, it } from "vitest";
-import { among, Servers } from "../../testing/testkit/raft/servers.ts";
+import { among, Servers } from "#testing/testkit/raft/servers.ts";
 import type { LogEntry } from "./entry.ts";
 import { entriesFrom, lastIndexOf } from "./log.ts";
 import type { AppendRequest, Envelope, RaftMessage, VoteRequest } from "./message.ts";

@@ -5,7 +5,7 @@
 
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { Servers } from "../../testing/testkit/raft/servers.ts";
+import { Servers } from "#testing/testkit/raft/servers.ts";
 import type { LogEntry } from "./entry.ts";
 import { entryAt, lastIndexOf, termAt } from "./log.ts";
 import type { RaftBug } from "./raft-config.ts";

@@ -9,7 +9,7 @@
  * - A leader has `progress` for every other member of the configuration in force.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 import type { Configuration, ConfigurationAt, Snapshot } from "./entry.ts";
 import type { ClockReading } from "./lease.ts";
 import { EMPTY_LOG, type RaftLog } from "./log.ts";

@@ -1,6 +1,6 @@
 /** A read-only view of a consensus server, for pages, narration and checkers. */
 
-import type { Process } from "../../beam/kernel/index.ts";
+import type { Process } from "#beam/kernel/index.ts";
 import { entryAt, lastIndexOf } from "./log.ts";
 import { leaderOf, type RaftState, type Role } from "./raft-state.ts";
 import { consensusStateOf } from "./state-of.ts";

@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { among, Servers } from "../../testing/testkit/raft/servers.ts";
+import { among, Servers } from "#testing/testkit/raft/servers.ts";
 import type { RaftOptions } from "./raft-config.ts";
 import type { ReadyRead } from "./reading.ts";
 

@@ -1,8 +1,8 @@
 /** The state that a server recovers after a crash has damaged its disk. */
 
 import { describe, expect, it } from "vitest";
-import { Cluster } from "../../testing/testkit/raft/cluster.ts";
-import { DAMAGED, type Node, recoverDisk, type StorageFate, setDisk } from "../../beam/kernel/index.ts";
+import { DAMAGED, type Node, recoverDisk, type StorageFate, setDisk } from "#beam/kernel/index.ts";
+import { Cluster } from "#testing/testkit/raft/cluster.ts";
 import { entryKey, META_KEY } from "./disk-keys.ts";
 import { CONSENSUS, consensusStateOf, type RaftState } from "./index.ts";
 import { lastIndexOf } from "./log.ts";

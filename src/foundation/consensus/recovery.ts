@@ -6,7 +6,7 @@
  * may have been acknowledged, and counts as data loss.
  */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { COMMIT_KEY, END_KEY, entryKey, META_COPY_KEY, META_KEY } from "./disk-keys.ts";
 import { intact, newestSnapshot } from "./durable.ts";
 import type { LogEntry, Snapshot } from "./entry.ts";

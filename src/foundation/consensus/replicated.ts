@@ -4,7 +4,7 @@
  * Invariant: a pure function of the entries applied so far; two servers that have applied the same prefix are equal.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { LogEntry, Proposal } from "./entry.ts";
 import { applyInOrder, type Report, type Streams } from "./ordering.ts";
 import { lookUp, NO_SESSIONS, remember, type Sessions, swept } from "./sessions.ts";

@@ -6,7 +6,7 @@
  * needs an entry the log no longer has gets the snapshot; the next heartbeat shows whether it arrived.
  */
 
-import { type Draft, ensure } from "../../beam/base/index.ts";
+import { type Draft, ensure } from "#beam/base/index.ts";
 import type { LogEntry } from "./entry.ts";
 import { watchClock } from "./lease.ts";
 import { agreementBound, entriesFrom, lastIndexOf, type RaftLog, termAt } from "./log.ts";

@@ -5,9 +5,9 @@
  * Invariant: a request is refused without the log only while no other server can have a copy of it.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import { reportRefused } from "../../beam/world/outcomes.ts";
-import { REQUEST_RETRY_US, type Ticket, type UserRequest } from "../../beam/world/requests.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { reportRefused } from "#beam/world/outcomes.ts";
+import { REQUEST_RETRY_US, type Ticket, type UserRequest } from "#beam/world/requests.ts";
 import type { Order } from "./entry.ts";
 import type { Streams } from "./ordering.ts";
 import { DEFERRED } from "./state-machine.ts";

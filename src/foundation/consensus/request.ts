@@ -5,8 +5,8 @@
  * A request is forwarded again after a leader change or a timeout. Sessions make the retry idempotent.
  */
 
-import type { Context, Pid, Term } from "../../beam/kernel/index.ts";
-import { type From, replyTo } from "../../beam/otp/index.ts";
+import type { Context, Pid, Term } from "#beam/kernel/index.ts";
+import { type From, replyTo } from "#beam/otp/index.ts";
 import type { Proposal } from "./entry.ts";
 import { CONSENSUS } from "./server-state.ts";
 

@@ -1,7 +1,7 @@
 /** The state of the consensus server of a node: plain data. */
 
-import { type Draft, mistake } from "../../beam/base/index.ts";
-import type { Context, Pid, Ref, Term } from "../../beam/kernel/index.ts";
+import { type Draft, mistake } from "#beam/base/index.ts";
+import type { Context, Pid, Ref, Term } from "#beam/kernel/index.ts";
 import type { RaftOptions } from "./raft-config.ts";
 import type { RaftState } from "./raft-state.ts";
 import type { Replicated } from "./replicated.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { LIST_MACHINE } from "../../testing/testkit/raft/cluster.ts";
+import { LIST_MACHINE } from "#testing/testkit/raft/cluster.ts";
 import type { LogEntry } from "./entry.ts";
 import { applyEntry, initialReplicated, type Outcome, type Replicated } from "./replicated.ts";
 import { SESSION_TTL_US, SESSION_WINDOW } from "./sessions.ts";

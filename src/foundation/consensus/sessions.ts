@@ -12,7 +12,7 @@
  * - A sequence number below the window is rejected: it may have executed, and its result is gone.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Proposal } from "./entry.ts";
 
 /** How many sequence numbers a session may have outstanding at once. */

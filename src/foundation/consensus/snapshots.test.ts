@@ -1,8 +1,8 @@
 /** Tests statements from §7 (log compaction) of the Raft paper and from chapter 5 of the dissertation (D). */
 
 import { describe, expect, it } from "vitest";
-import { Cluster } from "../../testing/testkit/raft/cluster.ts";
-import { among, Servers } from "../../testing/testkit/raft/servers.ts";
+import { Cluster } from "#testing/testkit/raft/cluster.ts";
+import { among, Servers } from "#testing/testkit/raft/servers.ts";
 import { CONSENSUS, type ConsensusState, consensusStateOf } from "./index.ts";
 import { entriesFrom, lastIndexOf } from "./log.ts";
 import type { RaftMessage } from "./message.ts";

@@ -8,7 +8,7 @@
  *   in log order.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 
 export interface AppliedEntry {
   readonly index: number;

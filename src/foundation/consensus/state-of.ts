@@ -1,7 +1,7 @@
 /** Extracts the consensus server's state from its process, for observers. */
 
-import type { Process } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
+import type { Process } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
 import { CONSENSUS, type ConsensusState } from "./server-state.ts";
 
 /** The protocol state inside a consensus server; undefined for any other process, and before it has started. */

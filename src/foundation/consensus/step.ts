@@ -8,8 +8,8 @@
  * Invariant: writes are durable before any message of the same step leaves, and entries are applied after that.
  */
 
-import { unreachable } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import { unreachable } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { takeSnapshot } from "./compaction.ts";
 import {
   answerVoteRequest,

@@ -3,8 +3,8 @@
  * write nothing, so they are simply retried.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import { cast } from "../../beam/otp/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { cast } from "#beam/otp/index.ts";
 import type { ReadBy, ReadyRead } from "./reading.ts";
 import { answer, type Client, sweepDueUs } from "./request.ts";
 import { CONSENSUS, type ConsensusState } from "./server-state.ts";

@@ -1,7 +1,7 @@
 /** The client API and read-only view of a node's failure detector. */
 
-import type { Context, Process } from "../../beam/kernel/index.ts";
-import { cast, serverStateOf } from "../../beam/otp/index.ts";
+import type { Context, Process } from "#beam/kernel/index.ts";
+import { cast, serverStateOf } from "#beam/otp/index.ts";
 import { type DetectorState, FAILURE_DETECTOR } from "./detector-server.ts";
 import type { HeartbeatNumber } from "./peer.ts";
 

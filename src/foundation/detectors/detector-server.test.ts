@@ -1,13 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { NetworkProfile } from "../../testing/testkit/raft/cluster.ts";
-import { ServiceCluster } from "../../testing/testkit/raft/service-cluster.ts";
-import {
-  type Context,
-  type Node,
-  receive,
-  restoreSnapshot,
-  takeSnapshot,
-} from "../../beam/kernel/index.ts";
+import { type Context, type Node, receive, restoreSnapshot, takeSnapshot } from "#beam/kernel/index.ts";
+import type { NetworkProfile } from "#testing/testkit/raft/cluster.ts";
+import { ServiceCluster } from "#testing/testkit/raft/service-cluster.ts";
 import { type DetectorPolicy, phiPolicy } from "./detector.ts";
 import { type DetectorView, readDetector, subscribeSuspicions } from "./detector-client.ts";
 import { detectorChild, FAILURE_DETECTOR, failureDetectorModule } from "./detector-server.ts";

@@ -7,14 +7,7 @@
  * - Subscribers get the current state, then every change in order.
  */
 
-import {
-  type Context,
-  isTagged,
-  type Module,
-  type Pid,
-  type Ref,
-  type Term,
-} from "../../beam/kernel/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Ref, type Term } from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   cast,
@@ -24,7 +17,7 @@ import {
   noreply,
   started,
   stopInit,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { record } from "../telemetry/index.ts";
 import { type DetectorPolicy, policyRefusal } from "./detector.ts";
 import {

@@ -7,7 +7,7 @@
  * D4  Suspected means exactly that the level was 1 or more when the peer was last evaluated.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import type { DetectorView, PeerView } from "./detector-client.ts";
 import { isNewer } from "./peer.ts";
 

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { exp, ln, normalCdf } from "../../beam/numeric/index.ts";
+import { exp, ln, normalCdf } from "#beam/numeric/index.ts";
 import { type DetectorPolicy, type PhiPolicy, phiPolicy, policyRefusal } from "./detector.ts";
 import { type Arrivals, beginArrivals, heard, suspicionLevel } from "./peer.ts";
 

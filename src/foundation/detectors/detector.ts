@@ -9,7 +9,7 @@
  * - A heartbeat that ends a suspicion is not used as an interval sample.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 
 /** Suspected as soon as nothing has been heard for `timeoutUs`. */
 export type FixedPolicy = { readonly kind: "fixed"; readonly timeoutUs: number };

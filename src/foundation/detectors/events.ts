@@ -1,6 +1,6 @@
 /** Domain events of the failure detector. `peer` is the index of the node they are about. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const DETECTOR_EVENTS = {
@@ -17,6 +17,6 @@ export const DETECTOR_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof DETECTOR_EVENTS> {}
 }

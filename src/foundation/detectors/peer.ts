@@ -5,7 +5,7 @@
  * ignored, since they would distort the interval estimate.
  */
 
-import { unreachable } from "../../beam/base/index.ts";
+import { unreachable } from "#beam/base/index.ts";
 import type { DetectorPolicy } from "./detector.ts";
 import { FIXED_DETECTOR, type FixedArrivals } from "./fixed-detector.ts";
 import { PHI_DETECTOR, type PhiArrivals } from "./phi-detector.ts";

@@ -9,7 +9,7 @@
  * - The window holds whole microseconds, so their sum is exact and is kept instead of being added up again.
  */
 
-import { ln, normalCdf } from "../../beam/numeric/index.ts";
+import { ln, normalCdf } from "#beam/numeric/index.ts";
 import { type Detector, PHI_MAX, type PhiPolicy } from "./detector.ts";
 
 /** Intervals, oldest first, with what was computed from them at the last heartbeat. */

@@ -1,7 +1,7 @@
 /** The specification of a cluster-wide child: an OTP child specification with its own restart budget. */
 
-import type { Mfa, Term } from "../../beam/kernel/index.ts";
-import type { ChildType, RestartType, Shutdown } from "../../beam/otp/index.ts";
+import type { Mfa, Term } from "#beam/kernel/index.ts";
+import type { ChildType, RestartType, Shutdown } from "#beam/otp/index.ts";
 
 /** A placeholder in a start function's arguments, replaced by the fencing epoch of the copy being started. */
 export const EPOCH_PLACEHOLDER = "$epoch";

@@ -10,7 +10,7 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   cast,
   defineServer,
@@ -18,7 +18,7 @@ import {
   type NoreplyResult,
   noreply,
   started,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { type ClusterChild, startOf } from "./cluster-child.ts";
 import { DISTRIBUTED_SUPERVISOR } from "./supervision-state.ts";
 

@@ -1,6 +1,4 @@
 import { describe, expect, it } from "vitest";
-import type { NetworkProfile } from "../../testing/testkit/raft/cluster.ts";
-import { ServiceCluster } from "../../testing/testkit/raft/service-cluster.ts";
 import {
   type Context,
   isTagged,
@@ -11,8 +9,10 @@ import {
   resumeNode,
   type Term,
   takeSnapshot,
-} from "../../beam/kernel/index.ts";
-import { cast, defineServer, noreply, started, stop, stopInit } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { cast, defineServer, noreply, started, stop, stopInit } from "#beam/otp/index.ts";
+import type { NetworkProfile } from "#testing/testkit/raft/cluster.ts";
+import { ServiceCluster } from "#testing/testkit/raft/service-cluster.ts";
 import { type StateMachine, submit } from "../consensus/index.ts";
 import type { ClusterChild } from "./cluster-child.ts";
 import { PLACEMENT_EVENTS } from "./events.ts";

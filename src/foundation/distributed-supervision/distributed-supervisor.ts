@@ -7,15 +7,8 @@
  * - It makes no cluster-wide decision itself. It submits requests to the log and carries out the results.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import {
-  type Context,
-  isTagged,
-  type Module,
-  type Pid,
-  type Ref,
-  type Term,
-} from "../../beam/kernel/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Ref, type Term } from "#beam/kernel/index.ts";
 import {
   type CallResult,
   cast,
@@ -29,7 +22,7 @@ import {
   reply,
   started,
   stopInit,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { CONSENSUS, subscribe } from "../consensus/index.ts";
 import { reportError } from "../errors/index.ts";
 import { record } from "../telemetry/index.ts";

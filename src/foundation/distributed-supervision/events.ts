@@ -1,6 +1,6 @@
 /** Domain events of distributed supervision: which node runs which child in which epoch. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const PLACEMENT_EVENTS = {
@@ -40,6 +40,6 @@ export const PLACEMENT_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof PLACEMENT_EVENTS, { id: string }> {}
 }

@@ -5,7 +5,7 @@
  * later, and adds `graceUs`. So a node kills its copies before they can be started elsewhere.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import { submitAsync } from "../consensus/index.ts";
 import { isFlagOff } from "../feature-flags/index.ts";
 import { record } from "../telemetry/index.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { childRefusal, startOf } from "./cluster-child.ts";
 import { childOf, MOVES_MAX, NO_PLACEMENTS, type Placement, type PlacementState } from "./placement.ts";
 import { PLACEMENT_MACHINE } from "./placement-machine.ts";

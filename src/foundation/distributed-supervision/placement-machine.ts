@@ -18,7 +18,7 @@
  * | done, id, epoch | a copy has ended and is not to be started again |
  */
 
-import { isTagged, type Term } from "../../beam/kernel/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
 import type { Applied, AppliedEntry, StateMachine } from "../consensus/index.ts";
 import { type ClusterChild, childRefusal } from "./cluster-child.ts";
 import {

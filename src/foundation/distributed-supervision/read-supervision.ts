@@ -1,7 +1,7 @@
 /** Distributed supervision for observers. Every run loads it, so it imports neither the client API nor Raft. */
 
-import type { Node, Pid, Process } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
+import type { Node, Pid, Process } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
 import type { NodeRecord, Placement } from "./placement.ts";
 import { type Copy, DISTRIBUTED_SUPERVISOR, type SupervisionState } from "./supervision-state.ts";
 

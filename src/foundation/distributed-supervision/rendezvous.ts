@@ -6,7 +6,7 @@
  * node. FNV-1a over the id, then the finaliser of MurmurHash3 to mix in the node: 32-bit integer operations only.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 
 /** The node a child prefers among those given; `nodes` is not empty. */
 export function preferredNode(id: string, nodes: readonly number[]): number {

@@ -1,8 +1,8 @@
 /** The client API of distributed supervision. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import type { Blocking, Context, Term } from "../../beam/kernel/index.ts";
-import { tryCall } from "../../beam/otp/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Blocking, Context, Term } from "#beam/kernel/index.ts";
+import { tryCall } from "#beam/otp/index.ts";
 import { submit } from "../consensus/index.ts";
 import type { ClusterChild } from "./cluster-child.ts";
 import type { PlacementStatus } from "./placement.ts";

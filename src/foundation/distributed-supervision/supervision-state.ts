@@ -1,6 +1,6 @@
 /** The state and configuration of a node's distributed supervisor. */
 
-import type { Pid, Ref } from "../../beam/kernel/index.ts";
+import type { Pid, Ref } from "#beam/kernel/index.ts";
 import type { ClusterChild } from "./cluster-child.ts";
 import { type NodeRecord, nodeOf, type PlacementState } from "./placement.ts";
 

@@ -5,8 +5,8 @@
  * knows that the copies of the one before are gone.
  */
 
-import type { Context, Module } from "../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, namedServer } from "../../beam/otp/index.ts";
+import type { Context, Module } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "#beam/otp/index.ts";
 import { COPY_KEEPER, copyKeeperModule, PLACED_CHILDREN } from "./copy-keeper.ts";
 import { distributedSupervisorModule } from "./distributed-supervisor.ts";
 import { PLACEMENT_MACHINE } from "./placement-machine.ts";

@@ -8,7 +8,7 @@
  * P4  A node runs no copy that it knows to be placed elsewhere. With `failoverUs` this takes the place of P2 and P3.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import type { SupervisionView } from "./read-supervision.ts";
 
 /** P1, between two observations of one server. A child that was stopped and added again counts as new. */

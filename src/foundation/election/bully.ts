@@ -11,8 +11,8 @@
  * A member whose disk is damaged recovers the term from the others, so one that starts alone may reuse a term.
  */
 
-import type { Draft } from "../../beam/base/index.ts";
-import { isDamaged, type Term } from "../../beam/kernel/index.ts";
+import type { Draft } from "#beam/base/index.ts";
+import { isDamaged, type Term } from "#beam/kernel/index.ts";
 import type {
   ElectionConfig,
   ElectionInput,

@@ -1,7 +1,7 @@
 /** The client API and read-only view of a node's election server. */
 
-import type { Blocking, Context, Node, Process } from "../../beam/kernel/index.ts";
-import { cast, serverStateOf, tryCall } from "../../beam/otp/index.ts";
+import type { Blocking, Context, Node, Process } from "#beam/kernel/index.ts";
+import { cast, serverStateOf, tryCall } from "#beam/otp/index.ts";
 import type { Leadership } from "./election-protocol.ts";
 import { dueUsOf, ELECTION, type ElectionState, leadershipOf, type ProtocolName } from "./election-state.ts";
 
@@ -56,7 +56,7 @@ export interface ElectionView extends Leadership {
   readonly dueUs: number;
 }
 
-declare module "../../beam/world/scenario.ts" {
+declare module "#beam/world/scenario.ts" {
   interface Scenario {
     /** Where an election service, not the log, chooses the leader shown on the page: its state on a node. */
     readonly election?: (node: Node) => ElectionView | undefined;

@@ -13,7 +13,7 @@
  * have seen the higher term.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 
 /** Seeded bugs of this module, to show that the checkers find them. */
 export const ELECTION_BUGS = [

@@ -15,7 +15,7 @@ import {
   type Pid,
   putDoubleWritten,
   type Term,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   type CallResult,
   type ChildSpec,
@@ -31,7 +31,7 @@ import {
   sameTerm,
   started,
   stopInit,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { FAILURE_DETECTOR, subscribeSuspicions } from "../detectors/index.ts";
 import { record } from "../telemetry/index.ts";
 import {

@@ -1,8 +1,8 @@
 /** The state of an election server, and dispatch to the protocols by name. */
 
-import { unreachable } from "../../beam/base/index.ts";
-import type { Pid, Ref, Term } from "../../beam/kernel/index.ts";
-import type { From } from "../../beam/otp/index.ts";
+import { unreachable } from "#beam/base/index.ts";
+import type { Pid, Ref, Term } from "#beam/kernel/index.ts";
+import type { From } from "#beam/otp/index.ts";
 import { BULLY, type BullyState } from "./bully.ts";
 import type {
   ElectionConfig,

@@ -8,7 +8,7 @@
  * E4  No two nodes lead at one instant. (`terms`; nodes that are down or paused and clocks that drift are to be left out.)
  */
 
-import { nodeName } from "../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import type { ElectionView } from "./election-client.ts";
 
 /** Leaders by term, as far as they were seen: `terms[i]` was led by `leaders[i]`. */

@@ -1,13 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { NetworkProfile } from "../../testing/testkit/raft/cluster.ts";
-import { ServiceCluster } from "../../testing/testkit/raft/service-cluster.ts";
-import {
-  type Context,
-  receive,
-  restoreSnapshot,
-  type Term,
-  takeSnapshot,
-} from "../../beam/kernel/index.ts";
+import { type Context, receive, restoreSnapshot, type Term, takeSnapshot } from "#beam/kernel/index.ts";
+import type { NetworkProfile } from "#testing/testkit/raft/cluster.ts";
+import { ServiceCluster } from "#testing/testkit/raft/service-cluster.ts";
 import { detectorChild, failureDetectorModule } from "../detectors/index.ts";
 import { type ElectionView, elected, readElection, resign, subscribeLeader } from "./election-client.ts";
 import { ELECTION_DEFAULTS, type ElectionConfig } from "./election-protocol.ts";

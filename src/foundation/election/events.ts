@@ -1,6 +1,6 @@
 /** Domain events of leader election. `leader` is the index of a node. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const ELECTION_EVENTS = {
@@ -31,6 +31,6 @@ export const ELECTION_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof ELECTION_EVENTS> {}
 }

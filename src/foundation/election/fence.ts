@@ -5,7 +5,7 @@
  * leader can reach.
  */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 
 /** The largest token accepted so far; 0 at the start, terms begin at 1. */
 export type Fence = { readonly token: number };

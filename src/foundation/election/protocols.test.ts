@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { DAMAGED, type Term } from "../../beam/kernel/index.ts";
+import { DAMAGED, type Term } from "#beam/kernel/index.ts";
 import { BULLY } from "./bully.ts";
 import {
   ELECTION_DEFAULTS,

@@ -10,8 +10,8 @@
  * steps down before a majority can elect another. A member that starts behaves as if it had just heard a leader.
  */
 
-import { type Draft, unreachable } from "../../beam/base/index.ts";
-import { isDamaged, type Term } from "../../beam/kernel/index.ts";
+import { type Draft, unreachable } from "#beam/base/index.ts";
+import { isDamaged, type Term } from "#beam/kernel/index.ts";
 import type {
   ElectionConfig,
   ElectionInput,

@@ -1,6 +1,6 @@
 /** The errors that services answer with: a stable code, a severity, a message, and a retry strategy that tells the caller what to do next. */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { ERROR_CODES, type ErrorName, type RetryStrategy, type Severity } from "./error-codes.ts";
 import { type ErrorContext, reportError } from "./report.ts";
 

@@ -3,7 +3,7 @@
  * the crash that it may be about. Each type is kept apart, so that a flood of one does not push out the others.
  */
 
-import type { Context, Node, Term } from "../../beam/kernel/index.ts";
+import type { Context, Node, Term } from "#beam/kernel/index.ts";
 import { classOf, ERROR_CODES, type ErrorClass, type ErrorName } from "./error-codes.ts";
 
 /** What the failed operation was working on. `correlation` is the correlation id of its events, where it has one. */

@@ -7,8 +7,8 @@
  * Invariant: a row has one writer and is replaced only by a newer event, so the order of deliveries does not matter.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import { type Context, isTagged, type Node, type Term } from "../../beam/kernel/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { type Context, isTagged, type Node, type Term } from "#beam/kernel/index.ts";
 import { defineHook } from "../hooks/index.ts";
 import type { StoredEvent, StoreEvent } from "./event.ts";
 import { EVENT_STORE, type EventStoreState } from "./event-store.ts";

@@ -5,7 +5,7 @@
  * first, in order. Delivery is at most once: events in flight to a store that dies are lost.
  */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { reportError } from "../errors/index.ts";
 import { countOnNode, isUnresponsive } from "../service/index.ts";
 import { record } from "../telemetry/index.ts";

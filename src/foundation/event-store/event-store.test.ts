@@ -1,8 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { BOOT } from "../../testing/testkit/boot.ts";
-import { nodeLanes } from "../../testing/testkit/node-lanes.ts";
-import { lanesToHex } from "../../beam/base/index.ts";
+import { lanesToHex } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -13,8 +11,10 @@ import {
   restoreSnapshot,
   type Term,
   takeSnapshot,
-} from "../../beam/kernel/index.ts";
-import { defineSupervisor, OTP_MODULES, supervisor } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineSupervisor, OTP_MODULES, supervisor } from "#beam/otp/index.ts";
+import { BOOT } from "#testing/testkit/boot.ts";
+import { nodeLanes } from "#testing/testkit/node-lanes.ts";
 import {
   createEvent,
   createEventBuffer,

@@ -8,8 +8,8 @@
  * - An event whose id the store still has is rejected, never overwritten.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import { defineServer, type NoreplyResult, noreply, started } from "../../beam/otp/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { defineServer, type NoreplyResult, noreply, started } from "#beam/otp/index.ts";
 import { reportError } from "../errors/index.ts";
 import { record } from "../telemetry/index.ts";
 import { problemWithEvent, type StoreEvent } from "./event.ts";

@@ -5,7 +5,7 @@
  * The time is from the node's own clock and is only for display: order comes from the store's sequence numbers.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 
 /** Plain data. Ids are unique: a second event with an id the store still has is refused. */
 export type StoreEvent = {

@@ -1,6 +1,6 @@
 /** Domain events of the event store. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const EVENT_STORE_EVENTS = {
@@ -31,6 +31,6 @@ export const EVENT_STORE_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof EVENT_STORE_EVENTS> {}
 }

@@ -3,7 +3,7 @@
  * share it.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { StoredEvent, StoreEvent } from "./event.ts";
 
 /** All conditions must hold; absent ones do not matter. */

@@ -1,8 +1,8 @@
 /** Storing events and asking for them, from processes of the store's node; and reading them as an observer. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import type { Context, Node } from "../../beam/kernel/index.ts";
-import { type ChildSpec, cast, namedServer } from "../../beam/otp/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Context, Node } from "#beam/kernel/index.ts";
+import { type ChildSpec, cast, namedServer } from "#beam/otp/index.ts";
 import type { StoreEvent } from "./event.ts";
 import { EVENT_STORE, type EventStoreConfig } from "./event-store.ts";
 import { type EventPage, type EventQuery, queryRows } from "./query.ts";

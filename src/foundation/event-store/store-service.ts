@@ -3,14 +3,8 @@
  * owned by the supervisor so that the events survive a restart of the store.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import {
-  defineServer,
-  noreply,
-  type ServerCallbacks,
-  serverStateOf,
-  started,
-} from "../../beam/otp/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, type ServerCallbacks, serverStateOf, started } from "#beam/otp/index.ts";
 import { traceEnd } from "../call-trace/index.ts";
 import { serviceChanges, serviceChecker } from "../checkers/index.ts";
 import { asService } from "../service/index.ts";

@@ -12,8 +12,8 @@ import {
   type Node,
   sendFromOutside,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { type ChildSpec, defineServer, namedServer, noreply, started } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, namedServer, noreply, started } from "#beam/otp/index.ts";
 import { tryPersist } from "../service/index.ts";
 import { FEATURE_FLAGS, type FlagValue, type FlagValues, writeFlags } from "./flag-table.ts";
 

@@ -5,7 +5,7 @@
  * leaves its hash unchanged.
  */
 
-import { type Context, isTagged, type Node, type Pid, type Term } from "../../beam/kernel/index.ts";
+import { type Context, isTagged, type Node, type Pid, type Term } from "#beam/kernel/index.ts";
 
 /** Name of the table, of the server's module and of its process. */
 export const FEATURE_FLAGS = "feature_flags";

@@ -1,10 +1,10 @@
 // The order of the guard's three steps, and the breaker's error rate.
 
 import { expect, test } from "vitest";
-import { otpWorld } from "../../testing/testkit/otp-world.ts";
-import { err, ok } from "../../beam/base/index.ts";
-import { receiveWithin } from "../../beam/kernel/index.ts";
-import { defineSupervisor, supervisor } from "../../beam/otp/index.ts";
+import { err, ok } from "#beam/base/index.ts";
+import { receiveWithin } from "#beam/kernel/index.ts";
+import { defineSupervisor, supervisor } from "#beam/otp/index.ts";
+import { otpWorld } from "#testing/testkit/otp-world.ts";
 import { circuitChild, circuitModule } from "../circuit-breaker/index.ts";
 import { poolChild, poolModule, withSlot } from "../pool/index.ts";
 import { checkRate, rateLimiterChild, rateLimiterModule } from "../rate-limiter/index.ts";

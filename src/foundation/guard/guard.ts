@@ -1,7 +1,7 @@
 /** One guard for calls to an outside service: a rate limiter, then a circuit breaker, then a pool. */
 
-import { err, type Result } from "../../beam/base/index.ts";
-import type { Blocking, Context, Term } from "../../beam/kernel/index.ts";
+import { err, type Result } from "#beam/base/index.ts";
+import type { Blocking, Context, Term } from "#beam/kernel/index.ts";
 import { type BreakerConfig, throughBreaker } from "../circuit-breaker/index.ts";
 import type { Limit } from "../rate-limiter/index.ts";
 

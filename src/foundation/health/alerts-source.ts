@@ -3,7 +3,7 @@
  * keeps its history on disk, so that it survives a crash of the node.
  */
 
-import { type Context, getDoubleWritten, isDamaged, type Node } from "../../beam/kernel/index.ts";
+import { type Context, getDoubleWritten, isDamaged, type Node } from "#beam/kernel/index.ts";
 import {
   type Alert,
   type AlertBook,

@@ -1,7 +1,7 @@
 /** From the answers to a round of probes to the health of each service, and to the conditions that alerts fire on. */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { Context } from "../../beam/kernel/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { ALERTS } from "../alerts/index.ts";
 import { type Condition, recentRestartsUs } from "../service/index.ts";
 import type { HealthState } from "./health-state.ts";

@@ -1,6 +1,6 @@
 /** The invariant of the health monitor. */
 
-import { nodeName } from "../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import { serverRule, serviceChanges } from "../checkers/index.ts";
 import { HEALTH_MONITOR, type HealthState, healthStateOf } from "./health-state.ts";
 

@@ -1,6 +1,6 @@
 /** Domain events of the health monitor. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const HEALTH_EVENTS = {
@@ -18,6 +18,6 @@ export const HEALTH_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof HEALTH_EVENTS> {}
 }

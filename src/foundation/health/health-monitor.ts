@@ -12,15 +12,8 @@ import {
   receiveWithin,
   type Term,
   type TIMEOUT as TIMED_OUT,
-} from "../../beam/kernel/index.ts";
-import {
-  cast,
-  defineServer,
-  type NoreplyResult,
-  noreply,
-  reply,
-  started,
-} from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { cast, defineServer, type NoreplyResult, noreply, reply, started } from "#beam/otp/index.ts";
 import { traceBegin, traceEnd } from "../call-trace/index.ts";
 import type { ConfigSchema } from "../config/index.ts";
 import {

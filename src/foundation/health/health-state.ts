@@ -1,7 +1,7 @@
 /** The state of a node's health monitor, and the row it publishes for the alerts. */
 
-import type { Process, Ref } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
+import type { Process, Ref } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
 import type { Condition, ServiceSpec } from "../service/index.ts";
 import type { Probe } from "./probes.ts";
 import type { Aggregation, ClusterHealth, NodeHealth } from "./roll-up.ts";

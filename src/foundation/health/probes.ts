@@ -4,8 +4,8 @@
  * Invariant: a process has at most one unanswered probe, so probes never fill its mailbox.
  */
 
-import type { Context, Pid } from "../../beam/kernel/index.ts";
-import { GEN_SERVER, GEN_STATEM, SUPERVISOR_MODULES } from "../../beam/otp/index.ts";
+import type { Context, Pid } from "#beam/kernel/index.ts";
+import { GEN_SERVER, GEN_STATEM, SUPERVISOR_MODULES } from "#beam/otp/index.ts";
 import { type HealthCheck, isService, tellService } from "../service/index.ts";
 
 /** Seeded bug: a probe never times out. */

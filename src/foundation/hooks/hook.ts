@@ -10,7 +10,7 @@
  * The values are part of a node's code, not of any state, so a hook that nobody uses leaves the run and its hash as they are.
  */
 
-import type { Context, Module } from "../../beam/kernel/index.ts";
+import type { Context, Module } from "#beam/kernel/index.ts";
 
 export interface HookValue {
   readonly hook: string;

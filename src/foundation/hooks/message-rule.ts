@@ -1,6 +1,6 @@
 /** The value of a hook on one kind of message between processes. `Topic` says what a message is about. */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 
 /** The members apply in this order, each for all rules before the next. None of them waits. */
 export interface MessageRule<Message, Topic> {

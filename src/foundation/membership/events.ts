@@ -1,6 +1,6 @@
 /** Domain events of membership: changes in one node's view of another. `member` is the index of that other node. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const MEMBERSHIP_EVENTS = {
@@ -31,6 +31,6 @@ export const MEMBERSHIP_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof MEMBERSHIP_EVENTS> {}
 }

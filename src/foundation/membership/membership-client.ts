@@ -1,8 +1,8 @@
 /** The client API and read-only view of a node's membership server. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import type { Blocking, Context, Process, Term } from "../../beam/kernel/index.ts";
-import { cast, serverStateOf, tryCall } from "../../beam/otp/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Blocking, Context, Process, Term } from "#beam/kernel/index.ts";
+import { cast, serverStateOf, tryCall } from "#beam/otp/index.ts";
 import type { Member } from "./member.ts";
 import { MEMBERSHIP, type MembershipState } from "./membership-server.ts";
 

@@ -1,13 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { NetworkProfile } from "../../testing/testkit/raft/cluster.ts";
-import { ServiceCluster } from "../../testing/testkit/raft/service-cluster.ts";
-import {
-  type Context,
-  receive,
-  restoreSnapshot,
-  type Term,
-  takeSnapshot,
-} from "../../beam/kernel/index.ts";
+import { type Context, receive, restoreSnapshot, type Term, takeSnapshot } from "#beam/kernel/index.ts";
+import type { NetworkProfile } from "#testing/testkit/raft/cluster.ts";
+import { ServiceCluster } from "#testing/testkit/raft/service-cluster.ts";
 import { MEMBERSHIP_EVENTS } from "./events.ts";
 import { isPresent } from "./member.ts";
 import { leave, type MembershipView, readMembership, subscribeMembers } from "./membership-client.ts";

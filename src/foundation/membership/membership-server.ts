@@ -9,14 +9,7 @@
  * - An incarnation is on disk before any message that names it leaves.
  */
 
-import {
-  type Context,
-  isTagged,
-  type Module,
-  type Pid,
-  type Ref,
-  type Term,
-} from "../../beam/kernel/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Ref, type Term } from "#beam/kernel/index.ts";
 import {
   type CallResult,
   type ChildSpec,
@@ -30,7 +23,7 @@ import {
   reply,
   started,
   stopInit,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { record } from "../telemetry/index.ts";
 import { isPresent } from "./member.ts";
 import { swimStep } from "./swim.ts";

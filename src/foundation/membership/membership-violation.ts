@@ -8,7 +8,7 @@
  * M4  Every suspicion has a deadline, by which the suspect has refuted it or is declared dead.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import { memberOf, supersedes } from "./member.ts";
 import type { MembershipView } from "./membership-client.ts";
 

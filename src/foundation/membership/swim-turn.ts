@@ -3,7 +3,7 @@
  * and to send a message.
  */
 
-import type { Draft } from "../../beam/base/index.ts";
+import type { Draft } from "#beam/base/index.ts";
 import {
   isPresent,
   type Member,

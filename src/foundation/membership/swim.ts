@@ -10,7 +10,7 @@
  * since nobody pings the dead, and how new members join.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 import { isPresent, memberOf } from "./member.ts";
 import type { Swim, SwimEffects, SwimInput, SwimMessage } from "./swim-state.ts";
 import { drawSome, hear, othersPresent, send, settle, type Turn, worsenHealth } from "./swim-turn.ts";

@@ -9,7 +9,7 @@
  * - Nobody waits while a slot is free.
  */
 
-import type { Ref, Term } from "../../beam/kernel/index.ts";
+import type { Ref, Term } from "#beam/kernel/index.ts";
 
 export type PoolConfig = {
   readonly size: number;

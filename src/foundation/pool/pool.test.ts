@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type OtpWorld, otpWorld } from "../../testing/testkit/otp-world.ts";
-import { ok } from "../../beam/base/index.ts";
-import { type Context, error, type Process, Ref, receiveWithin } from "../../beam/kernel/index.ts";
-import { call, serverStateOf, startLink } from "../../beam/otp/index.ts";
+import { ok } from "#beam/base/index.ts";
+import { type Context, error, type Process, Ref, receiveWithin } from "#beam/kernel/index.ts";
+import { call, serverStateOf, startLink } from "#beam/otp/index.ts";
+import { type OtpWorld, otpWorld } from "#testing/testkit/otp-world.ts";
 import { poolModule, withSlot } from "./pool.ts";
 import { claimSlot, emptyPool, type PoolConfig, type PoolState, returnSlot } from "./pool-state.ts";
 

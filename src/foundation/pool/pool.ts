@@ -3,8 +3,8 @@
  * that dies loses its slot; one that gives up waiting loses its place.
  */
 
-import { err, type Result } from "../../beam/base/index.ts";
-import { type Blocking, type Context, isTagged, type Ref, type Term } from "../../beam/kernel/index.ts";
+import { err, type Result } from "#beam/base/index.ts";
+import { type Blocking, type Context, isTagged, type Ref, type Term } from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   cast,
@@ -16,7 +16,7 @@ import {
   type ServerName,
   started,
   tryCall,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import {
   claimSlot,
   emptyPool,

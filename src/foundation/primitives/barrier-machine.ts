@@ -13,7 +13,7 @@
  * | barrier, tick, n | one more tick if there have been n: `ok`; `error` and how many there have been |
  */
 
-import { isTagged, type Term } from "../../beam/kernel/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
 import type { Applied, AppliedEntry, StateMachine } from "../consensus/index.ts";
 
 export const BARRIER = "barrier";

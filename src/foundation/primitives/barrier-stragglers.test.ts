@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { CALM_NETWORK } from "../../testing/testkit/raft/cluster.ts";
-import { ServiceCluster } from "../../testing/testkit/raft/service-cluster.ts";
-import { type Context, receiveWithin } from "../../beam/kernel/index.ts";
+import { type Context, receiveWithin } from "#beam/kernel/index.ts";
+import { CALM_NETWORK } from "#testing/testkit/raft/cluster.ts";
+import { ServiceCluster } from "#testing/testkit/raft/service-cluster.ts";
 import { awaitBarrier, primitivesChild } from "./index.ts";
 import { PRIMITIVE_MODULES } from "./testkit/modules.ts";
 

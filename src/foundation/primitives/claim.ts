@@ -9,8 +9,8 @@
  *   before then.
  */
 
-import type { Pid, Ref, Term } from "../../beam/kernel/index.ts";
-import type { From } from "../../beam/otp/index.ts";
+import type { Pid, Ref, Term } from "#beam/kernel/index.ts";
+import type { From } from "#beam/otp/index.ts";
 import type { BARRIER } from "./barrier-machine.ts";
 import { LOCK } from "./lock-machine.ts";
 

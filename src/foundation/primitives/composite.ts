@@ -3,7 +3,7 @@
  * its own part of the state only. Answers and notices pass as they are; machines tag their notices themselves.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { AppliedEntry, StateMachine } from "../consensus/index.ts";
 
 /** The parts by the name of their machine. */

@@ -1,6 +1,6 @@
 /** Domain events of locks and barriers. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const PRIMITIVE_EVENTS = {
@@ -37,6 +37,6 @@ export const PRIMITIVE_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof PRIMITIVE_EVENTS, { lock: string }> {}
 }

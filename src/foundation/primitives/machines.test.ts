@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { StateMachine } from "../consensus/index.ts";
 import { BARRIER_MACHINE, type BarrierState } from "./barrier-machine.ts";
 import { composeMachines } from "./composite.ts";

@@ -1,8 +1,8 @@
 /** The client API and read-only view of locks and barriers. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import type { Blocking, Context, Process, Term } from "../../beam/kernel/index.ts";
-import { serverStateOf, tryCall } from "../../beam/otp/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Blocking, Context, Process, Term } from "#beam/kernel/index.ts";
+import { serverStateOf, tryCall } from "#beam/otp/index.ts";
 import { BARRIER } from "./barrier-machine.ts";
 import type { Claim } from "./claim.ts";
 import { LOCK } from "./lock-machine.ts";

@@ -7,14 +7,7 @@
  * - A process that dies or times out keeps nothing: its release is retried until the log has it.
  */
 
-import {
-  type Context,
-  isTagged,
-  type Module,
-  type Pid,
-  type Ref,
-  type Term,
-} from "../../beam/kernel/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Ref, type Term } from "#beam/kernel/index.ts";
 import {
   type CallResult,
   type ChildSpec,
@@ -27,7 +20,7 @@ import {
   reply,
   replyTo,
   started,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { CONSENSUS, logTimeUs, submitAsync, subscribe } from "../consensus/index.ts";
 import { record } from "../telemetry/index.ts";
 import { BARRIER } from "./barrier-machine.ts";

@@ -1,7 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { CALM_NETWORK, type NetworkProfile } from "../../testing/testkit/raft/cluster.ts";
-import { ServiceCluster } from "../../testing/testkit/raft/service-cluster.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import {
   type Context,
   type Node,
@@ -10,7 +8,9 @@ import {
   resumeNode,
   type Term,
   TIMEOUT,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
+import { CALM_NETWORK, type NetworkProfile } from "#testing/testkit/raft/cluster.ts";
+import { ServiceCluster } from "#testing/testkit/raft/service-cluster.ts";
 import {
   acquireLock,
   awaitBarrier,

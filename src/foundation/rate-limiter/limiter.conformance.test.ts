@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Limit, LimiterPolicy } from "./limiter.ts";
 import { LIMITER_POLICIES } from "./rate-limiter.ts";
 

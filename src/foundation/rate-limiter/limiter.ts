@@ -7,8 +7,8 @@
  * - Callers that stay below the limit are never refused.
  */
 
-import { mistake } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import { mistake } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 
 /** At most `calls` calls per `windowUs`. */
 export type Limit = { readonly calls: number; readonly windowUs: number };

@@ -3,8 +3,8 @@
  * Without the table nothing is limited.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import { type ChildSpec, defineServer, namedServer, started } from "../../beam/otp/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, namedServer, started } from "#beam/otp/index.ts";
 import { checkLimit, type Limit, type LimiterPolicy } from "./limiter.ts";
 
 /** Name of the module, of the process and of its table. */

@@ -17,7 +17,7 @@
  * let every process of the node read without asking the server: that is what `isDirect` says.
  */
 
-import type { Blocking, Context, Node, Pid, Term } from "../../beam/kernel/index.ts";
+import type { Blocking, Context, Node, Pid, Term } from "#beam/kernel/index.ts";
 import type { Metadata, MetadataValue, RegistryEntry } from "./entry.ts";
 import type { RegistryState } from "./registry-state.ts";
 

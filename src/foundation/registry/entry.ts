@@ -5,7 +5,7 @@
  * `capabilities: ["train", "evaluate"]` matches either value.
  */
 
-import type { Context, Pid, Term } from "../../beam/kernel/index.ts";
+import type { Context, Pid, Term } from "#beam/kernel/index.ts";
 
 export type Metadata = { readonly [field: string]: Term };
 

@@ -1,6 +1,6 @@
 /** Domain events of the process registry. `pid` is the process that holds, held or wanted the name. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const REGISTRY_EVENTS = {
@@ -42,6 +42,6 @@ export const REGISTRY_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof REGISTRY_EVENTS> {}
 }

@@ -5,7 +5,7 @@
  * monitor per holder, however many names it has.
  */
 
-import type { Context, Pid, Ref } from "../../beam/kernel/index.ts";
+import type { Context, Pid, Ref } from "#beam/kernel/index.ts";
 import type { Place } from "./backend.ts";
 
 /** Name of the table: pid → its monitor and its names. */

@@ -3,7 +3,7 @@
  * of its own pulls all its exports into the first load.
  */
 
-import type { Module } from "../../beam/kernel/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
 import { registryTablesModule } from "./backends/registry-tables.ts";
 import { TABLE_BACKEND } from "./backends/table-backend.ts";
 import { processRegistryModule } from "./registry-server.ts";

@@ -1,7 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { BOOT } from "../../testing/testkit/boot.ts";
-import { nodeLanes } from "../../testing/testkit/node-lanes.ts";
-import { lanesToHex } from "../../beam/base/index.ts";
+import { lanesToHex } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -14,9 +12,10 @@ import {
   restoreSnapshot,
   type Term,
   takeSnapshot,
-} from "../../beam/kernel/index.ts";
-import { defineServer, defineSupervisor, OTP_MODULES, started } from "../../beam/otp/index.ts";
-import { BACKEND_MONITOR, managedRegistryChild, managedRegistryModules } from "./switching/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, defineSupervisor, OTP_MODULES, started } from "#beam/otp/index.ts";
+import { BOOT } from "#testing/testkit/boot.ts";
+import { nodeLanes } from "#testing/testkit/node-lanes.ts";
 import { REPLICATED_BACKEND } from "./backends/replicated/index.ts";
 import {
   type BackendName,
@@ -40,6 +39,7 @@ import {
   unregister,
   updateMetadata,
 } from "./index.ts";
+import { BACKEND_MONITOR, managedRegistryChild, managedRegistryModules } from "./switching/index.ts";
 
 type Script = (ctx: Context, say: (answer: unknown) => void) => Blocking<void>;
 type Options = { backend?: BackendName; defects?: readonly string[] };

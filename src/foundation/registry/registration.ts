@@ -4,8 +4,8 @@
  * Every read and write goes through the backend, but this file decides which process may have a name.
  */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import { type Blocking, type Context, Pid, reportName, type Term } from "../../beam/kernel/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { type Blocking, type Context, Pid, reportName, type Term } from "#beam/kernel/index.ts";
 import { record } from "../telemetry/index.ts";
 import type { Place, Routing } from "./backend.ts";
 import { backendNamed } from "./backends/backend-module.ts";

@@ -5,16 +5,9 @@
  * otherwise; the answers are the same. No answer ever names a process of this node that is dead.
  */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import {
-  type Blocking,
-  type Context,
-  isTagged,
-  type Pid,
-  type Ref,
-  type Term,
-} from "../../beam/kernel/index.ts";
-import { sendRequest, tryCall } from "../../beam/otp/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { type Blocking, type Context, isTagged, type Pid, type Ref, type Term } from "#beam/kernel/index.ts";
+import { sendRequest, tryCall } from "#beam/otp/index.ts";
 import type { Access, RegistryReads } from "./backend.ts";
 import { switchableBackendIn } from "./backends/backend-module.ts";
 import { NAMESPACES_TABLE } from "./backends/registry-tables.ts";

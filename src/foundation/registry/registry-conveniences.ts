@@ -1,8 +1,8 @@
 /** The rest of the registry's API. It is built on the client's operations, so it works on every backend. */
 
-import { ok, type Result } from "../../beam/base/index.ts";
-import type { Blocking, Context, Term } from "../../beam/kernel/index.ts";
-import { type StartResult, startLink } from "../../beam/otp/index.ts";
+import { ok, type Result } from "#beam/base/index.ts";
+import type { Blocking, Context, Term } from "#beam/kernel/index.ts";
+import { type StartResult, startLink } from "#beam/otp/index.ts";
 import type { Metadata, RegistryEntry } from "./entry.ts";
 import type { RegisterError, Registered } from "./registration.ts";
 import { listEntries, lookup, type Registration, register, type Unavailable } from "./registry-client.ts";

@@ -7,14 +7,8 @@
  * Invariant: no read or write bypasses the backend.
  */
 
-import { err } from "../../beam/base/index.ts";
-import {
-  type Blocking,
-  type Context,
-  isTagged,
-  type Pid,
-  type Term,
-} from "../../beam/kernel/index.ts";
+import { err } from "#beam/base/index.ts";
+import { type Blocking, type Context, isTagged, type Pid, type Term } from "#beam/kernel/index.ts";
 import {
   type CallResult,
   defineServer,
@@ -23,7 +17,7 @@ import {
   reply,
   started,
   stopInit,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { record } from "../telemetry/index.ts";
 import type { Place } from "./backend.ts";
 import { type BackendName, backendNamed } from "./backends/backend-module.ts";

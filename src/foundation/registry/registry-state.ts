@@ -1,6 +1,6 @@
 /** What the server keeps: which backend it delegates to, that backend's state, and how many registrations there were. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { BackendName } from "./backends/backend-module.ts";
 
 export { PROCESS_REGISTRY } from "./backend.ts";

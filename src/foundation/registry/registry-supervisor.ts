@@ -5,8 +5,8 @@
  * server has to begin anew.
  */
 
-import type { Context } from "../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor } from "../../beam/otp/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor } from "#beam/otp/index.ts";
 import type { BackendName } from "./backends/backend-module.ts";
 import { TABLE_HOLDER } from "./backends/registry-tables.ts";
 import { PROCESS_REGISTRY } from "./registry-state.ts";

@@ -1,7 +1,7 @@
 /** The registry of a node as observers see it: read from the process and the tables, without a message. */
 
-import type { Node, Pid } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
+import type { Node, Pid } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
 import type { Place } from "./backend.ts";
 import { type BackendName, backendNamed, switchableBackendIn } from "./backends/backend-module.ts";
 import { tableBackend } from "./backends/table-backend.ts";

@@ -1,6 +1,6 @@
 /** The registry server's work for a replicated backend: heartbeats, peer updates and lost names. */
 
-import { type Context, reportName, type Term } from "../../beam/kernel/index.ts";
+import { type Context, reportName, type Term } from "#beam/kernel/index.ts";
 import { record } from "../telemetry/index.ts";
 import { type LostName, PROCESS_REGISTRY } from "./backend.ts";
 import { backendNamed } from "./backends/backend-module.ts";

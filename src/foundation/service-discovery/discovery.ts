@@ -1,11 +1,11 @@
 /** The client side of service discovery. Neither function waits, so a suspended registry blocks nobody. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import type { Context, Pid } from "../../beam/kernel/index.ts";
-import { cast } from "../../beam/otp/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Context, Pid } from "#beam/kernel/index.ts";
+import { cast } from "#beam/otp/index.ts";
 import { type PlatformError, platformError } from "../errors/index.ts";
-import { isUnresponsive, SERVICE_REGISTRY } from "../service/index.ts";
 import { lookupNow } from "../registry/index.ts";
+import { isUnresponsive, SERVICE_REGISTRY } from "../service/index.ts";
 
 /** Namespace of the services in the process registry. */
 export const SERVICE_NAMES = "services";

@@ -6,17 +6,11 @@
  * duplicate or late message does no harm and a restart needs no recovery.
  */
 
-import { type Context, isTagged, type Pid, type Ref, type Term } from "../../beam/kernel/index.ts";
-import {
-  checkResponse,
-  defineServer,
-  noreply,
-  serverStateOf,
-  started,
-} from "../../beam/otp/index.ts";
+import { type Context, isTagged, type Pid, type Ref, type Term } from "#beam/kernel/index.ts";
+import { checkResponse, defineServer, noreply, serverStateOf, started } from "#beam/otp/index.ts";
 import { serviceChanges, serviceChecker } from "../checkers/index.ts";
-import { asService, SERVICE_REGISTRY, type ServiceSpec, tellService } from "../service/index.ts";
 import { lookupNow, PROCESS_REGISTRY, registerAsync } from "../registry/index.ts";
+import { asService, SERVICE_REGISTRY, type ServiceSpec, tellService } from "../service/index.ts";
 import { lookupService, SERVICE_NAMES } from "./discovery.ts";
 
 /** Seeded bug: a service that was announced as ready stays so for ever. */

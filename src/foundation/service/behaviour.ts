@@ -13,8 +13,8 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { cast, type InitResult, noreply, type ServerCallbacks } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { cast, type InitResult, noreply, type ServerCallbacks } from "#beam/otp/index.ts";
 import { reportError } from "../errors/index.ts";
 import { record } from "../telemetry/index.ts";
 import { noteStart } from "./service-table.ts";

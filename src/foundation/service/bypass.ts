@@ -1,6 +1,6 @@
 /** When a client goes round a server that hangs. */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { isUnresponsive } from "./service-table.ts";
 
 /** Whether a client should use its fallback at once, because the server is failing its health checks. */

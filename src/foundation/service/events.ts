@@ -1,6 +1,6 @@
 /** Domain events of the service behaviour. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const SERVICE_EVENTS = {
@@ -24,6 +24,6 @@ export const SERVICE_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof SERVICE_EVENTS> {}
 }

@@ -4,7 +4,7 @@
  * A node with a disk watch also keeps Raft and the agents' stores running, and remembers a refusal until a write succeeds.
  */
 
-import { type Context, putDoubleWritten, Raise, type Term } from "../../beam/kernel/index.ts";
+import { type Context, putDoubleWritten, Raise, type Term } from "#beam/kernel/index.ts";
 
 const DISK_WATCH = "disk_watch";
 const REFUSED_ROW = "refused";

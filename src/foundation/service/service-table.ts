@@ -4,8 +4,8 @@
  * The table is public and owned by the services' supervisor. On a node without it, writes are dropped and reads are empty.
  */
 
-import { prefixed } from "../../beam/base/index.ts";
-import type { Context, Node, Pid, Term } from "../../beam/kernel/index.ts";
+import { prefixed } from "#beam/base/index.ts";
+import type { Context, Node, Pid, Term } from "#beam/kernel/index.ts";
 
 const TABLE = "services";
 const RESTART_TIMES_KEPT = 16;

@@ -1,6 +1,6 @@
 /** Topological order of services: a supervisor starts its children in this order and stops them in reverse. */
 
-import { assert, mistake } from "../../beam/base/index.ts";
+import { assert, mistake } from "#beam/base/index.ts";
 
 export type ServiceSpec = {
   /** The name under which the process is registered on its node. */

@@ -3,8 +3,8 @@
  * messages do not count twice.
  */
 
-import { err, ok } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import { err, ok } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Mergeable } from "./mergeable.ts";
 import { mergeClocks, NO_CLOCK, tick, type VectorClock } from "./vector-clock.ts";
 

@@ -1,8 +1,8 @@
 /** The client API and read-only view of a node's shared data. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import type { Blocking, Context, Process, Term } from "../../beam/kernel/index.ts";
-import { serverStateOf, tryCall } from "../../beam/otp/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Blocking, Context, Process, Term } from "#beam/kernel/index.ts";
+import { serverStateOf, tryCall } from "#beam/otp/index.ts";
 import { SHARED_DATA, type SharedDataState } from "./data-server.ts";
 import type { Item, Kind } from "./kinds.ts";
 

@@ -8,14 +8,7 @@
  * Invariant: handlers never block.
  */
 
-import {
-  type Context,
-  isDamaged,
-  isTagged,
-  type Module,
-  Raise,
-  type Term,
-} from "../../beam/kernel/index.ts";
+import { type Context, isDamaged, isTagged, type Module, Raise, type Term } from "#beam/kernel/index.ts";
 import {
   type CallResult,
   type ChildSpec,
@@ -28,7 +21,7 @@ import {
   noreply,
   reply,
   started,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { record } from "../telemetry/index.ts";
 import { GROWING_COUNTER } from "./counters.ts";
 import { type Item, isKind, kindNamed, mergeItems } from "./kinds.ts";

@@ -5,7 +5,7 @@
  * K2  No server has a higher count for an actor than the actor itself.
  */
 
-import { sameTerm } from "../../beam/otp/index.ts";
+import { sameTerm } from "#beam/otp/index.ts";
 import type { SharedDataView } from "./data-client.ts";
 import { type Item, kindNamed } from "./kinds.ts";
 import type { VectorClock } from "./vector-clock.ts";

@@ -7,8 +7,8 @@
  * identifies a single write, tells them apart (C4).
  */
 
-import { err, ok } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import { err, ok } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Mergeable } from "./mergeable.ts";
 import { countOf, mergeClocks, NO_CLOCK, tick, type VectorClock } from "./vector-clock.ts";
 

@@ -1,6 +1,6 @@
 /** Domain events of shared data. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "../telemetry/index.ts";
 
 export const SHARED_DATA_EVENTS = {
@@ -12,6 +12,6 @@ export const SHARED_DATA_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof SHARED_DATA_EVENTS> {}
 }

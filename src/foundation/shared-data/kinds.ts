@@ -1,6 +1,6 @@
 /** The kinds of mergeable data by name, and what is done with an item of any kind. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { GROWING_COUNTER, PN_COUNTER } from "./counters.ts";
 import { DOTTED_REGISTER } from "./dotted-versions.ts";
 import type { Mergeable } from "./mergeable.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { GROWING_COUNTER, PN_COUNTER } from "./counters.ts";
 import { DOTTED_REGISTER, type Versions } from "./dotted-versions.ts";
 import type { Mergeable } from "./mergeable.ts";

@@ -9,8 +9,8 @@
  * - `apply` is total: an unknown operation is refused with a message.
  */
 
-import type { Result } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Result } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 
 export interface Mergeable<S extends Term> {
   readonly initial: S;

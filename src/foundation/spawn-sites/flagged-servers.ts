@@ -12,7 +12,7 @@ import {
   type Module,
   receive,
   type Term,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   cast,
@@ -25,7 +25,7 @@ import {
   started,
   startLink,
   supervisor,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { changedFlags, subscribeToFlags } from "../feature-flags/index.ts";
 import { defineHelper, isUnsupervised, RUN, startHelper } from "./short-lived.ts";
 

@@ -1,14 +1,7 @@
 import { expect, test } from "vitest";
-import { type OtpWorld, otpWorld } from "../../testing/testkit/otp-world.ts";
-import {
-  type Context,
-  error,
-  type Mfa,
-  type Module,
-  receiveWithin,
-  type Term,
-} from "../../beam/kernel/index.ts";
-import { supervisor } from "../../beam/otp/index.ts";
+import { type Context, error, type Mfa, type Module, receiveWithin, type Term } from "#beam/kernel/index.ts";
+import { supervisor } from "#beam/otp/index.ts";
+import { type OtpWorld, otpWorld } from "#testing/testkit/otp-world.ts";
 import { flagServerModule, installFlags } from "../feature-flags/index.ts";
 import { defineCoordinator, HELPER_MODULES, runIsolated } from "./index.ts";
 

@@ -16,8 +16,8 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../beam/kernel/index.ts";
-import { type Task, taskAsync } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { type Task, taskAsync } from "#beam/otp/index.ts";
 import { defineHelper, isUnsupervised, RUN, startHelper } from "./short-lived.ts";
 
 export type WorkOutcome =

@@ -5,7 +5,7 @@
  * Invariant: a supervised helper that crashes starts again from its first state, so its job must be idempotent.
  */
 
-import type { Blocking, Context, FunctionResult, Module, Pid, Term } from "../../beam/kernel/index.ts";
+import type { Blocking, Context, FunctionResult, Module, Pid, Term } from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -15,7 +15,7 @@ import {
   noreply,
   started,
   stop,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { isFlagOff, isFlagOn } from "../feature-flags/index.ts";
 
 const HELPER = "helper";

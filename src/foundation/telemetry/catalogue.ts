@@ -10,7 +10,7 @@
  * - Importance: 1 background, 2 notable, 3 a person should see it.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 
 /** One event: what it means, and the fields of its data. Measurements are numbers, metadata is the rest. */
 export interface EventSpec {

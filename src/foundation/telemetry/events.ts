@@ -1,6 +1,6 @@
 /** Domain events of telemetry itself. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 import type { Catalogue } from "./catalogue.ts";
 
 export const TELEMETRY_EVENTS = {
@@ -12,6 +12,6 @@ export const TELEMETRY_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof TELEMETRY_EVENTS> {}
 }

@@ -3,8 +3,8 @@
  * crash the measured process. A meter has lines, and each line is summed over the nodes.
  */
 
-import type { Context, Node } from "../../beam/kernel/index.ts";
-import { type ChildSpec, defineServer, namedServer, started } from "../../beam/otp/index.ts";
+import type { Context, Node } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, namedServer, started } from "#beam/otp/index.ts";
 
 const TABLE = "meters";
 

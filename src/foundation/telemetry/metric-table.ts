@@ -8,8 +8,8 @@
  * series, `labels/ID` how many series a metric has, `open/ID` the start times of open spans.
  */
 
-import { memoizeByName, memoizeByObject, prefixed } from "../../beam/base/index.ts";
-import { type Context, formatTerm, type Term } from "../../beam/kernel/index.ts";
+import { memoizeByName, memoizeByObject, prefixed } from "#beam/base/index.ts";
+import { type Context, formatTerm, type Term } from "#beam/kernel/index.ts";
 import { defineHook } from "../hooks/index.ts";
 import {
   type MetricDefinition,

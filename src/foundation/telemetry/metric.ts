@@ -6,8 +6,8 @@
  * - A series is a metric plus one set of label values; each metric has at most `SERIES_PER_METRIC_MAX` of them.
  */
 
-import { assert } from "../../beam/base/index.ts";
-import type { DeclaredEvents, EventName } from "../../beam/kernel/index.ts";
+import { assert } from "#beam/base/index.ts";
+import type { DeclaredEvents, EventName } from "#beam/kernel/index.ts";
 
 export type MetricKind = "counter" | "gauge" | "histogram";
 

@@ -4,9 +4,9 @@
  * Restart counts come from the supervisors directly, because the OTP layer does not depend on telemetry.
  */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { type Histogram, mergeHistograms, quantileOfHistogram } from "../../beam/numeric/index.ts";
-import { readSupervisor } from "../../beam/otp/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type Histogram, mergeHistograms, quantileOfHistogram } from "#beam/numeric/index.ts";
+import { readSupervisor } from "#beam/otp/index.ts";
 import { type MetricDefinition, type MetricKind, RESTARTS, RETENTION_US } from "./metric.ts";
 import { METRIC_ROW, METRICS_TABLE, SERIES_ROW } from "./metric-table.ts";
 import { addCounts, type Labels, type Series, seriesKey, type ValueCounts } from "./series.ts";

@@ -4,7 +4,7 @@
  * It never raises or blocks, even while the telemetry server is down.
  */
 
-import type { Emit } from "../../beam/kernel/index.ts";
+import type { Emit } from "#beam/kernel/index.ts";
 import { feedEvent } from "./metric-table.ts";
 
 /** Emits a domain event and feeds the metrics it is a source of. */

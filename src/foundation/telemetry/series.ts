@@ -4,7 +4,7 @@
  * Pure: the row before and a value give the row after. Rows are plain immutable data and live in the node's table.
  */
 
-import { EMPTY_HISTOGRAM, type Histogram, isPowerOfTwo, recordValue } from "../../beam/numeric/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram, isPowerOfTwo, recordValue } from "#beam/numeric/index.ts";
 import type { MetricDefinition } from "./metric.ts";
 
 /** Label values by name. */

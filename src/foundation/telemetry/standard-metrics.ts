@@ -1,6 +1,6 @@
 /** The foundation's own metrics. Higher layers pass theirs to the telemetry server together with these. */
 
-import type { DeclaredEvents, EventName } from "../../beam/kernel/index.ts";
+import type { DeclaredEvents, EventName } from "#beam/kernel/index.ts";
 import type { DeclaredMetric, MetricDefinition, MetricFields } from "./metric.ts";
 
 const counter = <Name extends EventName>(

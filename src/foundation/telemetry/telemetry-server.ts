@@ -4,7 +4,7 @@
  * It does little, so it rarely crashes. A crash resets the metrics and affects no other process.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import {
   type CallResult,
   type ChildSpec,
@@ -13,7 +13,7 @@ import {
   noreply,
   reply,
   started,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import type { Catalogue } from "./catalogue.ts";
 import { TELEMETRY_EVENTS } from "./events.ts";
 import { checkMetrics, type MetricDefinition, UNKNOWN_EVENTS, UNUSABLE_VALUES } from "./metric.ts";

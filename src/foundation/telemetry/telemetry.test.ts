@@ -1,8 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { histogramOf } from "../../testing/testkit/histogram-of.ts";
-import { nodeLanes } from "../../testing/testkit/node-lanes.ts";
-import { lanesToHex } from "../../beam/base/index.ts";
+import { lanesToHex } from "#beam/base/index.ts";
 import {
   type Context,
   createCode,
@@ -12,9 +10,11 @@ import {
   type Term,
   takeSnapshot,
   work,
-} from "../../beam/kernel/index.ts";
-import { quantileOfHistogram } from "../../beam/numeric/index.ts";
-import { call, OTP_MODULES } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { quantileOfHistogram } from "#beam/numeric/index.ts";
+import { call, OTP_MODULES } from "#beam/otp/index.ts";
+import { histogramOf } from "#testing/testkit/histogram-of.ts";
+import { nodeLanes } from "#testing/testkit/node-lanes.ts";
 import {
   type Catalogue,
   composeCatalogue,

@@ -1,14 +1,14 @@
 /** The state of a platform agent: a learner's, plus the control model and what it needs of the Foundation services. */
 
-import type { Ref, Term } from "../../beam/kernel/index.ts";
-import type { ConfigClient } from "../../foundation/config/index.ts";
-import type { EventBuffer } from "../../foundation/event-store/index.ts";
-import type { AgentSpec, LearnerState, Plain, SavedAgent } from "./core/index.ts";
+import type { Ref, Term } from "#beam/kernel/index.ts";
+import type { ConfigClient } from "#foundation/config/index.ts";
+import type { EventBuffer } from "#foundation/event-store/index.ts";
+import type { BatchCursor, Comparison, PackedModel } from "#ml/learning/index.ts";
 import type { CommsClient } from "../comms/index.ts";
-import type { BatchCursor, Comparison, PackedModel } from "../../ml/learning/index.ts";
+import type { Hyperparameters } from "../platform/model/hyperparameters.ts";
 import type { Participant } from "../protocols/index.ts";
 import type { Proposal, VariableMetric, VariableValue } from "../variables/index.ts";
-import type { Hyperparameters } from "../platform/model/hyperparameters.ts";
+import type { AgentSpec, LearnerState, Plain, SavedAgent } from "./core/index.ts";
 
 /** See `settings.ts`. */
 export type AgentSettings = {

@@ -6,13 +6,7 @@
  * With every hot call cured, it waits for nothing once it has started.
  */
 
-import {
-  type Blocking,
-  type Context,
-  isTagged,
-  type Module,
-  type Term,
-} from "../../beam/kernel/index.ts";
+import { type Blocking, type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
 import {
   cast,
   defineServer,
@@ -23,10 +17,45 @@ import {
   reply,
   started,
   stopInit,
-} from "../../beam/otp/index.ts";
-import { createConfigClient, handleConfigMessage, pushedSettingsIn } from "../../foundation/config/index.ts";
-import { createEventBuffer, syncEvents } from "../../foundation/event-store/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "#beam/otp/index.ts";
+import { createConfigClient, handleConfigMessage, pushedSettingsIn } from "#foundation/config/index.ts";
+import { createEventBuffer, syncEvents } from "#foundation/event-store/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
+import { publicationOf, subscribeTo, takeResult } from "../comms/index.ts";
+import { type AgentAway, type AppliedValue, localView, VARIABLES } from "../coordination/index.ts";
+import {
+  beginTask,
+  hasEventsToStore,
+  onRelease,
+  onResult,
+  prefetch,
+  shareTask,
+  storeHeldEvents,
+  withLoaded,
+} from "../platform/calls/agent-calls.ts";
+import { DIRECT_LOAD } from "../platform/calls/data-service.ts";
+import { hotCall } from "../platform/calls/hot-call.ts";
+import { isTraining } from "../platform/features/training-need.ts";
+import { noteAttempt, noteSearching } from "../platform/foundation/search-watch.ts";
+import { restoredVersions } from "../platform/model/durable-history.ts";
+import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "../platform/model/publish.ts";
+import { noteLearning, noteTaskDue } from "../platform/slo/training.ts";
+import {
+  behaviourOf,
+  DELAY_US,
+  isProtocolMessage,
+  keyOfValues,
+  NEW_PARTICIPANT,
+  onProtocolMessage,
+  valuesOf,
+} from "../protocols/index.ts";
+import { awaitEvidence } from "../tuning/processes/agent/ballot.ts";
+import { keepLastGood, settleLastGood } from "../tuning/processes/agent/last-good.ts";
+import { handleTuningMessage, tickTuning } from "../tuning/processes/agent/member.ts";
+import { inheritLastGood } from "../tuning/processes/agent/state.ts";
+import { isSearchOn } from "../tuning/processes/search-switch.ts";
+import { type Proposal, variableOf } from "../variables/index.ts";
+import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
 import {
   AGENT_DIRECTORY,
   applyVersions,
@@ -42,43 +71,8 @@ import {
   saveAgent,
   stayEnrolled,
 } from "./core/index.ts";
-import { publicationOf, subscribeTo, takeResult } from "../comms/index.ts";
-import { type AgentAway, type AppliedValue, localView, VARIABLES } from "../coordination/index.ts";
-import {
-  behaviourOf,
-  DELAY_US,
-  isProtocolMessage,
-  keyOfValues,
-  NEW_PARTICIPANT,
-  onProtocolMessage,
-  valuesOf,
-} from "../protocols/index.ts";
-import { type Proposal, variableOf } from "../variables/index.ts";
-import {
-  beginTask,
-  hasEventsToStore,
-  onRelease,
-  onResult,
-  prefetch,
-  shareTask,
-  storeHeldEvents,
-  withLoaded,
-} from "../platform/calls/agent-calls.ts";
-import { DIRECT_LOAD } from "../platform/calls/data-service.ts";
-import { hotCall } from "../platform/calls/hot-call.ts";
-import { isTraining } from "../platform/features/training-need.ts";
-import { noteAttempt, noteSearching } from "../platform/foundation/search-watch.ts";
-import { noteLearning, noteTaskDue } from "../platform/slo/training.ts";
-import { awaitEvidence } from "../tuning/processes/agent/ballot.ts";
-import { keepLastGood, settleLastGood } from "../tuning/processes/agent/last-good.ts";
-import { handleTuningMessage, tickTuning } from "../tuning/processes/agent/member.ts";
-import { inheritLastGood } from "../tuning/processes/agent/state.ts";
-import { isSearchOn } from "../tuning/processes/search-switch.ts";
-import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
-import { restoredVersions } from "../platform/model/durable-history.ts";
 import { continueJobs, queueJob, SLICE_OVER } from "./jobs.ts";
 import { selectModel } from "./model-selection.ts";
-import { EVENT_BUFFER_CAPACITY, publishAsAgent } from "../platform/model/publish.ts";
 import { isNewer, newestCheckpoint, replicateFinal } from "./replicas.ts";
 import { MAY_START_AGENT, roleOf } from "./role.ts";
 import type { Member } from "./roster.ts";

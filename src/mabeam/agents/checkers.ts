@@ -1,13 +1,13 @@
 /** The invariant of checkpoint replication. Those of placement and of the variables come with their services. */
 
-import type { Node, Pid } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { Cell } from "../../beam/world/checkers/memory/memory.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import { AGENT_DIRECTORY, readDirectory } from "./core/index.ts";
+import type { Node, Pid } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import { firstProblem, variablesChecker } from "../checkers/index.ts";
 import type { AgentState, Checkpoint } from "./agent-state.ts";
+import { AGENT_DIRECTORY, readDirectory } from "./core/index.ts";
 import { AGENT_REPLICAS, isNewer } from "./replicas.ts";
 
 /** What the replica store of an agent's node held when the agent began to start. */

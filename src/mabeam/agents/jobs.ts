@@ -6,8 +6,8 @@
  * and answers peers during a long computation, and regains its speed as soon as its slow node does.
  */
 
-import type { Context } from "../../beam/kernel/index.ts";
-import { virtualDurationUs } from "../../ml/learning/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { virtualDurationUs } from "#ml/learning/index.ts";
 import type { AgentState, Job, JobResult } from "./agent-state.ts";
 
 /** The agent's message to itself at the end of a slice. */

@@ -1,10 +1,10 @@
 /** A late joiner copies the best of its teammates' models: averaging with an untrained one would set its peers back. */
 
-import type { Blocking, Context, Mfa, Module } from "../../beam/kernel/index.ts";
-import { defineCoordinator, runIsolated } from "../../foundation/spawn-sites/index.ts";
-import { getDataset } from "./core/index.ts";
-import { evaluate, flopsOfForward, virtualDurationUs } from "../../ml/learning/index.ts";
+import type { Blocking, Context, Mfa, Module } from "#beam/kernel/index.ts";
+import { defineCoordinator, runIsolated } from "#foundation/spawn-sites/index.ts";
+import { evaluate, flopsOfForward, virtualDurationUs } from "#ml/learning/index.ts";
 import type { Checkpoint, PlatformAgentSpec } from "./agent-state.ts";
+import { getDataset } from "./core/index.ts";
 import { replicasHere } from "./replicas.ts";
 
 const MODEL_SELECTION = "model_selection";

@@ -14,15 +14,15 @@ import {
   type Module,
   type RemoteName,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { defineServer, noreply, reply, started } from "../../beam/otp/index.ts";
-import { traceEnd } from "../../foundation/call-trace/index.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
-import { defineCoordinator, runIsolated } from "../../foundation/spawn-sites/index.ts";
-import { saveAgent } from "./core/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, noreply, reply, started } from "#beam/otp/index.ts";
+import { traceEnd } from "#foundation/call-trace/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
+import { defineCoordinator, runIsolated } from "#foundation/spawn-sites/index.ts";
 import { broadcast, notify } from "../comms/index.ts";
 import { connectedMembers } from "../platform/features/extra-nodes.ts";
 import type { AgentState, Checkpoint } from "./agent-state.ts";
+import { saveAgent } from "./core/index.ts";
 
 /** Name of the module, of the registered process and of its table. */
 export const AGENT_REPLICAS = "agent_replicas";

@@ -3,12 +3,12 @@
  * without one keep their state and behaviour.
  */
 
-import type { Context, Module, Term } from "../../beam/kernel/index.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
-import type { AgentSpec } from "./core/index.ts";
-import { virtualDurationUs } from "../../ml/learning/index.ts";
+import type { Context, Module, Term } from "#beam/kernel/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
+import { virtualDurationUs } from "#ml/learning/index.ts";
 import type { Decision, Proposal } from "../variables/index.ts";
 import type { AgentState, Candidate, Checkpoint, Evaluation, RoleWork, TrialResult } from "./agent-state.ts";
+import type { AgentSpec } from "./core/index.ts";
 import { isHeld, queueJob, withJobFirst } from "./jobs.ts";
 
 const AGENT_ROLE = "agent_role";

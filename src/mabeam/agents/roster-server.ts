@@ -3,7 +3,7 @@
  * local agents, and on the leader's node writes what happens to the variables into the event store.
  */
 
-import { ok } from "../../beam/base/index.ts";
+import { ok } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -11,16 +11,10 @@ import {
   type Module,
   receiveWithin,
   type Term,
-} from "../../beam/kernel/index.ts";
-import {
-  CALL_TIMEOUT_US,
-  defineServer,
-  type NoreplyResult,
-  noreply,
-  started,
-} from "../../beam/otp/index.ts";
-import { traceBegin, traceEnd } from "../../foundation/call-trace/index.ts";
-import { type ConfigClient, createConfigClient, handleConfigMessage } from "../../foundation/config/index.ts";
+} from "#beam/kernel/index.ts";
+import { CALL_TIMEOUT_US, defineServer, type NoreplyResult, noreply, started } from "#beam/otp/index.ts";
+import { traceBegin, traceEnd } from "#foundation/call-trace/index.ts";
+import { type ConfigClient, createConfigClient, handleConfigMessage } from "#foundation/config/index.ts";
 import {
   type Answered,
   CONSENSUS,
@@ -30,20 +24,25 @@ import {
   openLog,
   submitInOrder,
   tickLog,
-} from "../../foundation/consensus/index.ts";
-import { reportError } from "../../foundation/errors/index.ts";
-import { createEventBuffer, type EventBuffer, syncEvents } from "../../foundation/event-store/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "#foundation/consensus/index.ts";
+import { reportError } from "#foundation/errors/index.ts";
+import { createEventBuffer, type EventBuffer, syncEvents } from "#foundation/event-store/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { publishTo } from "../comms/index.ts";
 import { localView } from "../coordination/index.ts";
-import { type Notice, variablesOf } from "../variables/index.ts";
 import { CALL_BUGS } from "../platform/calls/bugs.ts";
 import { hotCall, type Operation, waitUnlessCured } from "../platform/calls/hot-call.ts";
 import { missingSnapshots } from "../platform/model/durable-history.ts";
 import { EVENT_BUFFER_CAPACITY, type Publication, publish } from "../platform/model/publish.ts";
+import {
+  NEEDS_SNAPSHOT,
+  PUBLISHED_NOTICES,
+  publicationsOf,
+  snapshotOf,
+} from "../platform/model/variable-events.ts";
+import { type Notice, variablesOf } from "../variables/index.ts";
 import { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "./requests.ts";
 import type { Member, TeamState } from "./roster.ts";
-import { NEEDS_SNAPSHOT, PUBLISHED_NOTICES, publicationsOf, snapshotOf } from "../platform/model/variable-events.ts";
 import { VOTE_TIMINGS } from "./vote-record.ts";
 
 /** The topic that tells a local agent to look at its row of the table. */

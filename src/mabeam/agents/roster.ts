@@ -1,12 +1,8 @@
 /** The roster: which agents the cluster has and what the user wants of each. Part of the replicated state. */
 
-import {
-  childOf,
-  type Placement,
-  type PlacementState,
-} from "../../foundation/distributed-supervision/index.ts";
-import type { AgentStatus } from "./core/index.ts";
+import { childOf, type Placement, type PlacementState } from "#foundation/distributed-supervision/index.ts";
 import type { VariablesState, VariableValue } from "../variables/index.ts";
+import type { AgentStatus } from "./core/index.ts";
 
 export type Member = {
   readonly agent: string;

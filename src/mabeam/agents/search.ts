@@ -5,17 +5,15 @@
  * A step that helped is tried again; after a failure the agent takes the next one, and tries less and less often.
  */
 
-import type { Context } from "../../beam/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
-import {
-  compareUntimed,
-  optionsOf,
-  optionsWith,
-  postponed,
-  roundTo2Digits,
-} from "./core/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
+import { type Comparison, isPending, type Optimiser, verdictOf } from "#ml/learning/index.ts";
 import { localView, proposeAsync } from "../coordination/index.ts";
-import { type Comparison, isPending, type Optimiser, verdictOf } from "../../ml/learning/index.ts";
+import { MAX_LEARNING_RATE } from "../platform/model/hyperparameters.ts";
+import { publishAsAgent } from "../platform/model/publish.ts";
+import { isKnownHarm, isRunning, TUNING, TUNING_BUGS } from "../tuning/model/index.ts";
+import { observeSoloTrial } from "../tuning/processes/evidence-log.ts";
+import { loopView } from "../tuning/processes/node/view.ts";
 import {
   changeOf,
   checkValue,
@@ -25,13 +23,9 @@ import {
   variableOf,
   variablesOf,
 } from "../variables/index.ts";
-import { isKnownHarm, isRunning, TUNING, TUNING_BUGS } from "../tuning/model/index.ts";
-import { observeSoloTrial } from "../tuning/processes/evidence-log.ts";
-import { loopView } from "../tuning/processes/node/view.ts";
 import type { AgentState, Candidate, PlatformAgentSpec, TrialResult } from "./agent-state.ts";
-import { MAX_LEARNING_RATE } from "../platform/model/hyperparameters.ts";
+import { compareUntimed, optionsOf, optionsWith, postponed, roundTo2Digits } from "./core/index.ts";
 import { queueJob } from "./jobs.ts";
-import { publishAsAgent } from "../platform/model/publish.ts";
 import { roleOf } from "./role.ts";
 import { observeAgentStep } from "./step-record.ts";
 

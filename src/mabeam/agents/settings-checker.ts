@@ -1,10 +1,10 @@
 /** The invariant that a changed setting is pushed to the agents. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import { serviceChanges, serviceChecker } from "../../foundation/checkers/index.ts";
-import { type ConfigState, configStateOf, readSubscribers } from "../../foundation/config/index.ts";
-import { CONFIG_SERVER } from "../../foundation/service/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { serviceChanges, serviceChecker } from "#foundation/checkers/index.ts";
+import { type ConfigState, configStateOf, readSubscribers } from "#foundation/config/index.ts";
+import { CONFIG_SERVER } from "#foundation/service/index.ts";
 import type { AgentState } from "./agent-state.ts";
 import { agentSettingsIn, changedSettings } from "./settings.ts";
 

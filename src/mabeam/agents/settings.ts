@@ -5,19 +5,19 @@
  * The server also pushes each change, and the agent acts on it without waiting for its next task.
  */
 
-import { memoizeByObject } from "../../beam/base/index.ts";
-import type { Context } from "../../beam/kernel/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import {
   type ConfigSchema,
   readSettings,
   subscribeToSettings,
   withLiveSettings,
   writeSetting,
-} from "../../foundation/config/index.ts";
-import type { Settings, SettingValue } from "../../foundation/service/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
-import { postponed } from "./core/index.ts";
+} from "#foundation/config/index.ts";
+import type { Settings, SettingValue } from "#foundation/service/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import type { AgentSettings, AgentState } from "./agent-state.ts";
+import { postponed } from "./core/index.ts";
 
 const PATHS = {
   taskEveryMs: "agents.task_interval_ms",

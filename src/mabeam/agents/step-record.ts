@@ -7,9 +7,9 @@
  * - Recording makes no system call, such as reading the clock, because that could change the run's hash. The log adds the time.
  */
 
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { Context, ObservationLog, Term } from "../../beam/kernel/index.ts";
-import type { Verdict } from "../../ml/learning/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Context, ObservationLog, Term } from "#beam/kernel/index.ts";
+import type { Verdict } from "#ml/learning/index.ts";
 import type { VariableValue } from "../variables/index.ts";
 import type { AgentState } from "./agent-state.ts";
 import { MEMBERS_MAX } from "./roster.ts";

@@ -5,20 +5,20 @@
  * only in keeping the initial hyperparameters, so while no variable changes the two models are equal bit for bit.
  */
 
-import { createPrng } from "../../beam/base/index.ts";
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
-import { endTask, getDataset, hasDrifted, optionsOf, takeModel } from "./core/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import {
   averageWithPeer,
   flopsOfForward,
   type StepOptions,
   trainSteps,
   validationOf,
-} from "../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 import { isScoreInDoubt } from "../platform/slo/training.ts";
 import { trainingToken } from "../tuning/processes/agent/last-good.ts";
 import type { AgentState, Track } from "./agent-state.ts";
+import { endTask, getDataset, hasDrifted, optionsOf, takeModel } from "./core/index.ts";
 import { queueJob } from "./jobs.ts";
 import { roleOf } from "./role.ts";
 import { validationPauseUs } from "./settings.ts";

@@ -1,6 +1,6 @@
 /** What observers keep of each vote, so that it reads the same after its agents and nodes have crashed. By proposal number. */
 
-import type { ObservationLog } from "../../beam/kernel/index.ts";
+import type { ObservationLog } from "#beam/kernel/index.ts";
 import type { Decision } from "../variables/index.ts";
 import type { Evaluation } from "./agent-state.ts";
 

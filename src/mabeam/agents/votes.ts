@@ -3,10 +3,10 @@
  * evidence, and sends it to the Raft log or, under a protocol, to whoever asked.
  */
 
-import type { Context } from "../../beam/kernel/index.ts";
-import { castVote, judgementOf, sendVote, VOTES_KEPT } from "./core/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { type Comparison, verdictOf } from "#ml/learning/index.ts";
 import { RAFT_LOG, traceSent } from "../coordination/index.ts";
-import { type Comparison, verdictOf } from "../../ml/learning/index.ts";
+import { publishAsAgent } from "../platform/model/publish.ts";
 import {
   type Ballot,
   behaviourOf,
@@ -20,7 +20,7 @@ import {
 } from "../protocols/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import type { AgentState, Evaluation, JobResult, MeasuredComparison } from "./agent-state.ts";
-import { publishAsAgent } from "../platform/model/publish.ts";
+import { castVote, judgementOf, sendVote, VOTES_KEPT } from "./core/index.ts";
 import { roleOf } from "./role.ts";
 import { CAST_VOTES, type CastVote } from "./vote-record.ts";
 import { withPolicy } from "./voting-policy.ts";

@@ -1,8 +1,8 @@
 /** A user's voting policy. It is a module in the node's code, so that the agent's state and the scenario stay as they are. */
 
-import { type Context, formatTerm, type Module, type Term } from "../../beam/kernel/index.ts";
-import type { Decision, Proposal } from "../variables/index.ts";
+import { type Context, formatTerm, type Module, type Term } from "#beam/kernel/index.ts";
 import { changesForPolicy } from "../tuning/processes/values.ts";
+import type { Decision, Proposal } from "../variables/index.ts";
 import type { Evaluation } from "./agent-state.ts";
 
 export const VOTING_POLICY = "voting_policy";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { Team } from "../../testing/testkit/agents/team.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { exitFromOutside } from "../../beam/kernel/index.ts";
-import { createChecks } from "../../beam/world/checks.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { exitFromOutside } from "#beam/kernel/index.ts";
+import { createChecks } from "#beam/world/checks.ts";
+import { Team } from "#testing/testkit/agents/team.ts";
 import { AGENT_DIRECTORY, readAgent } from "../agents/core/index.ts";
 import type { AgentVersions } from "./agents-at.ts";
 import { variablesChecker } from "./variables-checker.ts";

@@ -5,11 +5,11 @@
  * and have learnt nothing since.
  */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { serverModuleOf, serverStateOf } from "../../beam/otp/index.ts";
-import type { Captured, Memory } from "../../beam/world/checkers/memory/memory.ts";
-import { oneForEachWorld } from "../../beam/world/checkers/shared-reader.ts";
-import type { ChangeDetector, Subscription } from "../../beam/world/checkers/subscriptions.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverModuleOf, serverStateOf } from "#beam/otp/index.ts";
+import type { Captured, Memory } from "#beam/world/checkers/memory/memory.ts";
+import { oneForEachWorld } from "#beam/world/checkers/shared-reader.ts";
+import type { ChangeDetector, Subscription } from "#beam/world/checkers/subscriptions.ts";
 import {
   AGENT_DIRECTORY,
   type AgentEntry,

@@ -1,7 +1,7 @@
 /** V7: at the resource, an action with an older token than one accepted before is refused. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import { AGENT_STATES, type SavedAgent } from "../agents/core/index.ts";
 import { firstProblem, variablesChecker } from "./variables-checker.ts";
 

@@ -1,6 +1,6 @@
 /** Invariant checkers for variables. */
 
-import type { Checker } from "../../beam/world/checkers/checker.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
 import { tokensNeverGoBack } from "./fencing.ts";
 import { electorateIsFrozen, oneProposal, terminalIsFinal } from "./proposal-rules.ts";
 

@@ -1,8 +1,8 @@
 /** Detects changes to each server's replicated variables once per event, for all checkers to share. */
 
-import type { Node, Pid, Process } from "../../beam/kernel/index.ts";
-import { type Seen, sharedReaders } from "../../beam/world/checkers/shared-reader.ts";
-import { CONSENSUS, consensusStateOf } from "../../foundation/consensus/index.ts";
+import type { Node, Pid, Process } from "#beam/kernel/index.ts";
+import { type Seen, sharedReaders } from "#beam/world/checkers/shared-reader.ts";
+import { CONSENSUS, consensusStateOf } from "#foundation/consensus/index.ts";
 import type { Proposal, Variable, VariablesState } from "../variables/index.ts";
 import { variablesOf } from "../variables/index.ts";
 

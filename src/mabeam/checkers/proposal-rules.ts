@@ -1,7 +1,7 @@
 /** V1, V4 and V9: what may never change about a proposal, on one server or between two. */
 
-import { pluralize } from "../../beam/base/index.ts";
-import { AppendMap } from "../../beam/world/checkers/memory/append-map.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { AppendMap } from "#beam/world/checkers/memory/append-map.ts";
 import { type Elector, isTerminal, type Proposal } from "../variables/index.ts";
 import { firstProblem, variablesChecker } from "./variables-checker.ts";
 

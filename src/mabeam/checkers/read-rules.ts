@@ -1,7 +1,7 @@
 /** The part of V14 that can be checked online: a linearizable read never misses what was decided before it began. */
 
-import { serverStateOf } from "../../beam/otp/index.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import { VARIABLE_CLIENT, type VariableClientState } from "../coordination/index.ts";
 import { variablesChecker } from "./variables-checker.ts";
 

@@ -1,6 +1,6 @@
 /** V11 and V13: changes made together appear together, and a rollback restores exactly the previous values. */
 
-import { AppendMap } from "../../beam/world/checkers/memory/append-map.ts";
+import { AppendMap } from "#beam/world/checkers/memory/append-map.ts";
 import { type VariableValue, variableOf } from "../variables/index.ts";
 import { firstProblem, variablesChecker } from "./variables-checker.ts";
 

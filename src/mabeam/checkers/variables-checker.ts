@@ -1,10 +1,10 @@
 /** Base for the checkers of variables: a description, private state, and a callback for each change. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import type { Checker, WorldView } from "../../beam/world/checkers/checker.ts";
-import type { Memory } from "../../beam/world/checkers/memory/memory.ts";
-import { turnsOf } from "../../beam/world/checkers/turns.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker, WorldView } from "#beam/world/checkers/checker.ts";
+import type { Memory } from "#beam/world/checkers/memory/memory.ts";
+import { turnsOf } from "#beam/world/checkers/turns.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
 import { type AgentVersions, joinAgentChanges } from "./agents-at.ts";
 import { joinMachineChanges, type MachineChange } from "./machine-changes.ts";
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { Team, type TeamOptions } from "../../testing/testkit/agents/team.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { DAMAGED } from "../../beam/kernel/damaged.ts";
-import { type Module, type Node, sendFromOutside, type Term } from "../../beam/kernel/index.ts";
-import { createChecks } from "../../beam/world/checks.ts";
-import type { StateMachine } from "../../foundation/consensus/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { DAMAGED } from "#beam/kernel/damaged.ts";
+import { type Module, type Node, sendFromOutside, type Term } from "#beam/kernel/index.ts";
+import { createChecks } from "#beam/world/checks.ts";
+import type { StateMachine } from "#foundation/consensus/index.ts";
+import { Team, type TeamOptions } from "#testing/testkit/agents/team.ts";
 import { VARIABLES_MACHINES, type VariablesState } from "../variables/index.ts";
 import { VARIABLE_CHECKERS } from "./index.ts";
 

@@ -1,9 +1,9 @@
 /** V5 and V8: the versions of a variable follow each other without gap, and are the same everywhere. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import { AppendMap } from "../../beam/world/checkers/memory/append-map.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { AppendMap } from "#beam/world/checkers/memory/append-map.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import { LEARNER, type LearnerState } from "../agents/core/index.ts";
 import { changeOf, findProposal, type VariableValue, variableOf } from "../variables/index.ts";
 import type { MachineChange } from "./machine-changes.ts";

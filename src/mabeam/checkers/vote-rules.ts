@@ -1,6 +1,6 @@
 /** V2 and V3: whose votes count, and that a decision is what the rule says of them. */
 
-import { memoizeByObject } from "../../beam/base/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
 import {
   needsVote,
   type Proposal,

@@ -5,11 +5,11 @@
  * Invariant: every request yields exactly one result, even if the hub dies or hangs.
  */
 
-import { err } from "../../beam/base/index.ts";
-import { type Context, isTagged, type Mfa, type Ref, type Term } from "../../beam/kernel/index.ts";
-import { checkResponse, type ServerName, sendRequest } from "../../beam/otp/index.ts";
-import { reportError } from "../../foundation/errors/index.ts";
-import { recordMetrics } from "../../foundation/telemetry/index.ts";
+import { err } from "#beam/base/index.ts";
+import { type Context, isTagged, type Mfa, type Ref, type Term } from "#beam/kernel/index.ts";
+import { checkResponse, type ServerName, sendRequest } from "#beam/otp/index.ts";
+import { reportError } from "#foundation/errors/index.ts";
+import { recordMetrics } from "#foundation/telemetry/index.ts";
 import { COMMS, COMMS_HELPER, type Outcome, type Submission } from "./protocol.ts";
 
 type Pending = { readonly tag: string; readonly ref: Ref; readonly timer: Ref; readonly sentUs: number };

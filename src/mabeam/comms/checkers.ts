@@ -1,11 +1,11 @@
 /** The invariants of the Comms hub. They look after each of its turns. */
 
-import type { Node, Pid, Process } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import type { Subscription } from "../../beam/world/checkers/subscriptions.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
+import type { Node, Pid, Process } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import type { Subscription } from "#beam/world/checkers/subscriptions.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
 import type { HubState } from "./hub.ts";
 import { COMMS } from "./protocol.ts";
 

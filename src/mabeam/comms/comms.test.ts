@@ -1,17 +1,10 @@
 // Comms on one node: typed outcomes, de-duplication, backpressure, topics, and what each flag cures.
 
 import { expect, test } from "vitest";
-import { otpWorld } from "../../testing/testkit/otp-world.ts";
-import { type Context, error, receive, receiveWithin, type Term } from "../../beam/kernel/index.ts";
-import {
-  defineServer,
-  defineSupervisor,
-  reply,
-  start,
-  started,
-  supervisor,
-} from "../../beam/otp/index.ts";
-import { type FlagValues, flagServerModule, installFlags } from "../../foundation/feature-flags/index.ts";
+import { type Context, error, receive, receiveWithin, type Term } from "#beam/kernel/index.ts";
+import { defineServer, defineSupervisor, reply, start, started, supervisor } from "#beam/otp/index.ts";
+import { type FlagValues, flagServerModule, installFlags } from "#foundation/feature-flags/index.ts";
+import { otpWorld } from "#testing/testkit/otp-world.ts";
 import {
   broadcast,
   COMMS,

@@ -1,7 +1,7 @@
 /** Domain events of Comms. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
-import type { Catalogue } from "../../foundation/telemetry/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { Catalogue } from "#foundation/telemetry/index.ts";
 
 export const COMMS_EVENTS = {
   "comms.request_finished": {
@@ -18,6 +18,6 @@ export const COMMS_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof COMMS_EVENTS> {}
 }

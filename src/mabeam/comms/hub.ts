@@ -7,7 +7,7 @@
  * - Only live processes are subscribed.
  */
 
-import { err } from "../../beam/base/index.ts";
+import { err } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -17,7 +17,7 @@ import {
   type Ref,
   receive,
   type Term,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   cast,
   defineServer,
@@ -27,10 +27,10 @@ import {
   reply,
   replyTo,
   started,
-} from "../../beam/otp/index.ts";
-import { reportError } from "../../foundation/errors/index.ts";
-import { isFlagOff } from "../../foundation/feature-flags/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "#beam/otp/index.ts";
+import { reportError } from "#foundation/errors/index.ts";
+import { isFlagOff } from "#foundation/feature-flags/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import {
   COMMS,
   CONCURRENT_REQUESTS,

@@ -1,8 +1,8 @@
 /** The operations of Comms that run in the caller, so that nobody waits behind somebody else's slow recipient. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import { type Blocking, type Context, isTagged, type Pid, type Term } from "../../beam/kernel/index.ts";
-import { cast, receiveResponse, type ServerName, sendRequest } from "../../beam/otp/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { type Blocking, type Context, isTagged, type Pid, type Term } from "#beam/kernel/index.ts";
+import { cast, receiveResponse, type ServerName, sendRequest } from "#beam/otp/index.ts";
 import { COMMS, type CommsError } from "./protocol.ts";
 
 export type Answer = Result<Term, CommsError>;

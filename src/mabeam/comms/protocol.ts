@@ -1,7 +1,7 @@
 /** The names, messages and errors that the parts of Comms share. */
 
-import type { Result } from "../../beam/base/index.ts";
-import type { Mfa, Term } from "../../beam/kernel/index.ts";
+import type { Result } from "#beam/base/index.ts";
+import type { Mfa, Term } from "#beam/kernel/index.ts";
 
 /** Name of the hub's module, of its process and of its table of subscribers. */
 export const COMMS = "comms";

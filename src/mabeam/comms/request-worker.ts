@@ -1,6 +1,6 @@
 /** The helper of an asynchronous request: does the waiting for the hub, one piece of work at a time. */
 
-import { err } from "../../beam/base/index.ts";
+import { err } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -12,7 +12,7 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   defineServer,
   dynamicSupervisor,
@@ -21,7 +21,7 @@ import {
   start,
   started,
   stop,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { request } from "./messaging.ts";
 import { COMMS_HELPER, COMMS_HELPERS } from "./protocol.ts";
 

@@ -1,8 +1,8 @@
 /** The supervision tree, the code and the metric of Comms. */
 
-import type { Module } from "../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, namedServer } from "../../beam/otp/index.ts";
-import type { DeclaredMetric, MetricDefinition } from "../../foundation/telemetry/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "#beam/otp/index.ts";
+import type { DeclaredMetric, MetricDefinition } from "#foundation/telemetry/index.ts";
 import { type HubLimits, hubModule } from "./hub.ts";
 import { COMMS, COMMS_HELPERS } from "./protocol.ts";
 import { helperModule } from "./request-worker.ts";

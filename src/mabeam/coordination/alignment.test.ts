@@ -1,8 +1,8 @@
 // All agents switch at the same tick, and an agent that may have missed the switch stops.
 
 import { expect, it } from "vitest";
-import { Team } from "../../testing/testkit/agents/team.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { Team } from "#testing/testkit/agents/team.ts";
 
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 

@@ -6,7 +6,7 @@
  * for longer than the lease, and its agents have been told to stop.
  */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import type { Notice, VersionRecord } from "../variables/index.ts";
 import {
   type CoordinatorState,

@@ -1,8 +1,8 @@
 /** Proposing a change and waiting for its outcome, for the TypeScript and Elixir APIs. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import { type Blocking, type Context, receiveWithin } from "../../beam/kernel/index.ts";
-import { tryCall } from "../../beam/otp/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { type Blocking, type Context, receiveWithin } from "#beam/kernel/index.ts";
+import { tryCall } from "#beam/otp/index.ts";
 import { findProposal, isUndecidedOrPending, type Proposal, type RefusalCode } from "../variables/index.ts";
 import { localView, type ProposeResult } from "./client.ts";
 import type { RequestedChange } from "./propose.ts";

@@ -6,16 +6,16 @@
  * the cure is to leave its job to the server.
  */
 
-import { type Context, isTagged, type Module, type Pid, type Term } from "../../beam/kernel/index.ts";
-import { CONSENSUS, submitAsync } from "../../foundation/consensus/index.ts";
-import { shouldBypass } from "../../foundation/service/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Term } from "#beam/kernel/index.ts";
+import { CONSENSUS, submitAsync } from "#foundation/consensus/index.ts";
+import { shouldBypass } from "#foundation/service/index.ts";
 import {
   defineHelper,
   HELPER_SUPERVISOR,
   isUnsupervised,
   RUN,
   startHelper,
-} from "../../foundation/spawn-sites/index.ts";
+} from "#foundation/spawn-sites/index.ts";
 import { agentOf, findProposal, type VariablesState } from "../variables/index.ts";
 import { localView } from "./client.ts";
 import {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { Team } from "../../testing/testkit/agents/team.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { Module, Term } from "../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../beam/otp/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Module, Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { Team } from "#testing/testkit/agents/team.ts";
 import { current, type ProposeRequest, propose } from "./index.ts";
 
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;

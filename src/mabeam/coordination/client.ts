@@ -1,7 +1,7 @@
 /** What processes of a node may ask about variables: propose a change, read the current value. */
 
-import type { Blocking, Context, Node, Term } from "../../beam/kernel/index.ts";
-import { cast, tryCall } from "../../beam/otp/index.ts";
+import type { Blocking, Context, Node, Term } from "#beam/kernel/index.ts";
+import { cast, tryCall } from "#beam/otp/index.ts";
 import {
   NO_VARIABLES,
   type RefusalCode,

@@ -3,10 +3,10 @@
  * way into the log. Plain data.
  */
 
-import { keepIdentity } from "../../beam/base/index.ts";
-import type { Context, Ref, Term } from "../../beam/kernel/index.ts";
-import type { From } from "../../beam/otp/index.ts";
-import { NO_REQUESTS, type Order, type RequestQueue } from "../../foundation/consensus/index.ts";
+import { keepIdentity } from "#beam/base/index.ts";
+import type { Context, Ref, Term } from "#beam/kernel/index.ts";
+import type { From } from "#beam/otp/index.ts";
+import { NO_REQUESTS, type Order, type RequestQueue } from "#foundation/consensus/index.ts";
 import {
   type Guard,
   NO_VARIABLES,

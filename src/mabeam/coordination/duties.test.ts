@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Pid, Ref } from "../../beam/kernel/index.ts";
+import { Pid, Ref } from "#beam/kernel/index.ts";
 import { applyEntry, NO_VARIABLES, type VariablesCommand, type VariablesState } from "../variables/index.ts";
 import { type CoordinatorState, SILENCE_TICKS } from "./coordinator-state.ts";
 import { dutiesOf } from "./duties.ts";

@@ -5,8 +5,8 @@
  * with uncommitted votes, a crash between decision and Activate) is simply derived again. All these commands are idempotent.
  */
 
-import { memoizeByObject } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import {
   type AgentRecord,
   agentOf,

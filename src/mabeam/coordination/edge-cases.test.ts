@@ -1,10 +1,10 @@
 // What may happen while agents vote: one test for each case, named after it.
 
 import { expect, it } from "vitest";
-import { Team, type TeamOptions } from "../../testing/testkit/agents/team.ts";
-import { VariablesLog } from "../../testing/testkit/variables/variables-log.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { Team, type TeamOptions } from "#testing/testkit/agents/team.ts";
+import { VariablesLog } from "#testing/testkit/variables/variables-log.ts";
 
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 const RATE = "learning_rate";

@@ -1,7 +1,7 @@
 /** Domain events of the coordination monitor. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
-import type { Catalogue } from "../../foundation/telemetry/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { Catalogue } from "#foundation/telemetry/index.ts";
 
 export const COORDINATION_HEALTH_EVENTS = {
   "coordination.participant_suspected": {
@@ -18,6 +18,6 @@ export const COORDINATION_HEALTH_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof COORDINATION_HEALTH_EVENTS> {}
 }

@@ -10,7 +10,7 @@
  *   ["away", AgentAway]
  */
 
-import type { Pid, Ref } from "../../beam/kernel/index.ts";
+import type { Pid, Ref } from "#beam/kernel/index.ts";
 import type { Decision, HealthCommand, VariableValue } from "../variables/index.ts";
 
 /** A version as an agent holds it. The token is the log index that activated it. */

@@ -1,9 +1,9 @@
 /** Turns notices of the log into domain events. Only the leader's node calls it, so that each is emitted once. */
 
-import type { Context, Emit, Term } from "../../beam/kernel/index.ts";
-import { reportError } from "../../foundation/errors/index.ts";
-import { isFlagOff } from "../../foundation/feature-flags/index.ts";
-import { feedEvent } from "../../foundation/telemetry/index.ts";
+import type { Context, Emit, Term } from "#beam/kernel/index.ts";
+import { reportError } from "#foundation/errors/index.ts";
+import { isFlagOff } from "#foundation/feature-flags/index.ts";
+import { feedEvent } from "#foundation/telemetry/index.ts";
 import {
   complainersOf,
   type Notice,

@@ -14,11 +14,11 @@ import {
   type Module,
   type Ref,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { defineServer, noreply, reply, started } from "../../beam/otp/index.ts";
-import { CONSENSUS, subscribe } from "../../foundation/consensus/index.ts";
-import { isFlagOff } from "../../foundation/feature-flags/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, noreply, reply, started } from "#beam/otp/index.ts";
+import { CONSENSUS, subscribe } from "#foundation/consensus/index.ts";
+import { isFlagOff } from "#foundation/feature-flags/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { agentOf, findProposal, isTerminal, type Proposal, type VariablesState } from "../variables/index.ts";
 import { localView } from "./client.ts";
 import { TICK_US } from "./coordinator-state.ts";

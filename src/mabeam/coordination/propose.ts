@@ -1,8 +1,8 @@
 /** Bringing a proposal into the log: for an agent in the agent's session, for anybody else in the server's own. */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import type { From } from "../../beam/otp/index.ts";
-import type { Order } from "../../foundation/consensus/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import type { From } from "#beam/otp/index.ts";
+import type { Order } from "#foundation/consensus/index.ts";
 import { type OpenCommand, variableOf } from "../variables/index.ts";
 import { type CoordinatorState, DEADLINE_TICKS } from "./coordinator-state.ts";
 import { named } from "./duties.ts";

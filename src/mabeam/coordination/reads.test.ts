@@ -1,10 +1,10 @@
 // The guarantees of the three read levels, on both sides of a partition.
 
 import { expect, it } from "vitest";
-import { Team } from "../../testing/testkit/agents/team.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import type { Module, Term } from "../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../beam/otp/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Module, Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { Team } from "#testing/testkit/agents/team.ts";
 import { type ReadLevel, read } from "./index.ts";
 
 const LEASE_TICKS = 6;

@@ -10,9 +10,9 @@
  * Every answer carries version and token, so that whoever acts on it can be refused where it is out of date.
  */
 
-import type { Blocking, Context, Term } from "../../beam/kernel/index.ts";
-import { type From, replyTo, tryCall } from "../../beam/otp/index.ts";
-import { readCurrentAsync } from "../../foundation/consensus/index.ts";
+import type { Blocking, Context, Term } from "#beam/kernel/index.ts";
+import { type From, replyTo, tryCall } from "#beam/otp/index.ts";
+import { readCurrentAsync } from "#foundation/consensus/index.ts";
 import { READS_COPY } from "../variables/index.ts";
 import { type CurrentValue, current } from "./client.ts";
 import {

@@ -11,7 +11,7 @@ import {
   type Node,
   type ObservationLog,
   readObservations,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 
 const SESSION_TRACE = "session_trace";
 

@@ -3,12 +3,12 @@
  * ensure that it executes once.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import { type From, replyTo } from "../../beam/otp/index.ts";
-import { DEFERRED, logTimeUs, refusalIn, settle } from "../../foundation/consensus/index.ts";
-import { type ErrorName, reportError } from "../../foundation/errors/index.ts";
-import { isUnsupervised } from "../../foundation/spawn-sites/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { type From, replyTo } from "#beam/otp/index.ts";
+import { DEFERRED, logTimeUs, refusalIn, settle } from "#foundation/consensus/index.ts";
+import { type ErrorName, reportError } from "#foundation/errors/index.ts";
+import { isUnsupervised } from "#foundation/spawn-sites/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import type { OpenCommand } from "../variables/index.ts";
 import { isFinal, startCarrier, submit } from "./carriers.ts";
 import {

@@ -1,7 +1,7 @@
 /** What the variables server tells the agents of its node: evaluate an open proposal, switch to a version. */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
-import { isUnsupervised } from "../../foundation/spawn-sites/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { isUnsupervised } from "#foundation/spawn-sites/index.ts";
 import {
   changeOf,
   findProposal,

@@ -16,15 +16,9 @@ import {
   type Module,
   receiveWithin,
   type Term,
-} from "../../beam/kernel/index.ts";
-import {
-  type ChildSpec,
-  defineServer,
-  type NoreplyResult,
-  noreply,
-  started,
-} from "../../beam/otp/index.ts";
-import type { Invoked, Json, Returned } from "../../beam/world/client-events.ts";
+} from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, type NoreplyResult, noreply, started } from "#beam/otp/index.ts";
+import type { Invoked, Json, Returned } from "#beam/world/client-events.ts";
 import { changeOf, findProposal, type Proposal, variableOf } from "../variables/index.ts";
 import { localView, propose, rollBack } from "./client.ts";
 import { read } from "./reads.ts";

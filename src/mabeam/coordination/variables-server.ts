@@ -10,7 +10,7 @@
  * - The view never goes back: after a consensus server was restarted its replay is ignored up to what is known.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../beam/kernel/index.ts";
+import { type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
 import {
   type CallResult,
   defineServer,
@@ -20,10 +20,10 @@ import {
   noreply,
   reply,
   started,
-} from "../../beam/otp/index.ts";
-import { userRequestIn } from "../../beam/world/requests.ts";
-import { CONSENSUS, hold, release, subscribe } from "../../foundation/consensus/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "#beam/otp/index.ts";
+import { userRequestIn } from "#beam/world/requests.ts";
+import { CONSENSUS, hold, release, subscribe } from "#foundation/consensus/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import {
   agentsUp,
   changeOf,

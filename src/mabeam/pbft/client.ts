@@ -1,6 +1,6 @@
 /** The client's rule: a result counts once f + 1 replicas report it, because one of them is correct. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Group } from "./group.ts";
 import { type ClientRequest, digestOf, type Reply } from "./messages.ts";
 import { isValid } from "./verify.ts";

@@ -5,8 +5,8 @@
  * the Byzantine behaviours included, signs in a name whose key it would not have.
  */
 
-import { createLanes, lanesToHex } from "../../beam/base/index.ts";
-import { mixTerm, type Term } from "../../beam/kernel/index.ts";
+import { createLanes, lanesToHex } from "#beam/base/index.ts";
+import { mixTerm, type Term } from "#beam/kernel/index.ts";
 import type { Group } from "./group.ts";
 
 type Signed<Body> = Body & { readonly group: string; readonly from: number; readonly tag: string };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createPrng, SECOND_US } from "../../beam/base/index.ts";
+import { createPrng, SECOND_US } from "#beam/base/index.ts";
 import {
   BEHAVIOURS,
   createGroup,

@@ -1,6 +1,6 @@
 /** A correct PBFT replica as a pure function: a state and an input give the next state and its effects. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { adoptCheckpoint, onCheckpoint, takeCheckpoint } from "./checkpoints.ts";
 import { primaryOf } from "./group.ts";
 import {

@@ -1,7 +1,7 @@
 /** A replica's state, and the effects of one step. */
 
-import type { Draft } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Draft } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { type Group, logSize, membersOf, primaryOf } from "./group.ts";
 import {
   type Checkpoint,

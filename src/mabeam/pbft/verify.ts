@@ -1,6 +1,6 @@
 /** Checks that need no replica state: tags, membership, digests and certificates. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { type Group, logSize, primaryOf } from "./group.ts";
 import {
   type ClientRequest,

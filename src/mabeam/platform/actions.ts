@@ -4,27 +4,27 @@
  * They go to the agent manager of the first running node. The cluster validates them, and reports a refusal as an event.
  */
 
-import type { Action } from "../../beam/world/faults/action.ts";
+import type { Action } from "#beam/world/faults/action.ts";
 import {
   type ActionSpec,
   type Affected,
   defineAction,
   type FieldSpec,
-} from "../../beam/world/faults/action-spec.ts";
-import { requestsTo } from "../../beam/world/faults/request-action.ts";
-import { nodeIndexOf } from "../../beam/world/faults/targets.ts";
-import { CONFIG_REQUESTS, RESET_CONFIG } from "../../foundation/config/index.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { requestsTo } from "#beam/world/faults/request-action.ts";
+import { nodeIndexOf } from "#beam/world/faults/targets.ts";
+import { CONFIG_REQUESTS, RESET_CONFIG } from "#foundation/config/index.ts";
+import { AGENT_MANAGER, type LifecycleRequest, ROSTER } from "../agents/requests.ts";
+import { INTEREST_ACTIONS } from "../tuning/processes/actions.ts";
 import { FORCE_ACTION } from "../variables/index.ts";
 import { DATA_ACTIONS } from "./calls/actions.ts";
-import { AGENT_MANAGER, type LifecycleRequest, ROSTER } from "../agents/requests.ts";
 import { PROTOCOL_ACTIONS } from "./protocols/actions.ts";
 import { REGISTRY_ACTIONS } from "./registry/actions.ts";
 import { HANDWRITING_ACTIONS } from "./setup/handwriting-actions.ts";
 import { STAGE_ACTIONS } from "./stages/actions.ts";
 import { RUN_TESTS } from "./test-suites/action.ts";
-import { INTEREST_ACTIONS } from "../tuning/processes/actions.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     /** `on` and `to` name exactly one node. */
     add_agent: { readonly on?: readonly string[] };

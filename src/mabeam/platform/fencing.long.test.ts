@@ -1,9 +1,9 @@
 // After a crash, a delayed save with old tokens reaches the store before the agent has saved again.
 
 import { expect, test } from "vitest";
-import { openTuned } from "../../testing/testkit/sim/tuned-platform.ts";
-import { DAMAGED } from "../../beam/kernel/damaged.ts";
-import { sendFromOutside } from "../../beam/kernel/index.ts";
+import { DAMAGED } from "#beam/kernel/damaged.ts";
+import { sendFromOutside } from "#beam/kernel/index.ts";
+import { openTuned } from "#testing/testkit/sim/tuned-platform.ts";
 import { AGENT_STATES, savedAgentKey } from "../agents/core/index.ts";
 
 const FAULTS = ["at 3 s: force learning_rate = 0.02", "at 5 s: crash n2", "at 6 s: restart n2"];

@@ -1,102 +1,8 @@
 /** The running platform: its nodes, agents and readers, and the contract by which features extend it. */
 
-export { CLUSTER_ACTIONS } from "./actions.ts";
-export { CALL_EVENTS } from "./calls/events.ts";
-export { hotCall, type Operation, recordHotCall, waitUnlessCured } from "./calls/hot-call.ts";
-export { CALL_CHECKERS } from "./calls/invariants.ts";
-export { type CallsReading, type HotCallReading, readBacklog, readCalls } from "./calls/read-calls.ts";
-export { adaptScenario } from "./features/adapt.ts";
-export { composePlatform, type Preset } from "./features/compose.ts";
-export {
-  ENDPOINTS,
-  GEOGRAPHY,
-  hasOwnOutsideClients,
-  NODES_WITHOUT_TRAFFIC,
-  ORCHESTRATOR,
-  OUTSIDE_CLIENTS,
-  outsideClientsOn,
-  outsideNode,
-  PRE_STOP,
-  READINESS_CHECKS,
-} from "./features/deployment.ts";
-export {
-  connectedMembers,
-  extraNodeIndex,
-  extraNodeOf,
-  isExtraNode,
-  memberNodes,
-} from "./features/extra-nodes.ts";
-export type {
-  ClusterExtension,
-  ClusterSetup,
-  FeatureLayout,
-  PlatformFeature,
-  PlatformSetup,
-} from "./features/feature.ts";
-export { MODEL_SOURCES, type ModelOffer, type ModelSource } from "./features/model-source.ts";
-export { restoreOwnParameters } from "./features/own-names.ts";
-export { featureMeasure, featureSample, featureSections } from "./features/readers.ts";
-export { type FeatureSummary, featureIdsIn, WITH_PARAMETER, whyInConflict } from "./features/summary.ts";
-export { isAboutOwnSystem } from "./features/training-need.ts";
-export {
-  ADDED_ALERT_RULES,
-  type AlertRecord,
-  alertRulesIn,
-  type ConfigReading,
-  conditionRule,
-  type EventTotals,
-  FOUNDATION_CHECKERS,
-  type NodeEvent,
-  PLATFORM_FOUNDATION_MODULES,
-  platformFoundationChildren,
-  readAlertHistory,
-  readConfig,
-  readEventTotals,
-  readHealth,
-  readOtherServers,
-  readServices,
-  readStoredEvents,
-  SEARCH_STALLED,
-  type ServiceRow,
-  withServiceBehaviour,
-} from "./foundation/index.ts";
-export { PROMETHEUS_RULES, RULES_FILE_NAME } from "./foundation/prometheus-rules.ts";
-export { stateOn } from "./foundation/read-health.ts";
-export { FOUNDATION_SERVICES } from "./foundation/supervisor.ts";
 export type { AgentState, Evaluation, RoleWork } from "../agents/agent-state.ts";
 export { resumesFromReplica } from "../agents/checkers.ts";
-export { wouldForfeitVote } from "./model/deferrals.ts";
-export { PLATFORM_EVENTS } from "./model/events.ts";
-export { MAX_LEARNING_RATE } from "./model/hyperparameters.ts";
 export { SLICE_OVER } from "../agents/jobs.ts";
-export { publishAsAgent } from "./model/publish.ts";
-export { AGENT_REPLICAS, MAY_REPLICATE, replicateChange } from "../agents/replicas.ts";
-export { requestsInOrder } from "./model/request-checker.ts";
-export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "../agents/requests.ts";
-export {
-  type AgentRole,
-  admitHeldJobs,
-  canComputeNow,
-  computeFirst,
-  computeNow,
-  computeThen,
-  MAY_START_AGENT,
-  mayShareModel,
-  requestTrialIfDue,
-  roleOf,
-  roleState,
-} from "../agents/role.ts";
-export { agentName, MEMBERS_MAX, memberOf, statusOf, type TeamState } from "../agents/roster.ts";
-export type { ManagerState } from "../agents/roster-server.ts";
-export { SEARCHED_UNITS_MAX } from "../agents/search.ts";
-export { agentSettingsIn, changedSettings } from "../agents/settings.ts";
-export { settingsReachAgents } from "../agents/settings-checker.ts";
-export { observeAgentStep, type TimedStep } from "../agents/step-record.ts";
-export { MACHINE_GUARDS } from "./model/team-machine.ts";
-export { MODELS, mergeModels, modelsOf } from "../agents/training.ts";
-export { CAST_VOTES, type CastVote } from "../agents/vote-record.ts";
-export { castDeferredVotes } from "../agents/votes.ts";
-export { votingPolicyModule } from "../agents/voting-policy.ts";
 export { readCrashes, recordCrash } from "../agents/own/crashes.ts";
 export {
   type AgentMessage,
@@ -189,6 +95,108 @@ export {
   type Topology,
 } from "../agents/own/team.ts";
 export { listTeamVariables } from "../agents/own/variables.ts";
+export { AGENT_REPLICAS, MAY_REPLICATE, replicateChange } from "../agents/replicas.ts";
+export { AGENT_MANAGER, LIFECYCLE, type LifecycleRequest, ROSTER } from "../agents/requests.ts";
+export {
+  type AgentRole,
+  admitHeldJobs,
+  canComputeNow,
+  computeFirst,
+  computeNow,
+  computeThen,
+  MAY_START_AGENT,
+  mayShareModel,
+  requestTrialIfDue,
+  roleOf,
+  roleState,
+} from "../agents/role.ts";
+export { agentName, MEMBERS_MAX, memberOf, statusOf, type TeamState } from "../agents/roster.ts";
+export type { ManagerState } from "../agents/roster-server.ts";
+export { SEARCHED_UNITS_MAX } from "../agents/search.ts";
+export { agentSettingsIn, changedSettings } from "../agents/settings.ts";
+export { settingsReachAgents } from "../agents/settings-checker.ts";
+export { observeAgentStep, type TimedStep } from "../agents/step-record.ts";
+export { MODELS, mergeModels, modelsOf } from "../agents/training.ts";
+export { CAST_VOTES, type CastVote } from "../agents/vote-record.ts";
+export { castDeferredVotes } from "../agents/votes.ts";
+export { votingPolicyModule } from "../agents/voting-policy.ts";
+export { MEASURED } from "../tuning/processes/agent/contribute.ts";
+export { TUNING_CHECKERS } from "../tuning/processes/checkers/index.ts";
+export { readFacts, type SoloFact, soloLog } from "../tuning/processes/evidence-log.ts";
+export { type Forecast, forecastProposal } from "../tuning/processes/forecast.ts";
+export { TUNING_MESSAGES } from "../tuning/processes/messages.ts";
+export { isSearchOn } from "../tuning/processes/search-switch.ts";
+export { changesForPolicy, currentValue, decodedValue } from "../tuning/processes/values.ts";
+export { hasRangesParameter } from "../tuning/processes/wiring.ts";
+export { CLUSTER_ACTIONS } from "./actions.ts";
+export { CALL_EVENTS } from "./calls/events.ts";
+export { hotCall, type Operation, recordHotCall, waitUnlessCured } from "./calls/hot-call.ts";
+export { CALL_CHECKERS } from "./calls/invariants.ts";
+export { type CallsReading, type HotCallReading, readBacklog, readCalls } from "./calls/read-calls.ts";
+export { adaptScenario } from "./features/adapt.ts";
+export { composePlatform, type Preset } from "./features/compose.ts";
+export {
+  ENDPOINTS,
+  GEOGRAPHY,
+  hasOwnOutsideClients,
+  NODES_WITHOUT_TRAFFIC,
+  ORCHESTRATOR,
+  OUTSIDE_CLIENTS,
+  outsideClientsOn,
+  outsideNode,
+  PRE_STOP,
+  READINESS_CHECKS,
+} from "./features/deployment.ts";
+export {
+  connectedMembers,
+  extraNodeIndex,
+  extraNodeOf,
+  isExtraNode,
+  memberNodes,
+} from "./features/extra-nodes.ts";
+export type {
+  ClusterExtension,
+  ClusterSetup,
+  FeatureLayout,
+  PlatformFeature,
+  PlatformSetup,
+} from "./features/feature.ts";
+export { MODEL_SOURCES, type ModelOffer, type ModelSource } from "./features/model-source.ts";
+export { restoreOwnParameters } from "./features/own-names.ts";
+export { featureMeasure, featureSample, featureSections } from "./features/readers.ts";
+export { type FeatureSummary, featureIdsIn, WITH_PARAMETER, whyInConflict } from "./features/summary.ts";
+export { isAboutOwnSystem } from "./features/training-need.ts";
+export {
+  ADDED_ALERT_RULES,
+  type AlertRecord,
+  alertRulesIn,
+  type ConfigReading,
+  conditionRule,
+  type EventTotals,
+  FOUNDATION_CHECKERS,
+  type NodeEvent,
+  PLATFORM_FOUNDATION_MODULES,
+  platformFoundationChildren,
+  readAlertHistory,
+  readConfig,
+  readEventTotals,
+  readHealth,
+  readOtherServers,
+  readServices,
+  readStoredEvents,
+  SEARCH_STALLED,
+  type ServiceRow,
+  withServiceBehaviour,
+} from "./foundation/index.ts";
+export { PROMETHEUS_RULES, RULES_FILE_NAME } from "./foundation/prometheus-rules.ts";
+export { stateOn } from "./foundation/read-health.ts";
+export { FOUNDATION_SERVICES } from "./foundation/supervisor.ts";
+export { wouldForfeitVote } from "./model/deferrals.ts";
+export { PLATFORM_EVENTS } from "./model/events.ts";
+export { MAX_LEARNING_RATE } from "./model/hyperparameters.ts";
+export { publishAsAgent } from "./model/publish.ts";
+export { requestsInOrder } from "./model/request-checker.ts";
+export { MACHINE_GUARDS } from "./model/team-machine.ts";
 export { costsOf, readSessions, type SessionCosts, type SessionReading } from "./protocols/read-sessions.ts";
 export { readAgentSteps, readClasses } from "./readings/agent-steps.ts";
 export { type AgentReading, readAgents } from "./readings/agents.ts";
@@ -366,11 +374,3 @@ export { CLEAN_CYCLES, LEAKY_CYCLES } from "./test-suites/leaks.ts";
 export { TEST_MESSAGES } from "./test-suites/messages.ts";
 export { readTests } from "./test-suites/read-tests.ts";
 export { SUITES, type Suite, TEST_RUNNER, type TestResult } from "./test-suites/result.ts";
-export { MEASURED } from "../tuning/processes/agent/contribute.ts";
-export { TUNING_CHECKERS } from "../tuning/processes/checkers/index.ts";
-export { readFacts, type SoloFact, soloLog } from "../tuning/processes/evidence-log.ts";
-export { type Forecast, forecastProposal } from "../tuning/processes/forecast.ts";
-export { TUNING_MESSAGES } from "../tuning/processes/messages.ts";
-export { isSearchOn } from "../tuning/processes/search-switch.ts";
-export { changesForPolicy, currentValue, decodedValue } from "../tuning/processes/values.ts";
-export { hasRangesParameter } from "../tuning/processes/wiring.ts";

@@ -3,7 +3,7 @@
  * and the proposed ones, at position 1.
  */
 
-import { power } from "../../beam/numeric/index.ts";
+import { power } from "#beam/numeric/index.ts";
 import {
   type Change,
   type Proposal,

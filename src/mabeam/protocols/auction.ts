@@ -4,8 +4,8 @@
  * capped (`bid-caps.ts`).
  */
 
-import type { Blocking, Context } from "../../beam/kernel/index.ts";
-import { sum } from "../../beam/numeric/index.ts";
+import type { Blocking, Context } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { cappedBids, toleratedLiars } from "./bid-caps.ts";
 import { SKIPS_BID_CAPS } from "./bugs.ts";
 import { type Ballot, valuesOf } from "./messages.ts";

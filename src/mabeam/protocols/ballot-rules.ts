@@ -1,7 +1,7 @@
 /** The hook on what agents say in a session: their ballots, and the profiles from which their weights follow. */
 
-import type { Context } from "../../beam/kernel/index.ts";
-import { asReceived, asSent, defineHook, type MessageRule } from "../../foundation/hooks/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { asReceived, asSent, defineHook, type MessageRule } from "#foundation/hooks/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { entryOf, subjectOf, tagOf } from "./ballot-tags.ts";
 import type { Answer, Ballot, Profile, Values } from "./messages.ts";

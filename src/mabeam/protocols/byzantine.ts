@@ -1,8 +1,8 @@
 /** How a Byzantine agent votes and what it reports about itself, under any protocol. */
 
-import type { Context, Node } from "../../beam/kernel/index.ts";
-import { type FlagValues, flagValue, readFlag } from "../../foundation/feature-flags/index.ts";
-import { SCORE_MAX } from "../../ml/learning/index.ts";
+import type { Context, Node } from "#beam/kernel/index.ts";
+import { type FlagValues, flagValue, readFlag } from "#foundation/feature-flags/index.ts";
+import { SCORE_MAX } from "#ml/learning/index.ts";
 import { BEHAVIOURS } from "../pbft/index.ts";
 import type { Vote } from "../variables/index.ts";
 import type { Profile } from "./messages.ts";

@@ -1,10 +1,10 @@
 /** The invariants of the protocols. Each is checked on the results that the Raft log holds. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { sum } from "../../beam/numeric/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { AppendMap } from "../../beam/world/checkers/memory/append-map.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { AppendMap } from "#beam/world/checkers/memory/append-map.ts";
 import { firstProblem, variablesChecker } from "../checkers/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { verdictByBids } from "./auction.ts";

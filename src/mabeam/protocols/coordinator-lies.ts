@@ -1,7 +1,7 @@
 /** A PBFT coordinator that wants another verdict than the ballots give, or none. It has no key except its own. */
 
-import type { Context, Node, ObservationLog } from "../../beam/kernel/index.ts";
-import { type FlagValues, flagValue, readFlag } from "../../foundation/feature-flags/index.ts";
+import type { Context, Node, ObservationLog } from "#beam/kernel/index.ts";
+import { type FlagValues, flagValue, readFlag } from "#foundation/feature-flags/index.ts";
 import { localView, SESSIONS_TRACED } from "../coordination/index.ts";
 import { quorumSize } from "../pbft/index.ts";
 import type { Proposal } from "../variables/index.ts";

@@ -14,7 +14,7 @@ import {
   type Ref,
   receiveWithin,
   type Term,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -24,7 +24,7 @@ import {
   noreply,
   started,
   taskSupervisor,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import {
   type Answered,
   CONSENSUS,
@@ -33,9 +33,9 @@ import {
   openLog,
   submitOnce,
   tickLog,
-} from "../../foundation/consensus/index.ts";
-import { reportError } from "../../foundation/errors/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+} from "#foundation/consensus/index.ts";
+import { reportError } from "#foundation/errors/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { localView, RAFT_LOG, TICK_US } from "../coordination/index.ts";
 import {
   type ConcludeCommand,

@@ -1,7 +1,7 @@
 /** Domain events of protocol sessions. */
 
-import type { EventsOf } from "../../beam/kernel/index.ts";
-import type { Catalogue } from "../../foundation/telemetry/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { Catalogue } from "#foundation/telemetry/index.ts";
 
 export const PROTOCOL_EVENTS = {
   "protocol.session_started": {
@@ -43,6 +43,6 @@ export const PROTOCOL_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof PROTOCOL_EVENTS> {}
 }

@@ -7,8 +7,8 @@
  * cannot make a vote count twice.
  */
 
-import type { Blocking, Context } from "../../beam/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import type { Blocking, Context } from "#beam/kernel/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { receivedBallots } from "./ballot-rules.ts";
 import { COUNTS_REPRESENTATIVE_TWICE } from "./bugs.ts";

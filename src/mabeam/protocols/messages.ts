@@ -1,13 +1,7 @@
 /** What the participants of a session send each other. Every message is traced at both ends. */
 
-import {
-  type Context,
-  isTagged,
-  type Pid,
-  type RemoteName,
-  type Term,
-} from "../../beam/kernel/index.ts";
-import { defineHook } from "../../foundation/hooks/index.ts";
+import { type Context, isTagged, type Pid, type RemoteName, type Term } from "#beam/kernel/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import { localView, traceReceived, traceSent } from "../coordination/index.ts";
 import type { Group, Input, Reply } from "../pbft/index.ts";
 import { findProposal, type Proposal, type VariableValue, type Vote } from "../variables/index.ts";

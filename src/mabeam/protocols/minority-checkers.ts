@@ -1,9 +1,9 @@
 /** The invariants that neither a corrupt coordinator nor a minority of bidders has its way. */
 
-import { readObservations } from "../../beam/kernel/index.ts";
-import type { Checker, WorldView } from "../../beam/world/checkers/checker.ts";
-import { AppendMap } from "../../beam/world/checkers/memory/append-map.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
+import { readObservations } from "#beam/kernel/index.ts";
+import type { Checker, WorldView } from "#beam/world/checkers/checker.ts";
+import { AppendMap } from "#beam/world/checkers/memory/append-map.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import { firstProblem, variablesChecker } from "../checkers/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { toleratedLiars } from "./bid-caps.ts";

@@ -3,7 +3,7 @@
  * and nobody objects. Otherwise the next offer concedes half of the way back to the current values.
  */
 
-import type { Blocking, Context } from "../../beam/kernel/index.ts";
+import type { Blocking, Context } from "#beam/kernel/index.ts";
 import { valuesAt } from "./amendment.ts";
 import { keyOfValues, type Values, valuesOf } from "./messages.ts";
 import { ballotsOf, isCutShort, poll } from "./poll.ts";

@@ -5,7 +5,7 @@
  * Invariant: an agent measures given values once for a proposal, so every attempt and every repeated request gets the same ballot.
  */
 
-import { type Context, isTagged, type Term } from "../../beam/kernel/index.ts";
+import { type Context, isTagged, type Term } from "#beam/kernel/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { sentClaim, tagFor } from "./ballot-rules.ts";
 import { behaviourOf, contradicting, DELAY_US, reportedProfile } from "./byzantine.ts";

@@ -4,7 +4,7 @@
  * A replica needs no disk: an agent that restarts has no say in the proposals that were open before.
  */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { createReplica, type Fault, type Replica, stepWithFault } from "../pbft/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { behaviourOf } from "./byzantine.ts";

@@ -5,9 +5,9 @@
  * It takes a PBFT quorum in favour, so that an accepted proposal has a majority of the correct agents whatever f others vote.
  */
 
-import type { Blocking, Context, Term } from "../../beam/kernel/index.ts";
-import { reportError } from "../../foundation/errors/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import type { Blocking, Context, Term } from "#beam/kernel/index.ts";
+import { reportError } from "#foundation/errors/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { TICK_US } from "../coordination/index.ts";
 import { type ClientRequest, createRequest, type Group, type Reply, tallyReply } from "../pbft/index.ts";
 import { entryOf, subjectOf } from "./ballot-tags.ts";

@@ -6,8 +6,8 @@
  * The first coordinator need not be stopped: every verdict needs the replicas' certificate, and the first in the log binds.
  */
 
-import type { Blocking, Context } from "../../beam/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import type { Blocking, Context } from "#beam/kernel/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { TICK_US } from "../coordination/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { STANDBY_SLEEPS } from "./bugs.ts";

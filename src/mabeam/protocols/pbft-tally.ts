@@ -3,7 +3,7 @@
  * each replica verifies the ballots first, and the Raft log takes a verdict only with f + 1 replies that vouch for it.
  */
 
-import type { Context, Term } from "../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import {
   createGroup,
   digestOf,

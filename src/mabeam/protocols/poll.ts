@@ -1,6 +1,6 @@
 /** One phase of a session: ask every agent, repeat the question to the silent ones, and count each agent's first answer. */
 
-import type { Blocking, Context } from "../../beam/kernel/index.ts";
+import type { Blocking, Context } from "#beam/kernel/index.ts";
 import { type Elector, tallyOf, VOTING_RULES, verdictOfTally } from "../variables/index.ts";
 import { receivedAnswer } from "./ballot-rules.ts";
 import { IGNORES_MISSING_VOTES } from "./bugs.ts";

@@ -3,12 +3,7 @@
  * The pages need this record because the Raft log gets only the final result.
  */
 
-import {
-  type Context,
-  type Node,
-  type ObservationLog,
-  readObservations,
-} from "../../beam/kernel/index.ts";
+import { type Context, type Node, type ObservationLog, readObservations } from "#beam/kernel/index.ts";
 import { SESSIONS_TRACED } from "../coordination/index.ts";
 import type { Round } from "./stop-rules.ts";
 

@@ -4,8 +4,8 @@
  * decides on the last winner.
  */
 
-import type { Blocking, Context } from "../../beam/kernel/index.ts";
-import { median } from "../../beam/numeric/index.ts";
+import type { Blocking, Context } from "#beam/kernel/index.ts";
+import { median } from "#beam/numeric/index.ts";
 import { valuesAt } from "./amendment.ts";
 import { FORGETS_ROUNDS } from "./bugs.ts";
 import { keyOfValues, type Values, valuesOf } from "./messages.ts";

@@ -1,6 +1,6 @@
 /** An agent's part as the representative of a cluster. It never waits, so the agent goes on training. */
 
-import type { Context } from "../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 
 import {
   askAgain,

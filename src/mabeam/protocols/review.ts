@@ -1,6 +1,6 @@
 /** What every Raft server does with a PBFT session's conclusion in a run with safeguards, before it takes effect. */
 
-import { err, ok } from "../../beam/base/index.ts";
+import { err, ok } from "#beam/base/index.ts";
 import type { ConclusionReview } from "../variables/index.ts";
 import { SKIPS_CERTIFICATE } from "./bugs.ts";
 import type { PbftResult } from "./pbft-session.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { sum } from "../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { rangeOf, valuesAt } from "./amendment.ts";
 import { clarkeTaxes } from "./auction.ts";
 import { agentsIn, clustersOf, verdictIn } from "./clusters.ts";

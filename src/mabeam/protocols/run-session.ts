@@ -1,6 +1,6 @@
 /** The code of a session's process: it runs the proposal's protocol and hands the result to the engine. */
 
-import type { Blocking, Context, Module } from "../../beam/kernel/index.ts";
+import type { Blocking, Context, Module } from "#beam/kernel/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { type AuctionResult, auction } from "./auction.ts";
 import { SILENCE_IS_CONSENT } from "./bugs.ts";

@@ -1,8 +1,8 @@
 /** The invariant that PBFT's verified ballots are there to keep. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { AppendMap } from "../../beam/world/checkers/memory/append-map.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { AppendMap } from "#beam/world/checkers/memory/append-map.ts";
 import { firstProblem, variablesChecker } from "../checkers/index.ts";
 import { quorumSize } from "../pbft/index.ts";
 import type { Proposal } from "../variables/index.ts";

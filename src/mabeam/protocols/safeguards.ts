@@ -1,6 +1,6 @@
 /** Whether a run verifies ballots under PBFT and limits bids in an auction. It is part of a node's code, so no coordinator can switch it off. */
 
-import type { Context, Module } from "../../beam/kernel/index.ts";
+import type { Context, Module } from "#beam/kernel/index.ts";
 import type { Proposal } from "../variables/index.ts";
 
 export const safeguardsModule: Module = { name: "protocol_safeguards", functions: {} };

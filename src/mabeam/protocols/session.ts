@@ -5,15 +5,8 @@
  * being closed, whatever its protocol is doing.
  */
 
-import {
-  type Blocking,
-  type Context,
-  exit,
-  type Pid,
-  receiveWithin,
-  type Term,
-} from "../../beam/kernel/index.ts";
-import { record } from "../../foundation/telemetry/index.ts";
+import { type Blocking, type Context, exit, type Pid, receiveWithin, type Term } from "#beam/kernel/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { type Phase, sessionStatus, TICK_US, traceStatus } from "../coordination/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import type { Range } from "./amendment.ts";

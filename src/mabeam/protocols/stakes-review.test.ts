@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { err } from "../../beam/base/index.ts";
+import { err } from "#beam/base/index.ts";
 import { contestOf, SPEED_WINS } from "../tuning/testkit/index.ts";
 import { withStakesReview } from "./stakes-review.ts";
 

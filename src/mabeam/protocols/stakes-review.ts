@@ -3,8 +3,8 @@
  * the evidence that tells which agents are concerned, which vetoes hold and which ballots are lies.
  */
 
-import { ok } from "../../beam/base/index.ts";
-import { median, sumBy } from "../../beam/numeric/index.ts";
+import { ok } from "#beam/base/index.ts";
+import { median, sumBy } from "#beam/numeric/index.ts";
 import { quorumSize } from "../pbft/index.ts";
 import {
   type ConclusionReview,

@@ -1,7 +1,7 @@
 /** Weighted voting: agents report on their training, get a weight for their expertise, and then vote. */
 
-import type { Blocking, Context } from "../../beam/kernel/index.ts";
-import { ln, power, sum } from "../../beam/numeric/index.ts";
+import type { Blocking, Context } from "#beam/kernel/index.ts";
+import { ln, power, sum } from "#beam/numeric/index.ts";
 import { localView } from "../coordination/index.ts";
 import type { Proposal } from "../variables/index.ts";
 import { CAPS_IN_ONE_PASS } from "./bugs.ts";

@@ -4,8 +4,8 @@
  * Invariant: a step counts at most one answer of each agent, and only answers to that step.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../beam/kernel/index.ts";
-import { type ChildSpec, defineServer, namedServer, noreply, started } from "../../beam/otp/index.ts";
+import { type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, namedServer, noreply, started } from "#beam/otp/index.ts";
 import {
   handleLogMessage,
   type LogClient,
@@ -13,9 +13,9 @@ import {
   openLog,
   submitOnce,
   tickLog,
-} from "../../foundation/consensus/index.ts";
-import { asReceived } from "../../foundation/hooks/index.ts";
-import { asService, HEALTHY } from "../../foundation/service/index.ts";
+} from "#foundation/consensus/index.ts";
+import { asReceived } from "#foundation/hooks/index.ts";
+import { asService, HEALTHY } from "#foundation/service/index.ts";
 import { localView } from "../coordination/index.ts";
 import { agentsUp } from "../variables/index.ts";
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { roundMachine } from "./machine.ts";
 
 const machine = roundMachine({ name: "rounds", initial: "start", settings: { rule: "mean", share: 1 } });

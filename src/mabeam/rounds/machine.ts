@@ -3,8 +3,8 @@
  * compare-and-set on the step number, so a step counts once even while two coordinators believe that they lead.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
-import type { StateMachine } from "../../foundation/consensus/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { StateMachine } from "#foundation/consensus/index.ts";
 import type { Agreed, RoundProtocol, RoundSettings } from "./protocol.ts";
 
 type Protocol = RoundProtocol<Term, Term>;

@@ -1,7 +1,7 @@
 /** What a feature tells the round coordinator, and the messages between the coordinator and the agents. */
 
-import { type Context, isTagged, type Pid, type Term } from "../../beam/kernel/index.ts";
-import { asSent, defineHook, type MessageRule } from "../../foundation/hooks/index.ts";
+import { type Context, isTagged, type Pid, type Term } from "#beam/kernel/index.ts";
+import { asSent, defineHook, type MessageRule } from "#foundation/hooks/index.ts";
 
 export type RoundSettings = { readonly [name: string]: string | number };
 

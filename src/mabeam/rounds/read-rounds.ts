@@ -1,10 +1,10 @@
 /** The coordinators as pages and invariants see them. Reading never changes a run. */
 
-import type { Node, Term } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import { processAt } from "../../beam/world/process-at.ts";
+import type { Node, Term } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import { processAt } from "#beam/world/process-at.ts";
 import { variablesChecker } from "../checkers/index.ts";
 import { readVariables } from "../variables/index.ts";
 import type { CoordinatorState } from "./coordinator.ts";

@@ -4,22 +4,22 @@
  * They go to the process registered as "variables" on the first running node that has one.
  */
 
-import { type Node, sendFromOutside, type Term } from "../../beam/kernel/index.ts";
-import type { Action, ActionOf, ProposalValue } from "../../beam/world/faults/action.ts";
+import { type Node, sendFromOutside, type Term } from "#beam/kernel/index.ts";
+import type { Action, ActionOf, ProposalValue } from "#beam/world/faults/action.ts";
 import {
   type ActionSpec,
   type Affected,
   defineAction,
   type FieldSpec,
   numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { describeValue, writeField, writeTarget } from "../../beam/world/faults/phrase-words.ts";
-import { requestsTo } from "../../beam/world/faults/request-action.ts";
-import { readSetting } from "../../beam/world/faults/settings.ts";
-import { unknownName } from "../../beam/world/faults/unknown-name.ts";
-import type { Scenario, VariableAction } from "../../beam/world/scenario.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { describeValue, writeField, writeTarget } from "#beam/world/faults/phrase-words.ts";
+import { requestsTo } from "#beam/world/faults/request-action.ts";
+import { readSetting } from "#beam/world/faults/settings.ts";
+import { unknownName } from "#beam/world/faults/unknown-name.ts";
+import type { Scenario, VariableAction } from "#beam/world/scenario.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     /** `also`: other variables that change atomically with the target, each written like `momentum=0.95`. */
     propose: { readonly value: ProposalValue; readonly also?: readonly string[] };

@@ -1,6 +1,6 @@
 /** Applying `declare`, `freeze` and `open`: a variable becomes known, a proposal is opened with its electorate frozen. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import { applyActivate } from "./apply-activation.ts";
 import type { DeclareCommand, FreezeCommand, OpenCommand, WantedChange } from "./command.ts";
 import { needsVote, resolveConflict } from "./conflict-rules.ts";

@@ -1,6 +1,6 @@
 /** The commands of the replicated state machine, as stored in the log. `parse-command.ts` parses them from any term. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Guard } from "./guard.ts";
 import type { Decision, RuleName } from "./voting-rule.ts";
 

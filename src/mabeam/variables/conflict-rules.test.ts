@@ -1,7 +1,7 @@
 // Permissions, the three conflict rules and batches, on the state machine alone.
 
 import { expect, test } from "vitest";
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { NO_VARIABLES } from "./replicated-state.ts";
 import { applyEntry } from "./variables-machine.ts";
 import { foldNotice } from "./view.ts";

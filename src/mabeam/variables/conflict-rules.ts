@@ -12,7 +12,7 @@
  * `merge`, which is part of the servers' code.
  */
 
-import { isTagged, type Term } from "../../beam/kernel/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
 
 const MERGE_FUNCTIONS = {
   min: (current: number, written: number): number => Math.min(current, written),

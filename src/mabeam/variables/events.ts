@@ -1,7 +1,7 @@
 /** Domain events about variables. Each is emitted once, by the node that is leader when it applies the entry. */
 
-import type { EventsOf, Term } from "../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../beam/otp/index.ts";
+import type { EventsOf, Term } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/otp/index.ts";
 
 export const VARIABLE_EVENTS = {
   "variables.proposal_opened": {
@@ -70,6 +70,6 @@ export const VARIABLE_EVENTS = {
 /** `variables.settled` lists the versions of several variables as text. */
 type Types = { version: Term; report: number | undefined; metric: number | undefined };
 
-declare module "../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof VARIABLE_EVENTS, Types> {}
 }

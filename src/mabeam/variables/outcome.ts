@@ -1,6 +1,6 @@
 /** The result of applying a command: the next state, the answer to its client, and notices for the local subscribers. */
 
-import type { Result } from "../../beam/base/index.ts";
+import type { Result } from "#beam/base/index.ts";
 import type { MachineBug } from "./bugs.ts";
 import type { ConcludeCommand } from "./command.ts";
 import type { Proposal, Vote } from "./proposal.ts";

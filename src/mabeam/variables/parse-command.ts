@@ -4,8 +4,8 @@
  * Invariant: parsing is total. Any log entry yields a command or an error message, never an exception.
  */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { VariablesCommand } from "./command.ts";
 import { isRecord } from "./variable-spec.ts";
 import { RULE_NAMES } from "./voting-rule.ts";

@@ -13,7 +13,7 @@
  * - The electorate is frozen at Open and never changes; an agent votes as the incarnation that was frozen.
  */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Guard, HealthReport, Probation } from "./guard.ts";
 import type { Stakes } from "./stakes.ts";
 import type { VariableValue } from "./variable-spec.ts";

@@ -1,7 +1,7 @@
 /** Reads the variables directly from the state of the most up-to-date consensus server, without sending a message. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { consensusStateOf, readServer } from "../../foundation/consensus/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { consensusStateOf, readServer } from "#foundation/consensus/index.ts";
 import { NO_VARIABLES, type VariablesState } from "./replicated-state.ts";
 
 export function readVariables(nodes: readonly Node[]): VariablesState {

@@ -5,7 +5,7 @@
  * evidence. Proposals that still run are never dropped.
  */
 
-import { memoizeByObject } from "../../beam/base/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
 import { changeOf, isTerminal, type Proposal } from "./proposal.ts";
 import type { VariableMetric, VariableSpec, VariableValue } from "./variable-spec.ts";
 

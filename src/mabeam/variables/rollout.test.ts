@@ -1,7 +1,7 @@
 // Tests of what follows the vote: atomic multi-variable changes, guards and rollback.
 
 import { describe, expect, it } from "vitest";
-import { type OpenOptions, VariablesLog } from "../../testing/testkit/variables/variables-log.ts";
+import { type OpenOptions, VariablesLog } from "#testing/testkit/variables/variables-log.ts";
 
 const GUARD = { limit: 100, complaints: 2, reports: 2 };
 

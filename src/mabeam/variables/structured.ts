@@ -3,7 +3,7 @@
  * comparison, checker and view of scalar values applies.
  */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 
 export const TEXT_LENGTH_MAX = 2_000;
 const DEPTH_MAX = 16;

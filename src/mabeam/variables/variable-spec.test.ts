@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { checkValue, parseSpec, type VariableSpec } from "./variable-spec.ts";
 
 const learningRate: VariableSpec = {

@@ -5,8 +5,8 @@
  * Every function here accepts arbitrary terms, because specifications and values come from users and from messages.
  */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { type ConflictRule, isConflictRule } from "./conflict-rules.ts";
 import { structuredText, TEXT_LENGTH_MAX, whyOtherShape } from "./structured.ts";
 

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { VariablesLog } from "../../testing/testkit/variables/variables-log.ts";
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { VariablesLog } from "#testing/testkit/variables/variables-log.ts";
 import { changeOf, isTerminal } from "./proposal.ts";
 import { findProposal, PROPOSALS_KEPT } from "./replicated-state.ts";
 import { type Decision, tallyOf, VOTING_RULES, verdictOfTally } from "./voting-rule.ts";

@@ -9,9 +9,9 @@
  * - Versions of a variable are 1, 2, 3 … without gap; version k + 1 was proposed against version k, or takes it back.
  */
 
-import { unreachable } from "../../beam/base/index.ts";
-import type { Module } from "../../beam/kernel/index.ts";
-import type { AppliedEntry, StateMachine } from "../../foundation/consensus/index.ts";
+import { unreachable } from "#beam/base/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
+import type { AppliedEntry, StateMachine } from "#foundation/consensus/index.ts";
 import { applyActivate, applyRollback } from "./apply-activation.ts";
 import { applyExpire, applyWithdraw } from "./apply-closing.ts";
 import { applyDeclare, applyFreeze, applyOpen } from "./apply-open.ts";

@@ -1,6 +1,6 @@
 /** The coordinator's step: from the histograms of all rows, split one level of the growing trees. */
 
-import { assert, createPrng } from "../../beam/base/index.ts";
+import { assert, createPrng } from "#beam/base/index.ts";
 import { maskWordsOf } from "./accumulator.ts";
 import type { BinnedFrame } from "./binning.ts";
 import { rowsIn } from "./fixed-point.ts";

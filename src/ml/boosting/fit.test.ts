@@ -1,6 +1,7 @@
 /** Whole fits: early stopping, class weights, scales, odd tables and bad settings. */
 
 import { describe, expect, it } from "vitest";
+import { createPrng } from "#beam/base/index.ts";
 import {
   frameOf,
   mixedFrame,
@@ -8,8 +9,7 @@ import {
   numberColumn,
   rowsFrom,
   unsampled,
-} from "../../testing/testkit/boosting/frames.ts";
-import { createPrng } from "../../beam/base/index.ts";
+} from "#testing/testkit/boosting/frames.ts";
 import type { Frame } from "../learning/index.ts";
 import { binEdges } from "./binning.ts";
 import { fitBoosting } from "./fit.ts";

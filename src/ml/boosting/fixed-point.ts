@@ -11,7 +11,7 @@
  * The low b bits of a sum of masses thus count its rows, and a cell needs two numbers instead of three.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 
 /** With more rows, too few bits would be left for a Hessian. */
 const ROWS_MAX = 4_000_000;

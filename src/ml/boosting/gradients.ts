@@ -1,7 +1,7 @@
 /** Each row's gradient and mass in the format of `fixed-point.ts`. They depend on the row alone, never on its shard. */
 
-import { createPrng } from "../../beam/base/index.ts";
-import { exp } from "../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { exp } from "#beam/numeric/index.ts";
 import type { ScoredRows } from "./scored-rows.ts";
 import type { Training } from "./training.ts";
 

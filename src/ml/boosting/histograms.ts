@@ -1,6 +1,6 @@
 /** The histograms of a list of nodes, as a message: only cells that hold a row are stored. They add exactly, in any order. */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 
 export type Histograms = {
   /** Node after node, one bit for each cell. */

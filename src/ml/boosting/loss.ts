@@ -1,6 +1,6 @@
 /** The loss of some rows as exact sums, and early stopping on it. */
 
-import { ln } from "../../beam/numeric/index.ts";
+import { ln } from "#beam/numeric/index.ts";
 import { decay } from "./gradients.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";
 import type { ScoredRows } from "./scored-rows.ts";

@@ -1,6 +1,6 @@
 /** Predictions of a boosted model: the value for regression, otherwise the probability of each class. */
 
-import { exp } from "../../beam/numeric/index.ts";
+import { exp } from "#beam/numeric/index.ts";
 import type { Frame } from "../learning/index.ts";
 import { type BoostedModel, LEAF } from "./model.ts";
 

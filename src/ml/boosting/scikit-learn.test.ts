@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { frameOf, NO_ROWS, numberColumn, rowsFrom, unsampled } from "../../testing/testkit/boosting/frames.ts";
+import { frameOf, NO_ROWS, numberColumn, rowsFrom, unsampled } from "#testing/testkit/boosting/frames.ts";
 import { fitBoosting } from "./fit.ts";
 import { predictBoostedRows } from "./predict.ts";
 

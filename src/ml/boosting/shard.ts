@@ -6,7 +6,7 @@
  * it catches up or starts again.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 import { type Accumulator, accumulatorFor, CHUNK_ROWS, maskWordsOf } from "./accumulator.ts";
 import { fillGradients, fillSoftmax } from "./gradients.ts";
 import { batchSizeOf, type Growth } from "./growth.ts";

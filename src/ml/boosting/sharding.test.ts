@@ -3,6 +3,8 @@
 import { createHash } from "node:crypto";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { createPrng, type Prng } from "#beam/base/index.ts";
+import { shuffledIndices } from "#beam/numeric/index.ts";
 import {
   frameOf,
   mixedFrame,
@@ -10,9 +12,7 @@ import {
   numberColumn,
   rowsFrom,
   unsampled,
-} from "../../testing/testkit/boosting/frames.ts";
-import { createPrng, type Prng } from "../../beam/base/index.ts";
-import { shuffledIndices } from "../../beam/numeric/index.ts";
+} from "#testing/testkit/boosting/frames.ts";
 import { chooseSplits, type Level } from "./choose-splits.ts";
 import { fitBoosting } from "./fit.ts";
 import { rowsIn } from "./fixed-point.ts";

@@ -1,6 +1,7 @@
 /** The trees beside a brute-force search that knows no bins, histograms or fixed point. */
 
 import { describe, expect, it } from "vitest";
+import { createPrng } from "#beam/base/index.ts";
 import {
   categoryColumn,
   frameOf,
@@ -9,8 +10,7 @@ import {
   numberColumn,
   rowsFrom,
   unsampled,
-} from "../../testing/testkit/boosting/frames.ts";
-import { createPrng } from "../../beam/base/index.ts";
+} from "#testing/testkit/boosting/frames.ts";
 import type { Frame } from "../learning/index.ts";
 import { fitBoosting } from "./fit.ts";
 import type { Hyperparameters } from "./hyperparameters.ts";

@@ -4,8 +4,8 @@
  * It is a pure function of the frame, the training rows and the hyperparameters. It is large, so keep it out of process state.
  */
 
-import { assert, mistake } from "../../beam/base/index.ts";
-import { ln, sum } from "../../beam/numeric/index.ts";
+import { assert, mistake } from "#beam/base/index.ts";
+import { ln, sum } from "#beam/numeric/index.ts";
 import type { Frame } from "../learning/index.ts";
 import { type BinnedFrame, binFrame } from "./binning.ts";
 import { type FixedPoint, fixedPointFor, powerOfTwoAbove } from "./fixed-point.ts";

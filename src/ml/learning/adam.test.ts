@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createPrng } from "../../beam/base/index.ts";
+import { createPrng } from "#beam/base/index.ts";
 import { pushOf } from "./gradient.ts";
 import { initModel, packModel } from "./model.ts";
 import { trainOnRows } from "./training.ts";

@@ -5,7 +5,7 @@
  * changed, or rolled back, on its own.
  */
 
-import { power } from "../../beam/numeric/index.ts";
+import { power } from "#beam/numeric/index.ts";
 
 export const OPTIMISERS = ["sgd", "adam"] as const;
 

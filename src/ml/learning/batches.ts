@@ -6,9 +6,9 @@
  * compared on equal terms.
  */
 
-import { assert } from "../../beam/base/index.ts";
-import type { UniformSource } from "../../beam/numeric/index.ts";
-import { shuffledIndices } from "../../beam/numeric/index.ts";
+import { assert } from "#beam/base/index.ts";
+import type { UniformSource } from "#beam/numeric/index.ts";
+import { shuffledIndices } from "#beam/numeric/index.ts";
 
 /** A position in the current shuffled pass. */
 export type BatchCursor = {

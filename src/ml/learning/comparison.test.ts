@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { createPrng } from "../../beam/base/index.ts";
+import { createPrng } from "#beam/base/index.ts";
 import type { ComparisonOptions, Model } from "./index.ts";
 import {
   compareValues,

@@ -14,15 +14,15 @@
  * - A score is the mean loss that the proposal saves, in millionths of a nat: positive is better.
  */
 
-import { assert } from "../../beam/base/index.ts";
-import type { UniformSource } from "../../beam/numeric/index.ts";
+import { assert } from "#beam/base/index.ts";
+import type { UniformSource } from "#beam/numeric/index.ts";
 import {
   addToMoments,
   EMPTY_MOMENTS,
   meanIntervalOfMoments,
   shuffledIndices,
   sum,
-} from "../../beam/numeric/index.ts";
+} from "#beam/numeric/index.ts";
 import type { BatchCursor } from "./batches.ts";
 import { drawRows } from "./batches.ts";
 import { flopsOfForward } from "./cost.ts";

@@ -4,7 +4,7 @@
  * The count is that of dense arithmetic, whatever the code skips, so that cost depends on shape and batch alone.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 import type { Optimiser } from "./adam.ts";
 import type { ModelShape } from "./model.ts";
 import { weightCount } from "./model.ts";

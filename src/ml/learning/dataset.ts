@@ -5,7 +5,7 @@
  * only an index into them in process state, or every checkpoint and every hash would visit them again.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 
 /** `rows` examples of `featureCount` numbers each, and their classes 0 … classCount−1. */
 export interface Dataset {

@@ -13,8 +13,8 @@
  * The file comes from outside, so everything about it that can be wrong is an answer and not an assertion.
  */
 
-import { assert, createPrng, err, ok, type Result } from "../../beam/base/index.ts";
-import { shuffledIndices } from "../../beam/numeric/index.ts";
+import { assert, createPrng, err, ok, type Result } from "#beam/base/index.ts";
+import { shuffledIndices } from "#beam/numeric/index.ts";
 import { BitDecoder, CERTAIN } from "./bit-decoder.ts";
 import { type Dataset, takeRows } from "./dataset.ts";
 

@@ -1,7 +1,7 @@
 /** The digits that agents learn from, out of the data file that a scenario asks for as `resources: ["digits"]`. */
 
-import { isSameVector } from "../../beam/numeric/index.ts";
-import type { Resources } from "../../beam/world/scenario.ts";
+import { isSameVector } from "#beam/numeric/index.ts";
+import type { Resources } from "#beam/world/scenario.ts";
 import { decodeDigits, splitDigits } from "./digits-format.ts";
 
 type Digits = ReturnType<typeof splitDigits>;

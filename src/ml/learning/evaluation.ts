@@ -1,7 +1,7 @@
 /** Measuring a model on rows it was not trained on. */
 
-import { assert } from "../../beam/base/index.ts";
-import { isSameVector, sum } from "../../beam/numeric/index.ts";
+import { assert } from "#beam/base/index.ts";
+import { isSameVector, sum } from "#beam/numeric/index.ts";
 import type { Dataset } from "./dataset.ts";
 import type { Model, PackedModel } from "./model.ts";
 import { checkFit } from "./training.ts";

@@ -3,7 +3,7 @@
  * processes refer to them by name, as they do to datasets.
  */
 
-import type { Result } from "../../beam/base/index.ts";
+import type { Result } from "#beam/base/index.ts";
 import type { Dataset, Target } from "./dataset.ts";
 import type { CategoryPattern, DateOrder, DatePart, RawValue } from "./preprocessing.ts";
 

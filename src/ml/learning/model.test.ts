@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { lossesOf } from "../../testing/testkit/learning/losses.ts";
-import { createPrng } from "../../beam/base/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { lossesOf } from "#testing/testkit/learning/losses.ts";
 import type { Dataset, Model, PackedModel } from "./index.ts";
 import {
   areWeightsOf,

@@ -16,9 +16,9 @@
  *   rounded to nearest once per task. Widening is exact, so an agent goes on from a restored model as from its own.
  */
 
-import { assert } from "../../beam/base/index.ts";
-import type { UniformSource } from "../../beam/numeric/index.ts";
-import { interpolate, isBounded, sample } from "../../beam/numeric/index.ts";
+import { assert } from "#beam/base/index.ts";
+import type { UniformSource } from "#beam/numeric/index.ts";
+import { interpolate, isBounded, sample } from "#beam/numeric/index.ts";
 
 /** Numbers of inputs, hidden units and outputs (classes). */
 export type ModelShape = {

@@ -7,7 +7,7 @@
  * implementation that keeps this order is bit-identical.
  */
 
-import { exp, ln } from "../../beam/numeric/index.ts";
+import { exp, ln } from "#beam/numeric/index.ts";
 import type { Scratch } from "./scratch.ts";
 import type { SparseRows } from "./sparse-rows.ts";
 

@@ -1,7 +1,7 @@
 /** How a table's raw columns become a model's inputs, as fitted on the training rows. Exports and model servers repeat it. */
 
-import type { Result } from "../../beam/base/index.ts";
-import { ln } from "../../beam/numeric/index.ts";
+import type { Result } from "#beam/base/index.ts";
+import { ln } from "#beam/numeric/index.ts";
 
 /** A cell: a number, text as it would stand in the file, or null for a missing value. */
 export type RawValue = number | string | null;

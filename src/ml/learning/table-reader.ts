@@ -1,6 +1,6 @@
 /** The contract of the `tables` module. A host provides its reader, so that runs without a table do not load a CSV parser. */
 
-import { mistake, ok, type Result } from "../../beam/base/index.ts";
+import { mistake, ok, type Result } from "#beam/base/index.ts";
 import type { Dataset } from "./dataset.ts";
 import type { FrameTask } from "./frame.ts";
 import type { Preprocessing } from "./preprocessing.ts";

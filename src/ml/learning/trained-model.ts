@@ -1,9 +1,9 @@
 /** A model as it leaves training, for exports and for serving: its layers, and what their inputs and outputs mean. */
 
-import type { Result } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import { exp, sum } from "../../beam/numeric/index.ts";
-import type { Parameters, Resources } from "../../beam/world/scenario.ts";
+import type { Result } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { exp, sum } from "#beam/numeric/index.ts";
+import type { Parameters, Resources } from "#beam/world/scenario.ts";
 import type { Target } from "./dataset.ts";
 import type { FrameTask } from "./frame.ts";
 import type { DenseLayer, Layer } from "./layers.ts";
@@ -11,7 +11,7 @@ import { layoutOf, type ModelShape } from "./model.ts";
 import type { Preprocessing } from "./preprocessing.ts";
 import { shapeOfWeights } from "./width.ts";
 
-declare module "../../beam/world/scenario.ts" {
+declare module "#beam/world/scenario.ts" {
   interface Scenario {
     /** The model that `export --format onnx` writes, or why there is none now. Must not touch the nodes. */
     readonly trainedModel?: ReadTrainedModel;

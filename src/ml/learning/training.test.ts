@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { lossesOf } from "../../testing/testkit/learning/losses.ts";
-import { createLanes, createPrng, lanesToHex, mixNumber } from "../../beam/base/index.ts";
+import { createLanes, createPrng, lanesToHex, mixNumber } from "#beam/base/index.ts";
+import { lossesOf } from "#testing/testkit/learning/losses.ts";
 import type { Dataset, Model } from "./index.ts";
 import {
   averageWeights,

@@ -5,8 +5,8 @@
  * returned as it was given and no NaN can reach a state, a message or a vote.
  */
 
-import { assert } from "../../beam/base/index.ts";
-import type { UniformSource } from "../../beam/numeric/index.ts";
+import { assert } from "#beam/base/index.ts";
+import type { UniformSource } from "#beam/numeric/index.ts";
 import { adamStepOf, type Optimiser } from "./adam.ts";
 import type { BatchCursor } from "./batches.ts";
 import { drawRows } from "./batches.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { createPrng } from "../../beam/base/index.ts";
+import { createPrng } from "#beam/base/index.ts";
 import { startBatches } from "./batches.ts";
 import { digitsOf } from "./digits-module.ts";
 import { evaluate } from "./evaluation.ts";

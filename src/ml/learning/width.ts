@@ -7,13 +7,8 @@
  * - Growing does not change the outputs.
  */
 
-import { createPrng } from "../../beam/base/index.ts";
-import {
-  choleskyFactor,
-  sample,
-  solveLowerInPlace,
-  solveUpperInPlace,
-} from "../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { choleskyFactor, sample, solveLowerInPlace, solveUpperInPlace } from "#beam/numeric/index.ts";
 import { flopsOfForward } from "./cost.ts";
 import type { Dataset } from "./dataset.ts";
 import {

@@ -8,7 +8,7 @@
  * `PlainWorkspace` is the reference. A host may swap in a faster one at any time, even mid-run, since all are bit-identical.
  */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 import type { AdamStep } from "./adam.ts";
 import type { Dataset } from "./dataset.ts";
 import { isSameShape, type Model, type ModelShape, type PackedModel } from "./model.ts";

@@ -7,7 +7,7 @@
  * 3. Local steps: a Gaussian process in a trust region around the best trial.
  */
 
-import { nextOpenUnit, type UniformSource } from "../../beam/numeric/index.ts";
+import { nextOpenUnit, type UniformSource } from "#beam/numeric/index.ts";
 import { type GpOptions, suggestTogether } from "./gp.ts";
 import { suggestByGroups } from "./groups.ts";
 import type { Sampler } from "./sampler.ts";

@@ -1,7 +1,7 @@
 // Invalid search spaces are rejected with the parameter's name and the reason.
 
 import { expect, test } from "vitest";
-import { createPrng } from "../../beam/base/index.ts";
+import { createPrng } from "#beam/base/index.ts";
 import { SAMPLERS } from "./samplers.ts";
 import { type Parameter, pointAt, type Space } from "./space.ts";
 

@@ -1,6 +1,6 @@
 /** Validation of a search space, so that a mistake in it is reported by name and never becomes a NaN in a trial. */
 
-import { mistake } from "../../beam/base/index.ts";
+import { mistake } from "#beam/base/index.ts";
 import { gridSize, onGrid } from "./grid.ts";
 import type { Parameter, Space, Value } from "./parameter.ts";
 

@@ -16,7 +16,7 @@ import {
   sum,
   timesLower,
   type UniformSource,
-} from "../../beam/numeric/index.ts";
+} from "#beam/numeric/index.ts";
 import type { Sampler } from "./sampler.ts";
 import { anywhere } from "./simple-samplers.ts";
 import { byMerit, isTold, type Place, type ToldTrial } from "./trial.ts";

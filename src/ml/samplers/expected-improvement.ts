@@ -3,7 +3,7 @@
  * cannot be optimised (Ament et al. 2023).
  */
 
-import { ln, normalCdf, normalDensity } from "../../beam/numeric/index.ts";
+import { ln, normalCdf, normalDensity } from "#beam/numeric/index.ts";
 import type { Slope } from "./climb.ts";
 import type { Expectation } from "./gaussian-process.ts";
 

@@ -4,7 +4,7 @@
  * Two stay in the centre, to show the size of that advantage.
  */
 
-import { cos, exp, ln, sin, sum } from "../../beam/numeric/index.ts";
+import { cos, exp, ln, sin, sum } from "#beam/numeric/index.ts";
 import type { Objective } from "./objective.ts";
 import type { Point } from "./space.ts";
 

@@ -5,7 +5,7 @@
  *   objectives, and within three times Optuna's median on those two. Objectives with a central optimum do not count.
  */
 
-import { median, rankTestP } from "../../beam/numeric/index.ts";
+import { median, rankTestP } from "#beam/numeric/index.ts";
 import type { OptunaFigures } from "./optuna-figures.ts";
 
 const GATE_TRIALS = [100, 300] as const;

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createPrng } from "../../beam/base/index.ts";
-import { nextOpenUnit } from "../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { nextOpenUnit } from "#beam/numeric/index.ts";
 import { climb, type Slope } from "./climb.ts";
 import { lnExpectedImprovement } from "./expected-improvement.ts";
 import { expectAt, processOf } from "./gaussian-process.ts";

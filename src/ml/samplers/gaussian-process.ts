@@ -3,7 +3,7 @@
  * "Gaussian Processes for Machine Learning", 2006, section 2.2).
  */
 
-import { dot, solveLowerInPlace, solveUpperInPlace } from "../../beam/numeric/index.ts";
+import { dot, solveLowerInPlace, solveUpperInPlace } from "#beam/numeric/index.ts";
 import { type Axes, fallOf, likeness, squaresBetween } from "./matern.ts";
 import { factorOf, type Settings } from "./process-settings.ts";
 

@@ -15,7 +15,7 @@ import {
   sample,
   sum,
   type UniformSource,
-} from "../../beam/numeric/index.ts";
+} from "#beam/numeric/index.ts";
 import { climb, type Slope } from "./climb.ts";
 import { lnExpectedImprovement } from "./expected-improvement.ts";
 import { expectAt, type Process, processOf } from "./gaussian-process.ts";

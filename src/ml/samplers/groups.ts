@@ -3,7 +3,7 @@
  * are modelled only from trials that took that branch.
  */
 
-import type { UniformSource } from "../../beam/numeric/index.ts";
+import type { UniformSource } from "#beam/numeric/index.ts";
 import { anywhere } from "./simple-samplers.ts";
 import { appliesAt, type Parameter, pointAt, type Space } from "./space.ts";
 import type { Place, Trial } from "./trial.ts";

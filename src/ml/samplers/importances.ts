@@ -3,7 +3,7 @@
  * densities of good trials and of all trials, per parameter, normalised to sum to 1. It ignores interactions.
  */
 
-import { exp, sum } from "../../beam/numeric/index.ts";
+import { exp, sum } from "#beam/numeric/index.ts";
 import { lnDensityAt, parzenOf } from "./parzen.ts";
 import { appliesAt, pointAt, type Space, settledAt } from "./space.ts";
 import { byMerit, isTold, type ToldTrial, type Trial } from "./trial.ts";

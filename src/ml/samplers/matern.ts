@@ -3,7 +3,7 @@
  * array, with a categorical value as its index.
  */
 
-import { exp } from "../../beam/numeric/index.ts";
+import { exp } from "#beam/numeric/index.ts";
 
 const ROOT_5 = Math.sqrt(5);
 

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { createPrng } from "../../beam/base/index.ts";
-import { median } from "../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { median } from "#beam/numeric/index.ts";
 import {
   beatsChance,
   importancesOf,

@@ -14,7 +14,7 @@ import {
   normalQuantile,
   sum,
   type UniformSource,
-} from "../../beam/numeric/index.ts";
+} from "#beam/numeric/index.ts";
 import { cellOf } from "./space.ts";
 
 /** Kernels of one parameter; `cells` is the number of choices, 0 for a number. */

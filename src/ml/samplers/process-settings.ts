@@ -3,7 +3,7 @@
  * Machine Learning", 2006, section 5.4). Priors matter with few trials. The signal variance has a closed form.
  */
 
-import { ensure } from "../../beam/base/index.ts";
+import { ensure } from "#beam/base/index.ts";
 import {
   choleskyFactor,
   dot,
@@ -12,7 +12,7 @@ import {
   ln,
   solveLowerInPlace,
   solveUpperInPlace,
-} from "../../beam/numeric/index.ts";
+} from "#beam/numeric/index.ts";
 import { climb, type Slope } from "./climb.ts";
 import { type Axes, fallOf, likeness, squaresBetween } from "./matern.ts";
 

@@ -6,7 +6,7 @@
  * - The result has a coordinate from 0 to 1 for every parameter, including inactive ones.
  */
 
-import type { UniformSource } from "../../beam/numeric/index.ts";
+import type { UniformSource } from "#beam/numeric/index.ts";
 import type { Space } from "./space.ts";
 import type { Place, Trial } from "./trial.ts";
 

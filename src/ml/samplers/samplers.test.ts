@@ -1,7 +1,7 @@
 // What samplers do with running, failed and infinitely bad trials.
 
 import { describe, expect, test } from "vitest";
-import { createPrng, ensure } from "../../beam/base/index.ts";
+import { createPrng, ensure } from "#beam/base/index.ts";
 import { SAMPLERS } from "./samplers.ts";
 import { pointAt, type Space } from "./space.ts";
 import { type Trial, unresolvedFailures } from "./trial.ts";

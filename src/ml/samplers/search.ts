@@ -1,7 +1,7 @@
 /** Runs one sampler on one objective and records the regret after each trial. */
 
-import { createPrng } from "../../beam/base/index.ts";
-import { sample } from "../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { sample } from "#beam/numeric/index.ts";
 import type { Objective } from "./objective.ts";
 import type { Sampler } from "./sampler.ts";
 import { anywhere } from "./simple-samplers.ts";

@@ -13,7 +13,7 @@ import {
   power,
   sample,
   type UniformSource,
-} from "../../beam/numeric/index.ts";
+} from "#beam/numeric/index.ts";
 import type { Sampler } from "./sampler.ts";
 import { byMerit, isTold, type Place, type ToldTrial } from "./trial.ts";
 

@@ -7,7 +7,7 @@
  * - A parameter that does not apply (`when`) is left out of the point; its coordinate changes nothing.
  */
 
-import { exp, ln } from "../../beam/numeric/index.ts";
+import { exp, ln } from "#beam/numeric/index.ts";
 import { checkSpace } from "./check-space.ts";
 import { gridSize, gridValue, onGrid } from "./grid.ts";
 import type { NumberParameter, Parameter, Point, Space, Value } from "./parameter.ts";

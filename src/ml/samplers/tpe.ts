@@ -6,7 +6,7 @@
  * without them, a region where the objective has no value would look unexplored and draw every later trial.
  */
 
-import type { UniformSource } from "../../beam/numeric/index.ts";
+import type { UniformSource } from "#beam/numeric/index.ts";
 import { type Group, suggestByGroups } from "./groups.ts";
 import { drawFrom, lnDensityAt, parzenOf } from "./parzen.ts";
 import type { Sampler } from "./sampler.ts";

@@ -4,7 +4,7 @@
  * gather and the sampler needs no state.
  */
 
-import type { UniformSource } from "../../beam/numeric/index.ts";
+import type { UniformSource } from "#beam/numeric/index.ts";
 import { suggestTogether } from "./gp.ts";
 import { cellOf, isContinuous, type Parameter, pointAt, type Space, settledAt } from "./space.ts";
 import { byMerit, isTold, type Place, runningOrFailed, type Trial } from "./trial.ts";

@@ -1,6 +1,6 @@
 /** The area under the ROC curve, each class against the rest. A tie counts as half. */
 
-import { sum } from "../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { Z_95 } from "./intervals.ts";
 import type { Estimate } from "./model-report.ts";
 import type { Predictions } from "./predictions.ts";

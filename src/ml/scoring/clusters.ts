@@ -1,6 +1,6 @@
 /** Rows of one group are right or wrong together, so they tell less than as many independent rows. */
 
-import { sum } from "../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import type { Estimate, MetricName } from "./model-report.ts";
 import { largestOf, type Predictions } from "./predictions.ts";
 

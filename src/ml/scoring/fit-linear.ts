@@ -8,7 +8,7 @@ import {
   momentsOf,
   solveLowerInPlace,
   solveUpperInPlace,
-} from "../../beam/numeric/index.ts";
+} from "#beam/numeric/index.ts";
 import type { Frame } from "../learning/index.ts";
 import { minimise, type Problem } from "./lbfgs.ts";
 import type { LinearModel, LinearTerm } from "./linear-model.ts";

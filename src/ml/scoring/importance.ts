@@ -1,7 +1,7 @@
 /** Permutation importance: how much worse any model does on held-out rows when one of the file's columns is shuffled. */
 
-import { createPrng } from "../../beam/base/index.ts";
-import { momentsOf, shuffledIndices, varianceOf } from "../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { momentsOf, shuffledIndices, varianceOf } from "#beam/numeric/index.ts";
 import type { Frame } from "../learning/index.ts";
 import type { Importance } from "./model-report.ts";
 import { largestOf, type Predict, readRow, sampleOf, widthOf } from "./predictions.ts";

@@ -1,7 +1,7 @@
 /** 95% intervals: Wilson's for a share, and a seeded bootstrap for any function of sums over rows. */
 
-import { createPrng } from "../../beam/base/index.ts";
-import { quantiles } from "../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { quantiles } from "#beam/numeric/index.ts";
 import type { Estimate } from "./model-report.ts";
 
 export const Z_95 = 1.959963984540054;

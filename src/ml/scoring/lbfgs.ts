@@ -1,6 +1,6 @@
 /** Preconditioned L-BFGS with a backtracking line search, for smooth convex functions. */
 
-import { dot } from "../../beam/numeric/index.ts";
+import { dot } from "#beam/numeric/index.ts";
 
 const MEMORY = 10;
 const ARMIJO = 1e-4;

@@ -1,6 +1,6 @@
 /** A fitted ridge or logistic regression, as plain JSON, and its predictions. */
 
-import { exp } from "../../beam/numeric/index.ts";
+import { exp } from "#beam/numeric/index.ts";
 
 /** Adds `(value − mean) · weights`, with the value clipped to `low … high`. A missing value adds nothing. */
 interface NumberTerm {

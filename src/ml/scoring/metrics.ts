@@ -1,6 +1,6 @@
 /** One model's metrics on held-out rows, defined as in scikit-learn. */
 
-import { ln, sum } from "../../beam/numeric/index.ts";
+import { ln, sum } from "#beam/numeric/index.ts";
 import { aucOf } from "./auc.ts";
 import { bootstrap, estimateOf, type Resampled, wilson } from "./intervals.ts";
 import type { Estimate, MetricName } from "./model-report.ts";

@@ -1,7 +1,7 @@
 /** A model as scoring sees it, and its outputs on chosen rows. */
 
-import { createPrng } from "../../beam/base/index.ts";
-import { shuffledIndices } from "../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { shuffledIndices } from "#beam/numeric/index.ts";
 import type { Frame } from "../learning/index.ts";
 
 /** Takes a value for each column of the frame. Writes each class's probability, or a regression's value. */

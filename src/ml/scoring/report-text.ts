@@ -1,7 +1,7 @@
 /** A report in words and columns, for terminals. The page uses the same names and number formats. */
 
-import { percentText, pluralize } from "../../beam/base/index.ts";
-import { sum } from "../../beam/numeric/index.ts";
+import { percentText, pluralize } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import type { Baselines, Compared, Estimate, MetricName, ModelReport, SplitScore } from "./model-report.ts";
 import { LINEAR_BASELINE } from "./verdict.ts";
 

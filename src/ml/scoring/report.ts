@@ -1,6 +1,6 @@
 /** Scores a model beside the dummy and linear baselines, all on the same held-out rows. */
 
-import { assert } from "../../beam/base/index.ts";
+import { assert } from "#beam/base/index.ts";
 import type { Frame } from "../learning/index.ts";
 import { clusterFactor, widened } from "./clusters.ts";
 import { fitLinear } from "./fit-linear.ts";

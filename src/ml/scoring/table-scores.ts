@@ -1,6 +1,6 @@
 /** Baselines and reports for the models that take a table's encoded inputs: the agents' network and AutoML's pipelines. */
 
-import { mistake } from "../../beam/base/index.ts";
+import { mistake } from "#beam/base/index.ts";
 import {
   applyLayers,
   type Dataset,

@@ -1,6 +1,6 @@
 /** One sentence on what a report's scores mean. A lead counts only if its paired interval excludes 0. */
 
-import { pluralize } from "../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
 import type { ClassReport, ModelReport, Verdict } from "./model-report.ts";
 
 /** With fewer rows a bootstrap interval says little. */

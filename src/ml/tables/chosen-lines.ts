@@ -12,7 +12,7 @@
  */
 
 import Papa from "papaparse";
-import { err, normaliseText, ok, type Result } from "../../beam/base/index.ts";
+import { err, normaliseText, ok, type Result } from "#beam/base/index.ts";
 import { findLayout, sampleOf } from "./layout.ts";
 
 /** Both count from 1. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { csvOf, frameTaskOfCsv } from "../../testing/testkit/csv-tables.ts";
+import { csvOf, frameTaskOfCsv } from "#testing/testkit/csv-tables.ts";
 import { FrameReader } from "./index.ts";
 
 function taskOf(name: string, cells: readonly string[], settings = {}) {

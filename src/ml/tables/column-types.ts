@@ -12,7 +12,7 @@
  * @format Preprocessing
  */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import type { TableSettings } from "../learning/index.ts";
 import { CELL, type Cell, isNumber, nameKey, quoted } from "./cells.ts";
 import { Column } from "./column.ts";

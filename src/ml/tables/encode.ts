@@ -9,7 +9,7 @@
  * @format Preprocessing
  */
 
-import { ok } from "../../beam/base/index.ts";
+import { ok } from "#beam/base/index.ts";
 import { type ColumnFormat, compressTail, type InputColumn, type Preprocessing } from "../learning/index.ts";
 import { patternsOf } from "./category-patterns.ts";
 import { CELL, quoted } from "./cells.ts";

@@ -1,7 +1,7 @@
 /** How dates, quantities and identifiers are read. */
 
 import { describe, expect, it } from "vitest";
-import { csvOf, frameTaskOfCsv, readCsv, tableTaskOfCsv } from "../../testing/testkit/csv-tables.ts";
+import { csvOf, frameTaskOfCsv, readCsv, tableTaskOfCsv } from "#testing/testkit/csv-tables.ts";
 import type { FrameTask } from "../learning/index.ts";
 import { momentText, partOf, readMoment } from "./dates.ts";
 import { previewOf } from "./preview.ts";

@@ -1,7 +1,7 @@
 /** Reading a new file by a frame's schema. */
 
 import { describe, expect, it } from "vitest";
-import { csvOf, frameTaskOfCsv } from "../../testing/testkit/csv-tables.ts";
+import { csvOf, frameTaskOfCsv } from "#testing/testkit/csv-tables.ts";
 import type { FrameSchema } from "../learning/index.ts";
 import { FrameReader } from "./frame-reader.ts";
 import type { NewFileOptions } from "./new-layout.ts";

@@ -1,7 +1,7 @@
 /** Reads a new file by a frame's schema, piece by piece and in constant memory. */
 
 import Papa from "papaparse";
-import { err, FileDecoder, normaliseText, ok, pluralize, type Result } from "../../beam/base/index.ts";
+import { err, FileDecoder, normaliseText, ok, pluralize, type Result } from "#beam/base/index.ts";
 import { type FrameSchema, READER_VERSION } from "../learning/index.ts";
 import { cleanCell, nameKey, quoted } from "./cells.ts";
 import { headerSettingOf, withChosenLines } from "./chosen-lines.ts";

@@ -9,8 +9,8 @@
  * @reference parameters Training: splits
  */
 
-import { createPrng } from "../../beam/base/index.ts";
-import { shuffledIndices } from "../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { shuffledIndices } from "#beam/numeric/index.ts";
 import type { Fold, Frame, FrameTask } from "../learning/index.ts";
 
 const [TRAIN, VALIDATION, TEST] = [0, 1, 2];

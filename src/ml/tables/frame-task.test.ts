@@ -1,7 +1,7 @@
 /** Frames, their splits and their warnings. */
 
 import { describe, expect, it } from "vitest";
-import { csvOf, frameTaskOfCsv, tableTaskOfCsv } from "../../testing/testkit/csv-tables.ts";
+import { csvOf, frameTaskOfCsv, tableTaskOfCsv } from "#testing/testkit/csv-tables.ts";
 import type { FrameTask } from "../learning/index.ts";
 
 const splitsOf = ({ train, validation, test }: FrameTask): number[][] => [

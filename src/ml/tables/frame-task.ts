@@ -1,6 +1,6 @@
 /** Makes a frame of a table, with its splits and the schema that reads new rows. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import type {
   ColumnRule,
   Frame,

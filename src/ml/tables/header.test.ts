@@ -1,7 +1,7 @@
 /** Whether a table's first row is taken for its header. */
 
 import { describe, expect, it } from "vitest";
-import { csvOf, readCsv, tableTaskOfCsv } from "../../testing/testkit/csv-tables.ts";
+import { csvOf, readCsv, tableTaskOfCsv } from "#testing/testkit/csv-tables.ts";
 import { readTable } from "./read-table.ts";
 
 describe("the header", () => {

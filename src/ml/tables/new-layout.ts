@@ -1,6 +1,6 @@
 /** Finds a model's columns in the first lines of a new file, and how that file writes numbers and dates. */
 
-import { err, ok, pluralize, type Result } from "../../beam/base/index.ts";
+import { err, ok, pluralize, type Result } from "#beam/base/index.ts";
 import {
   type ColumnRange,
   type DatePart,

@@ -1,6 +1,6 @@
 /** What a user sees of a table before training on it. */
 
-import { ok, type Result } from "../../beam/base/index.ts";
+import { ok, type Result } from "#beam/base/index.ts";
 import { describeTask, type TableSettings, type TaskDescription } from "../learning/index.ts";
 import { nameKey } from "./cells.ts";
 import { type ColumnType, missingCount, type TypedColumn, typeColumns } from "./column-types.ts";

@@ -1,6 +1,6 @@
 /** The range and scale of each column in training, and what follows from them for a new file. */
 
-import { pluralize } from "../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
 import type { ColumnRange, ColumnRule, Frame, FrameSchema } from "../learning/index.ts";
 import { isNumber, readCell } from "./cells.ts";
 import type { TypedColumn } from "./column-types.ts";

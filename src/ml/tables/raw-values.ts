@@ -1,6 +1,6 @@
 /** Reads single values by the rules of their column, so that a row typed later means what it would have meant in the file. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import { MAGNITUDE_MAX, type RawValue } from "../learning/index.ts";
 import { CELL, cleanCell, isNumber, quoted, readCell } from "./cells.ts";
 import type { TypedColumn } from "./column-types.ts";

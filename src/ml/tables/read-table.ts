@@ -1,7 +1,7 @@
 /** Reads CSV text into columns, in one pass and in memory linear in the number of cells. */
 
 import Papa from "papaparse";
-import { err, normaliseText, ok, pluralize, type Result } from "../../beam/base/index.ts";
+import { err, normaliseText, ok, pluralize, type Result } from "#beam/base/index.ts";
 import { CELL, type Cell, cleanCell, nameKey, quoted, readCell } from "./cells.ts";
 import { Column } from "./column.ts";
 import { findLayout, type Layout } from "./layout.ts";

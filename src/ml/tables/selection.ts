@@ -1,6 +1,6 @@
 /** Settles what a table is to teach: the target with its classes, the rows that have one, and the columns to learn from. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import type { TableSettings } from "../learning/index.ts";
 import { CELL, quoted } from "./cells.ts";
 import { findColumn, listNames, type TypedColumn } from "./column-types.ts";

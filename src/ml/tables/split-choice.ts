@@ -1,6 +1,6 @@
 /** Reads the setting `split`. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import type { TableSettings } from "../learning/index.ts";
 import { quoted } from "./cells.ts";
 

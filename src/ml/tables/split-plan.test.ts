@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { csvOf, frameTaskOfCsv, readCsv } from "../../testing/testkit/csv-tables.ts";
-import { PENGUINS } from "../../testing/testkit/onnx-oracle.ts";
+import { csvOf, frameTaskOfCsv, readCsv } from "#testing/testkit/csv-tables.ts";
+import { PENGUINS } from "#testing/testkit/onnx-oracle.ts";
 
 const ROWS = 120;
 const dayOf = (offset: number): string => new Date(Date.UTC(2024, 0, 1 + offset)).toISOString().slice(0, 10);

@@ -14,7 +14,7 @@
  * @reference parameters Training: splits
  */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import type { Fold, Frame, FrameTask, OtherSplit } from "../learning/index.ts";
 import { CELL, nameKey, quoted } from "./cells.ts";
 import type { TypedColumn } from "./column-types.ts";

@@ -8,8 +8,8 @@
  * @format Preprocessing
  */
 
-import { createPrng, decodeBytes, ok, type Result } from "../../beam/base/index.ts";
-import { shuffledIndices } from "../../beam/numeric/index.ts";
+import { createPrng, decodeBytes, ok, type Result } from "#beam/base/index.ts";
+import { shuffledIndices } from "#beam/numeric/index.ts";
 import type { Dataset, TableSettings, TableTask } from "../learning/index.ts";
 import { CELL, nameKey } from "./cells.ts";
 import { type TypedColumn, typeColumns } from "./column-types.ts";

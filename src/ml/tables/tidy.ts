@@ -6,7 +6,7 @@
  */
 
 import Papa from "papaparse";
-import { normaliseText, pluralize } from "../../beam/base/index.ts";
+import { normaliseText, pluralize } from "#beam/base/index.ts";
 import { READER_VERSION, type ReaderVersion } from "../learning/index.ts";
 import { quoted } from "./cells.ts";
 import type { Tidied } from "./chosen-lines.ts";

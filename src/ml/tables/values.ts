@@ -1,6 +1,6 @@
 /** A column's cells as numbers or as categories, once its decimal separator is settled. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import { CELL, categoryKey, isNumber, quoted } from "./cells.ts";
 import type { Column } from "./column.ts";
 import type { Table } from "./read-table.ts";

@@ -14,7 +14,7 @@
  * @format Preprocessing
  */
 
-import { sum } from "../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import type { Frame, FrameColumn } from "../learning/index.ts";
 import { quoted } from "./cells.ts";
 import type { Repeats } from "./repeats.ts";

@@ -1,10 +1,10 @@
 /** What a user can do to an agent's memory. Parsers load this file for every scenario, so it imports only names. */
 
-import { sendFromOutside } from "../../beam/kernel/index.ts";
-import { type ActionSpec, defineAction } from "../../beam/world/faults/action-spec.ts";
+import { sendFromOutside } from "#beam/kernel/index.ts";
+import { type ActionSpec, defineAction } from "#beam/world/faults/action-spec.ts";
 import { MEMORY } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     erase_memory: NoFields;
   }

@@ -1,7 +1,7 @@
 // What memory saves, on eight seeds. ui/outcome.long.test.ts makes the comparison on one seed.
 
 import { expect, test } from "vitest";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
 

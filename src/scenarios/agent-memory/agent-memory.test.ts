@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { exportRun } from "../../analysis/exports/exports.ts";
-import { loadFeatureFormat } from "../../catalog/load-format.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgents } from "../../mabeam/platform/index.ts";
+import { exportRun } from "#analysis/exports/exports.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { loadFeatureFormat } from "#catalog/load-format.ts";
+import { readAgents } from "#mabeam/platform/index.ts";
+import { openRun, optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
 import { readEntries, readMemories, summarizeMemory } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 

@@ -1,14 +1,14 @@
 /** The invariants of the agents' memory. */
 
-import { pluralize } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import type { ChangeDetector } from "../../beam/world/checkers/subscriptions.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
-import type { AgentState } from "../../mabeam/platform/index.ts";
-import { LEARNER } from "../../mabeam/agents/core/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import type { ChangeDetector } from "#beam/world/checkers/subscriptions.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import { LEARNER } from "#mabeam/agents/core/index.ts";
+import type { AgentState } from "#mabeam/platform/index.ts";
 import { memoryIn, type Retrieval } from "./model/memory.ts";
 import { distanceBetween, embed, NEIGHBOURS } from "./model/vector-store.ts";
 

@@ -1,9 +1,9 @@
 /** The platform's agents remember the team's trials, and consult them before they propose or vote. */
 
-import { err, mistake, ok, type Result } from "../../beam/base/index.ts";
-import { fileNameOf } from "../../beam/world/attachments.ts";
-import type { ParameterSpec, ParametersOf, Resources } from "../../beam/world/scenario.ts";
-import type { PlatformFeature, PlatformParameters } from "../../mabeam/platform/index.ts";
+import { err, mistake, ok, type Result } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import type { ParameterSpec, ParametersOf, Resources } from "#beam/world/scenario.ts";
+import type { PlatformFeature, PlatformParameters } from "#mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

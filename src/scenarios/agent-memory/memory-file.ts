@@ -15,8 +15,8 @@
  */
 
 import * as v from "valibot";
-import { decodeFile, err, ok, parseJson, type Result } from "../../beam/base/index.ts";
-import { OPTIMISERS } from "../../ml/learning/index.ts";
+import { decodeFile, err, ok, parseJson, type Result } from "#beam/base/index.ts";
+import { OPTIMISERS } from "#ml/learning/index.ts";
 import { CAPACITY, type Entry, embed, GAIN_MAX } from "./model/vector-store.ts";
 
 const FORMAT = "mabeam-agent-memory";

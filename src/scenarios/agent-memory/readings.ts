@@ -1,8 +1,8 @@
 /** The agents' memories as the page, the samples, the export and `--summary` show them. Reading never changes a run. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { AGENT_REPLICAS, type AgentState, readServerState, readTeam } from "../../mabeam/platform/index.ts";
-import { AGENT_STATES } from "../../mabeam/agents/core/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { AGENT_STATES } from "#mabeam/agents/core/index.ts";
+import { AGENT_REPLICAS, type AgentState, readServerState, readTeam } from "#mabeam/platform/index.ts";
 import { type Memory, memoryIn } from "./model/memory.ts";
 import { CAPACITY, type Entry } from "./model/vector-store.ts";
 

@@ -1,16 +1,16 @@
 /** What a user can change about the workload. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { pluralize } from "../../beam/base/index.ts";
-import { sendFromOutside } from "../../beam/kernel/index.ts";
-import type { Action } from "../../beam/world/faults/action.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { sendFromOutside } from "#beam/kernel/index.ts";
+import type { Action } from "#beam/world/faults/action.ts";
 import {
   type ActionSpec,
   type Affected,
   choiceField,
   defineAction,
   numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { requestsTo } from "../../beam/world/faults/request-action.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { requestsTo } from "#beam/world/faults/request-action.ts";
 import { byPool } from "./model/agent-types.ts";
 import { envelope, type Request } from "./model/messages.ts";
 import {
@@ -26,7 +26,7 @@ import {
   type Topology,
 } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     set_job_rate: { readonly rate: number };
     set_balancing_strategy: { readonly strategy: Strategy | typeof AUTO };

@@ -1,11 +1,11 @@
 /** The invariants of this feature. */
 
-import type { Node, Pid } from "../../beam/kernel/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import { readServerState } from "../../mabeam/platform/index.ts";
-import { AGENT_DIRECTORY, readDirectory } from "../../mabeam/agents/core/index.ts";
-import { firstProblem, variablesChecker } from "../../mabeam/checkers/index.ts";
+import type { Node, Pid } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import { AGENT_DIRECTORY, readDirectory } from "#mabeam/agents/core/index.ts";
+import { firstProblem, variablesChecker } from "#mabeam/checkers/index.ts";
+import { readServerState } from "#mabeam/platform/index.ts";
 import { hasAll } from "./model/agent-types.ts";
 import type { Balancer } from "./model/balancer-state.ts";
 import { JOBS_MAX } from "./model/directory.ts";

@@ -1,14 +1,14 @@
 /** The platform's agents also work off a stream of jobs, in pools that grow and shrink. */
 
-import { type ChildSpec, defineSupervisor, namedServer, namedSupervisor } from "../../beam/otp/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer, namedSupervisor } from "#beam/otp/index.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
 import {
   type ClusterExtension,
   type ClusterSetup,
   MAY_START_AGENT,
   type PlatformFeature,
   RESERVED_AGENTS,
-} from "../../mabeam/platform/index.ts";
-import { CONSENSUS } from "../../foundation/consensus/index.ts";
+} from "#mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

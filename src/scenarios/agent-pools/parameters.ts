@@ -1,7 +1,7 @@
 /** The parameters of `agent-pools`, and the state that they start the log with. */
 
-import type { ParameterSpec, ParametersOf } from "../../beam/world/scenario.ts";
-import { agentName, type PlatformParameters } from "../../mabeam/platform/index.ts";
+import type { ParameterSpec, ParametersOf } from "#beam/world/scenario.ts";
+import { agentName, type PlatformParameters } from "#mabeam/platform/index.ts";
 import { byPool, typeOfAgent } from "./model/agent-types.ts";
 import { AUTO, RANGES, RESTART_POLICIES, STRATEGIES, TOPOLOGIES } from "./model/names.ts";
 import type { Variable, WorkloadState } from "./model/workload-state.ts";

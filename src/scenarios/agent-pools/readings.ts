@@ -1,9 +1,9 @@
 /** The workload of a running cluster, for the page, the samples and `--summary`. Reading changes nothing. */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import { quantiles, sum } from "../../beam/numeric/index.ts";
-import { readServerState, readTeam } from "../../mabeam/platform/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { quantiles, sum } from "#beam/numeric/index.ts";
+import { readServerState, readTeam } from "#mabeam/platform/index.ts";
 import { type AgentType, byPool } from "./model/agent-types.ts";
 import type { Balancer } from "./model/balancer-state.ts";
 import { type DirectoryEntry, type Health, healthOf, isSilent } from "./model/directory.ts";

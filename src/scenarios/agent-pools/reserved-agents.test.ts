@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { platformAfter } from "../../testing/testkit/sim/run-with-features.ts";
-import { RESERVED_AGENTS, readTeam } from "../../mabeam/platform/index.ts";
+import { RESERVED_AGENTS, readTeam } from "#mabeam/platform/index.ts";
+import { platformAfter } from "#testing/testkit/sim/run-with-features.ts";
 
 test("scaling the pools down leaves the agents that another feature has reserved", () => {
   const stoppedWith = (reserved) => {

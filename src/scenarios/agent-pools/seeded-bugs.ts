@@ -1,6 +1,6 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 import {
   FORGETS_LOST_JOBS,
   IGNORES_COOLDOWN,

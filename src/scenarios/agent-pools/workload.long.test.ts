@@ -2,13 +2,13 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgents, readServerState } from "../../mabeam/platform/index.ts";
-import { provideTableReader } from "../../ml/learning/index.ts";
-import { readTableTask } from "../../ml/tables/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readAgents, readServerState } from "#mabeam/platform/index.ts";
+import { provideTableReader } from "#ml/learning/index.ts";
+import { readTableTask } from "#ml/tables/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { readCopy, readTraffic, readVariables, readWorkers } from "./readings.ts";
 
 provideTableReader(readTableTask);

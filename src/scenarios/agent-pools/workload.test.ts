@@ -1,11 +1,11 @@
 // The workload on the running platform: balancing, quotas, restart policies and the orchestrator.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import type { Parameters } from "../../beam/world/scenario.ts";
-import { readAgents, readCalls } from "../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { readAgents, readCalls } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { matches } from "./model/directory.ts";
 import { chooseAgent } from "./model/strategies.ts";
 import { readCopy, readTraffic, readVariables, readWorkers } from "./readings.ts";

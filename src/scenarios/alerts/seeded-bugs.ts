@@ -1,6 +1,6 @@
 /** Seeded bugs of alerts. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 
 const ofAlerts = { component: "alerts", scenario: "wake-me" } as const;
 

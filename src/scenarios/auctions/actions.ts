@@ -4,21 +4,16 @@
  * Parsers load this file for every scenario, so it imports only names and types from the model.
  */
 
-import { serverModuleOf, serverStateOf } from "../../beam/otp/index.ts";
-import {
-  type ActionSpec,
-  choiceField,
-  defineAction,
-  numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { spaced } from "../../beam/world/faults/phrase-words.ts";
-import { checkProcess, sendToProcess } from "../../beam/world/faults/process-target.ts";
+import { serverModuleOf, serverStateOf } from "#beam/otp/index.ts";
+import { type ActionSpec, choiceField, defineAction, numberField } from "#beam/world/faults/action-spec.ts";
+import { spaced } from "#beam/world/faults/phrase-words.ts";
+import { checkProcess, sendToProcess } from "#beam/world/faults/process-target.ts";
 import type { AuctioneerState } from "./auction/auctioneer.ts";
 import { AUCTIONEER, BIDDER } from "./auction/names.ts";
 import { PACKAGE_RULES, RULES, rulesLike } from "./auction/rule-names.ts";
 import { STRATEGIES, TRADER } from "./exchange/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     set_rule: { readonly rule: string };
     shade_bids: { readonly percent: number };

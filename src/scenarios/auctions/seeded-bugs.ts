@@ -1,6 +1,6 @@
 /** Seeded bugs of markets and exchanges. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 
 const inMarket = { component: "market", scenario: "who-gets-the-gpu" } as const;
 const onExchange = { component: "exchange", scenario: "open-all-hours" } as const;

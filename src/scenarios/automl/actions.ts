@@ -1,17 +1,17 @@
 /** What a user can change in a running search. Parsers load this file for every scenario, so it imports only names. */
 
-import { pluralize } from "../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
 import {
   type ActionSpec,
   type Affected,
   choiceField,
   defineAction,
   numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { requestsTo } from "../../beam/world/faults/request-action.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { requestsTo } from "#beam/world/faults/request-action.ts";
 import { AUTOML, ROUNDS_MAX, SELECTIONS } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     select_pipelines: { readonly selection: string };
     set_search_rounds: { readonly rounds: number };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { testSeeds } from "../../testing/testkit/seeds.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { drawFaults, sparingLastAgent } from "../../testing/testkit/sim/random-faults.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { openRun, optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
+import { drawFaults, sparingLastAgent } from "#testing/testkit/sim/random-faults.ts";
 import { summarizeSearch } from "./readings.ts";
 
 const PHASES = { faultsUs: 6_000_000, healthyUs: 0, meanGapUs: 200_000 };

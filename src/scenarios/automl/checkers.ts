@@ -1,12 +1,12 @@
 /** The invariants of the pipeline search. */
 
-import { pluralize } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { type AgentState, readServerState, VALIDATION_SET } from "../../mabeam/platform/index.ts";
-import { getDataset, readDirectory } from "../../mabeam/agents/core/index.ts";
-import { firstProblem } from "../../mabeam/checkers/index.ts";
-import { coordinatorChecker } from "../../mabeam/rounds/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { getDataset, readDirectory } from "#mabeam/agents/core/index.ts";
+import { firstProblem } from "#mabeam/checkers/index.ts";
+import { type AgentState, readServerState, VALIDATION_SET } from "#mabeam/platform/index.ts";
+import { coordinatorChecker } from "#mabeam/rounds/index.ts";
 import { AUTOML } from "./model/names.ts";
 import { type Reply, type Round, type Search, winnerOf } from "./model/search.ts";
 import { countTestRows, type Rows } from "./model/splits.ts";

@@ -1,7 +1,9 @@
 /** AutoML as a feature of the platform: the agents search for a pipeline, and a test split that none of them has seen judges it. */
 
-import { pluralize } from "../../beam/base/index.ts";
-import type { ParameterSpec, ParametersOf, Resources } from "../../beam/world/scenario.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { ParameterSpec, ParametersOf, Resources } from "#beam/world/scenario.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
+import { createDatasetModule } from "#mabeam/agents/core/index.ts";
 import {
   type ClusterExtension,
   learningTaskOf,
@@ -9,10 +11,8 @@ import {
   type PlatformFeature,
   type PlatformParameters,
   type PlatformSetup,
-} from "../../mabeam/platform/index.ts";
-import { CONSENSUS } from "../../foundation/consensus/index.ts";
-import { createDatasetModule } from "../../mabeam/agents/core/index.ts";
-import { coordinatorChild, coordinatorModule, roundMachine } from "../../mabeam/rounds/index.ts";
+} from "#mabeam/platform/index.ts";
+import { coordinatorChild, coordinatorModule, roundMachine } from "#mabeam/rounds/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

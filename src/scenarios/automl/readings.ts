@@ -1,9 +1,9 @@
 /** The search as the page, the samples and `--summary` show it. Reading never changes a run. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { taskOf } from "../../mabeam/platform/index.ts";
-import { type Metric, metricOf } from "../../ml/learning/index.ts";
-import { readRounds } from "../../mabeam/rounds/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { taskOf } from "#mabeam/platform/index.ts";
+import { readRounds } from "#mabeam/rounds/index.ts";
+import { type Metric, metricOf } from "#ml/learning/index.ts";
 import { AUTOML, type Selection } from "./model/names.ts";
 import { describePipeline, fullSplitOf } from "./model/pipeline.ts";
 import { bestRandomOf, type Phase, phaseOf, resultsOf, type Search, type Settings } from "./model/search.ts";

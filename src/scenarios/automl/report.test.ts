@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { differenceOf } from "../../analysis/compare/difference.ts";
-import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
+import { differenceOf } from "#analysis/compare/difference.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
 
 const SMALL = { nodes: 1, agentsPerNode: 3, phaseMs: 100, rounds: 2 };
 

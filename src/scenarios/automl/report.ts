@@ -1,10 +1,10 @@
 /** The report on the pipeline that an export writes. It reads the test rows only after the search has. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import type { SummaryInput } from "../../beam/world/scenario.ts";
-import { type PlatformParameters, readReport } from "../../mabeam/platform/index.ts";
-import type { Dataset, ReadTrainedModel } from "../../ml/learning/index.ts";
-import type { ModelReport } from "../../ml/scoring/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { SummaryInput } from "#beam/world/scenario.ts";
+import { type PlatformParameters, readReport } from "#mabeam/platform/index.ts";
+import type { Dataset, ReadTrainedModel } from "#ml/learning/index.ts";
+import type { ModelReport } from "#ml/scoring/index.ts";
 import { getSplit } from "./model/splits.ts";
 import { type SearchSummary, summarizeSearch } from "./readings.ts";
 import { readBestPipeline } from "./trained-model.ts";

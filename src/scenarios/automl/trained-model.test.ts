@@ -1,12 +1,12 @@
 // Every family and preprocessing step in ONNX Runtime and as a replica runs it, against the pipeline's own predictions.
 
 import { expect, test } from "vitest";
-import { writeOnnx } from "../../analysis/exports/onnx.ts";
-import { columnFeeds, expectClose, PENGUINS, pixelFeeds, runOnnx } from "../../testing/testkit/onnx-oracle.ts";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { exportOf } from "../../worker/run-export.ts";
-import { applyLayers, takeRows } from "../../ml/learning/index.ts";
-import { readTableTask } from "../../ml/tables/index.ts";
+import { writeOnnx } from "#analysis/exports/onnx.ts";
+import { applyLayers, takeRows } from "#ml/learning/index.ts";
+import { readTableTask } from "#ml/tables/index.ts";
+import { columnFeeds, expectClose, PENGUINS, pixelFeeds, runOnnx } from "#testing/testkit/onnx-oracle.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
+import { exportOf } from "#worker/run-export.ts";
 import { decide } from "./model/families/family.ts";
 import { FAMILIES, fitPipeline, REDUCTIONS, SCALERS } from "./model/pipeline.ts";
 import { getSplit, splitsOf } from "./model/splits.ts";

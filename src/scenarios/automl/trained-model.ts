@@ -1,16 +1,16 @@
 /** The best pipeline so far, for the exports and for serving. Fitting is deterministic, so this is the model that was scored. */
 
-import { err, ok } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import { type LearningTask, type ModelSource, taskOf } from "../../mabeam/platform/index.ts";
+import { err, ok } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type LearningTask, type ModelSource, taskOf } from "#mabeam/platform/index.ts";
+import { type Agreed, readRounds } from "#mabeam/rounds/index.ts";
 import {
   type Dataset,
   metricOf,
   type Predictor,
   type ReadTrainedModel,
   takeRows,
-} from "../../ml/learning/index.ts";
-import { type Agreed, readRounds } from "../../mabeam/rounds/index.ts";
+} from "#ml/learning/index.ts";
 import { manifest } from "./manifest.ts";
 import { AUTOML } from "./model/names.ts";
 import { describePipeline, FAMILIES, fitPipeline, fullSplitOf, type Pipeline } from "./model/pipeline.ts";

@@ -1,11 +1,11 @@
 /** Changes the load of a running scenario. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { messageFromOutside, type Node, type Process } from "../../beam/kernel/index.ts";
-import { serverModuleOf } from "../../beam/otp/index.ts";
-import { type ActionSpec, defineAction, numberField } from "../../beam/world/faults/action-spec.ts";
+import { messageFromOutside, type Node, type Process } from "#beam/kernel/index.ts";
+import { serverModuleOf } from "#beam/otp/index.ts";
+import { type ActionSpec, defineAction, numberField } from "#beam/world/faults/action-spec.ts";
 import { CROWD, RATE_MAX, SOURCE } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     set_arrival_rate: { readonly perSecond: number };
   }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { type Point, pointAt, SAMPLERS, search } from "../../ml/samplers/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { type Point, pointAt, SAMPLERS, search } from "#ml/samplers/index.ts";
 import { studyOf } from "./index.ts";
 
 const space = ["x", "y"].map((name) => ({ name, type: "float", low: 0, high: 1 }) as const);

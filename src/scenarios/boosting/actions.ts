@@ -1,14 +1,14 @@
 /** What a user can do to a training. Parsers load this file for every scenario, so it imports only names. */
 
-import { exitFromOutside, type Node, type Pid } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import { type ActionSpec, defineAction, numberField } from "../../beam/world/faults/action-spec.ts";
-import { requestsTo } from "../../beam/world/faults/request-action.ts";
-import { processAt } from "../../beam/world/process-at.ts";
+import { exitFromOutside, type Node, type Pid } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { type ActionSpec, defineAction, numberField } from "#beam/world/faults/action-spec.ts";
+import { requestsTo } from "#beam/world/faults/request-action.ts";
+import { processAt } from "#beam/world/process-at.ts";
 import type { CoordinatorState } from "./model/drive.ts";
 import { BOOSTING } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     kill_shard_holder: { readonly shard: number };
     train_again: NoFields;

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { testSeeds } from "../../testing/testkit/seeds.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { drawFaults, sparingLastAgent } from "../../testing/testkit/sim/random-faults.ts";
-import { fitBoosting } from "../../ml/boosting/index.ts";
+import { fitBoosting } from "#ml/boosting/index.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { openRun, optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
+import { drawFaults, sparingLastAgent } from "#testing/testkit/sim/random-faults.ts";
 import { readBoosting, readPhase } from "./readings.ts";
 
 const PHASES = { faultsUs: 6_000_000, healthyUs: 0, meanGapUs: 200_000 };

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { createPrng, ok } from "../../beam/base/index.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { installTableReader } from "../../worker/table-reader.ts";
-import { readHealth, readProposals } from "../../mabeam/platform/index.ts";
-import { fitBoosting } from "../../ml/boosting/index.ts";
-import { provideTableReader } from "../../ml/learning/index.ts";
-import { readTableTask } from "../../ml/tables/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { createPrng, ok } from "#beam/base/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readHealth, readProposals } from "#mabeam/platform/index.ts";
+import { fitBoosting } from "#ml/boosting/index.ts";
+import { provideTableReader } from "#ml/learning/index.ts";
+import { readTableTask } from "#ml/tables/index.ts";
+import { optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
+import { installTableReader } from "#worker/table-reader.ts";
 import { rowsBetween } from "./model/task.ts";
 import { readBoosting, readPhase } from "./readings.ts";
 

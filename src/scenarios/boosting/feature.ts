@@ -1,17 +1,17 @@
 /** Gradient boosting as a feature of the platform: each agent holds a shard, and the trees are committed through Raft. */
 
-import { mistake } from "../../beam/base/index.ts";
-import { namedServer } from "../../beam/otp/index.ts";
-import { isReference } from "../../beam/world/attachments.ts";
+import { mistake } from "#beam/base/index.ts";
+import { namedServer } from "#beam/otp/index.ts";
+import { isReference } from "#beam/world/attachments.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
 import {
   type ClusterExtension,
   MODEL_SOURCES,
   type PlatformFeature,
   type PlatformParameters,
   type PlatformSetup,
-} from "../../mabeam/platform/index.ts";
-import { CONSENSUS } from "../../foundation/consensus/index.ts";
-import { READER_VERSION, type ReaderVersion } from "../../ml/learning/index.ts";
+} from "#mabeam/platform/index.ts";
+import { READER_VERSION, type ReaderVersion } from "#ml/learning/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { liveness } from "./checkers/liveness.ts";
 import { matchesOneLearner } from "./checkers/one-learner.ts";

@@ -1,10 +1,10 @@
 /** The data dialog's training, for a pool worker: the run of `mabeam train`, with its result and its model file. */
 
-import type { JobHost, JobRunner } from "../../analysis/experiments/feature-job.ts";
-import { runOptionsOf } from "../../analysis/experiments/open-order.ts";
-import type { RunOrder } from "../../analysis/experiments/order.ts";
-import { Run } from "../../analysis/run/run.ts";
-import { err, mistake, ok, type Result } from "../../beam/base/index.ts";
+import type { JobHost, JobRunner } from "#analysis/experiments/feature-job.ts";
+import { runOptionsOf } from "#analysis/experiments/open-order.ts";
+import type { RunOrder } from "#analysis/experiments/order.ts";
+import { Run } from "#analysis/run/run.ts";
+import { err, mistake, ok, type Result } from "#beam/base/index.ts";
 import { modelFileText } from "./model-file/model-file.ts";
 import { modelFileOf, type TrainingResult, trainingResult } from "./model-file/of-run.ts";
 import type { BoostingReading, Phase } from "./readings.ts";

@@ -1,15 +1,10 @@
 /** The training as the page, `train` and `--summary` show it. Reading never changes a run. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { agentName, readServerState } from "../../mabeam/platform/index.ts";
-import {
-  type BoostedModel,
-  bestRounds,
-  type Hyperparameters,
-  type Tree,
-} from "../../ml/boosting/index.ts";
-import type { FrameTask } from "../../ml/learning/index.ts";
-import { agentOf, readVariables } from "../../mabeam/variables/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { agentName, readServerState } from "#mabeam/platform/index.ts";
+import { agentOf, readVariables } from "#mabeam/variables/index.ts";
+import { type BoostedModel, bestRounds, type Hyperparameters, type Tree } from "#ml/boosting/index.ts";
+import type { FrameTask } from "#ml/learning/index.ts";
 import type { CoordinatorState } from "./model/drive.ts";
 import { bestModelOf, fingerprintOf } from "./model/events.ts";
 import { hasAnswered } from "./model/gather.ts";

@@ -1,7 +1,7 @@
 /** Runs a training to its end, for `mabeam train` and for the data dialog. */
 
-import type { Run } from "../../analysis/run/run.ts";
-import { pluralize, SECOND_US } from "../../beam/base/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { pluralize, SECOND_US } from "#beam/base/index.ts";
 import { type BoostingReading, type Phase, readAgreed, readBoosting } from "./readings.ts";
 
 const SLICE_US = 50_000;

@@ -1,6 +1,6 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 import { COUNTS_SHARD_TWICE, NEVER_ASKS_AGAIN, SKIPS_LOST_SHARD, STOPS_ON_TEST } from "./model/names.ts";
 
 const SAME_MODEL = {

@@ -1,6 +1,6 @@
 /** The parameters with which `mabeam train` and the Data page run the `boosting` scenario. */
 
-import type { Parameters } from "../../beam/world/scenario.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 
 /**
  * `mabeam train` runs `boosting` with the defaults below, which `--set` overrides. A parameter without a value has

@@ -1,26 +1,16 @@
 /** The run's model for the ONNX and MLflow exports, and its trees for serving. */
 
-import { ok, pluralize } from "../../beam/base/index.ts";
-import {
-  type LearningTask,
-  type ModelOffer,
-  type ModelSource,
-  taskOf,
-} from "../../mabeam/platform/index.ts";
-import {
-  type BoostedModel,
-  bestRounds,
-  boostedLayerOf,
-  type Tree,
-} from "../../ml/boosting/index.ts";
+import { ok, pluralize } from "#beam/base/index.ts";
+import { type LearningTask, type ModelOffer, type ModelSource, taskOf } from "#mabeam/platform/index.ts";
+import { type BoostedModel, bestRounds, boostedLayerOf, type Tree } from "#ml/boosting/index.ts";
 import {
   type FrameTask,
   frameOfDataset,
   type Layer,
   type Predictor,
   type ReadTrainedModel,
-} from "../../ml/learning/index.ts";
-import { type LinearModel, scoreOf } from "../../ml/scoring/index.ts";
+} from "#ml/learning/index.ts";
+import { type LinearModel, scoreOf } from "#ml/scoring/index.ts";
 import { manifest } from "./manifest.ts";
 import { fingerprintOf } from "./model/events.ts";
 import type { Agreed } from "./model/machine.ts";

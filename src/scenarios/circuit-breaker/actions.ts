@@ -1,10 +1,10 @@
 /** Starts and ends the outage of `fail-fast`. Parsers load this file for every scenario, so it imports only a name. */
 
-import { type Node, sendFromOutside } from "../../beam/kernel/index.ts";
-import { type ActionSpec, choiceField, defineAction } from "../../beam/world/faults/action-spec.ts";
+import { type Node, sendFromOutside } from "#beam/kernel/index.ts";
+import { type ActionSpec, choiceField, defineAction } from "#beam/world/faults/action-spec.ts";
 import { REVIEWS } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     set_review_service: { readonly state: "hanging" | "answering" };
   }

@@ -9,21 +9,21 @@
  * @reference plans Votes of a class
  */
 
-import { sendFromOutside } from "../../beam/kernel/index.ts";
-import type { ActionOf } from "../../beam/world/faults/action.ts";
+import { sendFromOutside } from "#beam/kernel/index.ts";
+import type { ActionOf } from "#beam/world/faults/action.ts";
 import {
   type ActionSpec,
   choiceField,
   defineAction,
   type FieldSpec,
   numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { runsServer, whyLostBy } from "../../beam/world/faults/request-action.ts";
-import type { PlatformParameters } from "../../mabeam/platform/index.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { runsServer, whyLostBy } from "#beam/world/faults/request-action.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
 import { findProposalNumbered } from "./model/find-proposal.ts";
 import { CLASSIFY, DIGIT_CLASSIFIER, STUDENTS_VOTE, studentsIn } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     students_vote: {
       readonly students: ProposalValue;

@@ -1,9 +1,9 @@
 /** The invariant of students' votes. It compares what the agents were told with what the Raft log has counted. */
 
-import { readObservations } from "../../beam/kernel/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { firstProblem, variablesChecker } from "../../mabeam/checkers/index.ts";
-import type { Proposal, Vote } from "../../mabeam/variables/index.ts";
+import { readObservations } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { firstProblem, variablesChecker } from "#mabeam/checkers/index.ts";
+import type { Proposal, Vote } from "#mabeam/variables/index.ts";
 import { majorityOf } from "./model/names.ts";
 import { STUDENT_BALLOTS, type StudentBallot } from "./model/student-votes.ts";
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { describeInput } from "../../analysis/narration/action-descriptions.ts";
-import { narrate } from "../../analysis/narration/narrate.ts";
-import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { parseAction } from "../../beam/world/input.ts";
-import { readProposals, taskOf } from "../../mabeam/platform/index.ts";
-import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
+import { describeInput } from "#analysis/narration/action-descriptions.ts";
+import { narrate } from "#analysis/narration/narrate.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { parseAction } from "#beam/world/input.ts";
+import { readProposals, taskOf } from "#mabeam/platform/index.ts";
+import { PROTOCOLS } from "#mabeam/protocols/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { IGNORES_STUDENTS } from "./model/names.ts";
 import { nextHoldUs, summarizeClassroom } from "./readings.ts";
 

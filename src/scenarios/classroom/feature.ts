@@ -1,7 +1,7 @@
 /** What a live class needs of the platform: agents that wait for their students' votes, and classify drawings. */
 
-import { namedServer } from "../../beam/otp/index.ts";
-import type { PlatformFeature, PlatformParameters } from "../../mabeam/platform/index.ts";
+import { namedServer } from "#beam/otp/index.ts";
+import type { PlatformFeature, PlatformParameters } from "#mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { studentsDecide } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

@@ -1,7 +1,7 @@
 /** What observers read of a class's ballots and drawings. */
 
-import type { Node, ObservationLog } from "../../beam/kernel/index.ts";
-import type { Proposal } from "../../mabeam/variables/index.ts";
+import type { Node, ObservationLog } from "#beam/kernel/index.ts";
+import type { Proposal } from "#mabeam/variables/index.ts";
 import { CLASSIFICATIONS, type Classification } from "./model/classifier.ts";
 import { findProposalNumbered } from "./model/find-proposal.ts";
 import { majorityOf } from "./model/names.ts";

@@ -1,10 +1,10 @@
 /** Orderly exits: a leader resigns, and a node leaves the membership. Compare them with a crash, which has to be detected. */
 
-import { sendFromOutside } from "../../beam/kernel/index.ts";
-import { type ActionSpec, defineAction } from "../../beam/world/faults/action-spec.ts";
-import { nodeNamed } from "../../beam/world/faults/node-actions.ts";
+import { sendFromOutside } from "#beam/kernel/index.ts";
+import { type ActionSpec, defineAction } from "#beam/world/faults/action-spec.ts";
+import { nodeNamed } from "#beam/world/faults/node-actions.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     resign_leadership: NoFields;
     leave_membership: NoFields;

@@ -1,6 +1,6 @@
 /** Seeded bugs of the services that keep a cluster together. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
   {

@@ -6,9 +6,9 @@ import {
   choiceField,
   defineAction,
   numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { spaced } from "../../beam/world/faults/phrase-words.ts";
-import { requestsTo } from "../../beam/world/faults/request-action.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { spaced } from "#beam/world/faults/phrase-words.ts";
+import { requestsTo } from "#beam/world/faults/request-action.ts";
 import {
   AUCTION_MANAGER,
   BID_PERCENT_MAX,
@@ -22,7 +22,7 @@ import {
 } from "./names.ts";
 import type { Settings } from "./rules/state.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     set_auction: { readonly rule: string };
     set_exchange: { readonly rule: string };

@@ -1,8 +1,8 @@
 /** The platform's agents have to buy their training time and each other's models. */
 
-import { defineSupervisor, namedServer, namedSupervisor } from "../../beam/otp/index.ts";
-import type { ClusterExtension, PlatformFeature, PlatformSetup } from "../../mabeam/platform/index.ts";
-import { CONSENSUS } from "../../foundation/consensus/index.ts";
+import { defineSupervisor, namedServer, namedSupervisor } from "#beam/otp/index.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
+import type { ClusterExtension, PlatformFeature, PlatformSetup } from "#mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers/index.ts";
 import { manifest } from "./manifest.ts";

@@ -1,7 +1,7 @@
 /** The scenario's own parameters, and the economy's first settings from them. */
 
-import type { ParameterSpec, ParametersOf } from "../../beam/world/scenario.ts";
-import { agentName, type PlatformParameters } from "../../mabeam/platform/index.ts";
+import type { ParameterSpec, ParametersOf } from "#beam/world/scenario.ts";
+import { agentName, type PlatformParameters } from "#mabeam/platform/index.ts";
 import { SHARING, SLOT_VALUES } from "./model/role.ts";
 import { BID_PERCENT_MAX, CONDUCTS, MECHANISM_IDS, RULES } from "./names.ts";
 import { SLOTS_PER_BID } from "./rules/slot-auction.ts";

@@ -1,20 +1,15 @@
 /** Coverage and batteries. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { sendFromOutside } from "../../beam/kernel/index.ts";
-import type { Control } from "../../beam/world/controls.ts";
-import {
-  type ActionSpec,
-  type Affected,
-  defineAction,
-  numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { nodeNamed } from "../../beam/world/faults/node-actions.ts";
-import { setCuts, waysOf } from "../../beam/world/faults/partition-actions.ts";
-import { whyLostBy } from "../../beam/world/faults/request-action.ts";
+import { sendFromOutside } from "#beam/kernel/index.ts";
+import type { Control } from "#beam/world/controls.ts";
+import { type ActionSpec, type Affected, defineAction, numberField } from "#beam/world/faults/action-spec.ts";
+import { nodeNamed } from "#beam/world/faults/node-actions.ts";
+import { setCuts, waysOf } from "#beam/world/faults/partition-actions.ts";
+import { whyLostBy } from "#beam/world/faults/request-action.ts";
 import type { EdgeParameters } from "./feature.ts";
 import { SET_BATTERY } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     lose_coverage: NoFields;
     regain_coverage: NoFields;

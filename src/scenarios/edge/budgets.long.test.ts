@@ -1,11 +1,11 @@
 // The budgets under every coordination protocol, and for the work of other features.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { computeThen, readProposals, readServerState, readTeam } from "../../mabeam/platform/index.ts";
-import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { computeThen, readProposals, readServerState, readTeam } from "#mabeam/platform/index.ts";
+import { PROTOCOLS } from "#mabeam/protocols/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { energyMjOf, meterOf } from "./model/device.ts";
 import { readDevices } from "./readings.ts";
 

@@ -1,14 +1,14 @@
 // Each budget against a run without it, and offline training with the catch-up that follows.
 
 import { expect, test } from "vitest";
-import { listCures } from "../../analysis/faults/fault.ts";
-import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgents, readProposals, readServerState } from "../../mabeam/platform/index.ts";
-import { readConfiguration } from "../../foundation/consensus/index.ts";
+import { listCures } from "#analysis/faults/fault.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readConfiguration } from "#foundation/consensus/index.ts";
+import { readAgents, readProposals, readServerState } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { readDevices } from "./readings.ts";
 
 const AMPLE = {

@@ -1,8 +1,8 @@
 /** The platform's first nodes are the cloud, and the others are devices on slow, intermittent links. */
 
-import { nodeName } from "../../beam/base/index.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
-import type { ParameterSpec, ParametersOf } from "../../beam/world/scenario.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { ParameterSpec, ParametersOf } from "#beam/world/scenario.ts";
 import {
   DEFAULT_NODES,
   MAX_VOTERS,
@@ -11,7 +11,7 @@ import {
   type PlatformFeature,
   type PlatformParameters,
   SUPERVISION_SETTINGS,
-} from "../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { BUDGET_CHECKERS } from "./checkers/budgets.ts";
 import { CATCH_UP_CHECKERS } from "./checkers/catch-up.ts";

@@ -1,8 +1,8 @@
 /** The agents on devices as observers see them: for the page, the samples and `--summary`. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { type AgentState, readServerState, readTeam } from "../../mabeam/platform/index.ts";
-import { variablesOf } from "../../mabeam/variables/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type AgentState, readServerState, readTeam } from "#mabeam/platform/index.ts";
+import { variablesOf } from "#mabeam/variables/index.ts";
 import { memoryBytesOf } from "./model/budgets.ts";
 import { type Device, deviceOf, type Meter, meterOf, shortageOf, taskShortageOf } from "./model/device.ts";
 

@@ -1,10 +1,10 @@
 // Checkpoints must leave room for the Raft log on a device's link.
 
 import { expect, test } from "vitest";
-import { Convergence, LOOK_EVERY_US } from "../../analysis/campaign/convergence.ts";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { AGENT_REPLICAS } from "../../mabeam/platform/index.ts";
+import { Convergence, LOOK_EVERY_US } from "#analysis/campaign/convergence.ts";
+import { Run } from "#analysis/run/run.ts";
+import { AGENT_REPLICAS } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 function play(parameters, seconds: number) {
   const run = new Run({ ...optionsFor("edge", 1, { outages: 0, ...parameters }), checks: false });

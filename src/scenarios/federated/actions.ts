@@ -1,18 +1,18 @@
 /** What a user can change in a running federation. Parsers load this file for every scenario, so it imports only names. */
 
-import { pluralize } from "../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
 import {
   type ActionSpec,
   type Affected,
   choiceField,
   defineAction,
   numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { requestsTo } from "../../beam/world/faults/request-action.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { requestsTo } from "#beam/world/faults/request-action.ts";
 import { AGENTS_MAX, AGGREGATORS, FEDERATION } from "./model/names.ts";
 import { whyTooMany } from "./model/team-size.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     set_aggregator: { readonly rule: string };
     poison_updates: { readonly agents: number };

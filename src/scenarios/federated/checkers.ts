@@ -1,10 +1,10 @@
 /** The invariants of federated training. */
 
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { type AgentState, readServerState } from "../../mabeam/platform/index.ts";
-import { readDirectory } from "../../mabeam/agents/core/index.ts";
-import { firstProblem } from "../../mabeam/checkers/index.ts";
-import { type Agreed, coordinatorChecker } from "../../mabeam/rounds/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { readDirectory } from "#mabeam/agents/core/index.ts";
+import { firstProblem } from "#mabeam/checkers/index.ts";
+import { type AgentState, readServerState } from "#mabeam/platform/index.ts";
+import { type Agreed, coordinatorChecker } from "#mabeam/rounds/index.ts";
 import { heldRound, isUpdate } from "./model/client.ts";
 import type { GlobalModel, Update } from "./model/federation.ts";
 import { FEDERATION } from "./model/names.ts";

@@ -1,16 +1,16 @@
 /** Federated learning as a feature of the platform: the agents train one global model by FedAvg, each on its own skewed shard. */
 
-import type { ParameterSpec, ParametersOf } from "../../beam/world/scenario.ts";
+import type { ParameterSpec, ParametersOf } from "#beam/world/scenario.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
+import { createDatasetModule, TRAINING_COMPARISON } from "#mabeam/agents/core/index.ts";
 import {
   type ClusterExtension,
   MODEL_SOURCES,
   type PlatformFeature,
   type PlatformParameters,
   type PlatformSetup,
-} from "../../mabeam/platform/index.ts";
-import { CONSENSUS } from "../../foundation/consensus/index.ts";
-import { createDatasetModule, TRAINING_COMPARISON } from "../../mabeam/agents/core/index.ts";
-import { coordinatorChild, coordinatorModule, roundMachine } from "../../mabeam/rounds/index.ts";
+} from "#mabeam/platform/index.ts";
+import { coordinatorChild, coordinatorModule, roundMachine } from "#mabeam/rounds/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgents, readHealth } from "../../mabeam/platform/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { readAgents, readHealth } from "#mabeam/platform/index.ts";
+import { openRun, optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
 import { readFederation, summarizeFederation } from "./readings.ts";
 import { SEEDED_BUGS } from "./seeded-bugs.ts";
 

@@ -1,9 +1,9 @@
 /** The federation as the page, the samples and `--summary` show it. Reading never changes a run. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import type { RunResult } from "../../beam/world/run-result.ts";
-import { scoreResult } from "../../mabeam/platform/index.ts";
-import { readRounds } from "../../mabeam/rounds/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
+import { scoreResult } from "#mabeam/platform/index.ts";
+import { readRounds } from "#mabeam/rounds/index.ts";
 import { countAttackers, type GlobalModel, namedSettings, type Settings } from "./model/federation.ts";
 import { FEDERATION } from "./model/names.ts";
 

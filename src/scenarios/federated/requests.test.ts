@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { ACTIONS } from "./actions.ts";
 import { summarizeFederation } from "./readings.ts";
 

@@ -1,7 +1,7 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { COUNTS_LATE_ANSWERS } from "../../mabeam/rounds/index.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
+import { COUNTS_LATE_ANSWERS } from "#mabeam/rounds/index.ts";
 import { KEEPS_LOCAL_MODEL, TRIMS_ONE_SIDE, WAITS_IN_LINE } from "./model/names.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [

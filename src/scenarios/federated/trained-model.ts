@@ -1,15 +1,15 @@
 /** The committed global model, for the ONNX and MLflow exports and for serving. */
 
-import { err, ok } from "../../beam/base/index.ts";
+import { err, ok } from "#beam/base/index.ts";
 import {
   currentTaskOf,
   type LearningTask,
   type ModelSource,
   shapeFor,
   trainedModelOf,
-} from "../../mabeam/platform/index.ts";
-import { layersOf, type ReadTrainedModel } from "../../ml/learning/index.ts";
-import type { Agreed } from "../../mabeam/rounds/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Agreed } from "#mabeam/rounds/index.ts";
+import { layersOf, type ReadTrainedModel } from "#ml/learning/index.ts";
 import { manifest } from "./manifest.ts";
 import type { GlobalModel } from "./model/federation.ts";
 import { FEDERATION } from "./model/names.ts";

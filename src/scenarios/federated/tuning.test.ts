@@ -1,8 +1,8 @@
 // Rounds beside other work, and votes that measure the global model.
 
 import { expect, test } from "vitest";
-import { playFeatures } from "../../testing/testkit/sim/run-with-features.ts";
-import { readAgentStates, readProposals, readVariableValues } from "../../mabeam/platform/index.ts";
+import { readAgentStates, readProposals, readVariableValues } from "#mabeam/platform/index.ts";
+import { playFeatures } from "#testing/testkit/sim/run-with-features.ts";
 import { readFederation } from "./readings.ts";
 
 const SMALL = {

@@ -1,7 +1,7 @@
 /** Says when Krum or Multi-Krum has too few clients for its guarantee. It reads the run, so it adds no event to it. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { readTeam } from "../../mabeam/platform/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { readTeam } from "#mabeam/platform/index.ts";
 import type { FederatedParameters } from "./feature.ts";
 import { krumTolerance, updatesNeeded } from "./model/aggregators.ts";
 import type { ShortRounds } from "./model/federation.ts";

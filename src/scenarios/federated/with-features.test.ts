@@ -1,11 +1,11 @@
 // The federation beside features that allow, count or change the agents' training.
 
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgentStates, readProposals } from "../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readAgentStates, readProposals } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
 import { platformPreset } from "../platform/index.ts";
 import { FEATURE } from "./feature.ts";
 

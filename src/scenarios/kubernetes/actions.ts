@@ -1,16 +1,16 @@
 /** What a user would do with kubectl. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { sendFromOutside } from "../../beam/kernel/index.ts";
+import { sendFromOutside } from "#beam/kernel/index.ts";
 import {
   type ActionSpec,
   type Affected,
   choiceField,
   defineAction,
   numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { whyLostBy } from "../../beam/world/faults/request-action.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
-import { extraNodeOf } from "../../mabeam/platform/index.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { whyLostBy } from "#beam/world/faults/request-action.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { extraNodeOf } from "#mabeam/platform/index.ts";
 import {
   CONTROL_PLANE,
   type Command,
@@ -23,7 +23,7 @@ import {
 
 type Workers = { readonly worker: number; readonly last?: number };
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     roll_out_pods: { readonly probe?: Probe };
     drain_workers: Workers;

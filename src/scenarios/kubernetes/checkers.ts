@@ -1,11 +1,11 @@
 /** The invariants of the controllers, and of what they are meant to protect: Raft's quorum. */
 
-import type { Node, Pid } from "../../beam/kernel/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { Cell, type Memory } from "../../beam/world/checkers/memory/memory.ts";
-import { turnsOf } from "../../beam/world/checkers/turns.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
-import { readServer } from "../../foundation/consensus/index.ts";
+import type { Node, Pid } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell, type Memory } from "#beam/world/checkers/memory/memory.ts";
+import { turnsOf } from "#beam/world/checkers/turns.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import { readServer } from "#foundation/consensus/index.ts";
 import { type Cluster, type DeletionCause, isAvailable, type Pod, podOf } from "./model/cluster.ts";
 import { CONTROL_PLANE, podName } from "./model/names.ts";
 import { quorumOf, scaledUs } from "./model/settings.ts";

@@ -1,9 +1,9 @@
 /** kubernetes: each node of the platform is a pod, and one further node is the control plane. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { cast } from "../../beam/otp/index.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { type AgentRole, ORCHESTRATOR, type PlatformFeature } from "../../mabeam/platform/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { cast } from "#beam/otp/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { type AgentRole, ORCHESTRATOR, type PlatformFeature } from "#mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS, whyExpected } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

@@ -1,13 +1,13 @@
 // Rollouts and drains against the real Raft members, probes and back-off, and the autoscaler.
 
 import { expect, test } from "vitest";
-import { describeOutcome } from "../../analysis/faults/outcome.ts";
-import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { readAgents } from "../../mabeam/platform/index.ts";
-import { readLeader, readQuorum } from "../../foundation/consensus/index.ts";
+import { describeOutcome } from "#analysis/faults/outcome.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { readLeader, readQuorum } from "#foundation/consensus/index.ts";
+import { readAgents } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { backOffSeconds } from "./model/containers.ts";
 import { readCluster } from "./readings.ts";
 

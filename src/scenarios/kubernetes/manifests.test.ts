@@ -6,7 +6,7 @@ import { PodDisruptionBudget } from "kubernetes-models/policy/v1";
 import { Service } from "kubernetes-models/v1";
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { manifestsOf } from "./manifests.ts";
 import { settingsOf } from "./model/settings.ts";
 

@@ -3,9 +3,9 @@
  * it knows only the kubelets' reports, and may be cut off or down while Raft commits.
  */
 
-import type { World } from "../../beam/world/world.ts";
-import { featureMeasure, OUTSIDE_CLIENTS } from "../../mabeam/platform/index.ts";
-import { type QuorumStatus, readQuorumStatus } from "../../foundation/consensus/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { type QuorumStatus, readQuorumStatus } from "#foundation/consensus/index.ts";
+import { featureMeasure, OUTSIDE_CLIENTS } from "#mabeam/platform/index.ts";
 import { KUBERNETES } from "./model/names.ts";
 import { isMemberRunning, type QuorumReading, readCluster } from "./readings.ts";
 import { extendTimelines, type Timeline } from "./timeline.ts";

@@ -1,8 +1,8 @@
 /** The cluster as observers see it: for the page, the samples and `--summary`. Reading never changes a run. */
 
-import { isDamaged, type Node } from "../../beam/kernel/index.ts";
-import { extraNodeOf, readServerState } from "../../mabeam/platform/index.ts";
-import { readServer } from "../../foundation/consensus/index.ts";
+import { isDamaged, type Node } from "#beam/kernel/index.ts";
+import { readServer } from "#foundation/consensus/index.ts";
+import { extraNodeOf, readServerState } from "#mabeam/platform/index.ts";
 import { usageOf } from "./model/autoscaler.ts";
 import { type Cluster, isAvailable, type Operation, type Pod } from "./model/cluster.ts";
 import { type ControlPlane, STORE_KEY } from "./model/control-plane.ts";

@@ -9,7 +9,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { autoscale } from "./model/autoscaler.ts";
 import { initialCluster, newPod } from "./model/cluster.ts";
 import { settingsOf } from "./model/settings.ts";

@@ -1,6 +1,6 @@
 /** What each voter's pod went through during a rollout or a drain, so that the page can still show it afterwards. */
 
-import type { Node } from "../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { isAvailable, podOf } from "./model/cluster.ts";
 import { isMemberRunning, readCluster } from "./readings.ts";
 

@@ -1,7 +1,7 @@
 // Pods that are spread over zones and regions.
 
 import { expect, test } from "vitest";
-import { playFeatures } from "../../testing/testkit/sim/run-with-features.ts";
+import { playFeatures } from "#testing/testkit/sim/run-with-features.ts";
 
 const SPREAD = {
   with: "kubernetes+multi-region",

@@ -3,11 +3,11 @@
  * model code.
  */
 
-import { setCondition } from "../../beam/kernel/index.ts";
-import { type ActionSpec, type Affected, defineAction } from "../../beam/world/faults/action-spec.ts";
+import { setCondition } from "#beam/kernel/index.ts";
+import { type ActionSpec, type Affected, defineAction } from "#beam/world/faults/action-spec.ts";
 import { SHARING } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     start_sharing: NoFields;
     stop_sharing: NoFields;

@@ -1,12 +1,12 @@
 /** Checks the invariant that agents ask for no peer's model while sharing is off. */
 
-import type { Node, Pid } from "../../beam/kernel/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import { type AgentState, readServerState } from "../../mabeam/platform/index.ts";
-import { readDirectory } from "../../mabeam/agents/core/index.ts";
-import { firstProblem, variablesChecker } from "../../mabeam/checkers/index.ts";
-import { COMMS } from "../../mabeam/comms/index.ts";
+import type { Node, Pid } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import { readDirectory } from "#mabeam/agents/core/index.ts";
+import { firstProblem, variablesChecker } from "#mabeam/checkers/index.ts";
+import { COMMS } from "#mabeam/comms/index.ts";
+import { type AgentState, readServerState } from "#mabeam/platform/index.ts";
 import { SHARING } from "./model/names.ts";
 
 /**

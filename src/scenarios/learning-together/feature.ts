@@ -3,8 +3,8 @@
  * speciality, and learns the others by averaging its model with a peer's. The visitor can turn that sharing on and off.
  */
 
-import type { PlatformFeature } from "../../mabeam/platform/index.ts";
-import { createDatasetModule } from "../../mabeam/agents/core/index.ts";
+import { createDatasetModule } from "#mabeam/agents/core/index.ts";
+import type { PlatformFeature } from "#mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { describeIncident } from "../../testing/testkit/incident-words.ts";
-import { testSeeds } from "../../testing/testkit/seeds.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { readAgentStates, readAgents, readPredictions } from "../../mabeam/platform/index.ts";
-import { getDataset } from "../../mabeam/agents/core/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { getDataset } from "#mabeam/agents/core/index.ts";
+import { readAgentStates, readAgents, readPredictions } from "#mabeam/platform/index.ts";
+import { describeIncident } from "#testing/testkit/incident-words.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
 import { readTrainedClasses, takeTogetherSample } from "./readings.ts";
 import { openTogether } from "./testkit/open.ts";
 

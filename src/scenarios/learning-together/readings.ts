@@ -3,17 +3,11 @@
  * share their models, which classes each trains on, and their validation scores with and without sharing.
  */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { sum } from "../../beam/numeric/index.ts";
-import type { RunResult } from "../../beam/world/run-result.ts";
-import {
-  readAccuracy,
-  readAgentStates,
-  readTeam,
-  scoreResult,
-  taskOf,
-} from "../../mabeam/platform/index.ts";
-import { applyLayers, layersOf, PIXEL_MAX } from "../../ml/learning/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
+import { readAccuracy, readAgentStates, readTeam, scoreResult, taskOf } from "#mabeam/platform/index.ts";
+import { applyLayers, layersOf, PIXEL_MAX } from "#ml/learning/index.ts";
 import { SHARING } from "./model/names.ts";
 import { SPECIALIST } from "./model/role.ts";
 import { classesIn, specialitiesOf } from "./model/specialities.ts";

@@ -6,12 +6,12 @@ import {
   choiceField,
   defineAction,
   numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { requestsTo } from "../../beam/world/faults/request-action.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { requestsTo } from "#beam/world/faults/request-action.ts";
 import type { Request } from "./model/messages.ts";
 import { DEADLINE_MS, inWords, KINDS, type Kind, SESSION_MANAGER } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     start_ml_session: { readonly session: Kind; readonly deadlineMs?: number };
     cancel_ml_session: { readonly number: number };

@@ -1,11 +1,11 @@
 /** The invariants of this feature. Each looks at a session manager whenever that has run. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import { readServerState } from "../../mabeam/platform/index.ts";
-import { isQueued } from "../../foundation/consensus/index.ts";
-import { firstProblem, variablesChecker } from "../../mabeam/checkers/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import { isQueued } from "#foundation/consensus/index.ts";
+import { firstProblem, variablesChecker } from "#mabeam/checkers/index.ts";
+import { readServerState } from "#mabeam/platform/index.ts";
 import { STEP_TIMEOUT_US } from "./model/assignments.ts";
 import { SESSION_MANAGER } from "./model/names.ts";
 import { isCorrect, type Session } from "./model/session.ts";

@@ -1,14 +1,14 @@
 /** The platform's agents also work together in sessions. */
 
-import { namedServer } from "../../beam/otp/index.ts";
-import type { ParameterSpec, ParametersOf } from "../../beam/world/scenario.ts";
+import { namedServer } from "#beam/otp/index.ts";
+import type { ParameterSpec, ParametersOf } from "#beam/world/scenario.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
 import type {
   ClusterExtension,
   PlatformFeature,
   PlatformParameters,
   PlatformSetup,
-} from "../../mabeam/platform/index.ts";
-import { CONSENSUS } from "../../foundation/consensus/index.ts";
+} from "#mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { sessionDataOf } from "./kinds/data.ts";

@@ -2,18 +2,15 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { provideTableReader } from "../../ml/learning/index.ts";
-import { readTableTask } from "../../ml/tables/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { provideTableReader } from "#ml/learning/index.ts";
+import { readTableTask } from "#ml/tables/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { readSessions } from "./readings.ts";
 
 provideTableReader(readTableTask);
 
-const PENGUINS = readFileSync(
-  new URL("../../ml/learning/data/penguins.csv", import.meta.url),
-  "utf8",
-);
+const PENGUINS = readFileSync(new URL("../../ml/learning/data/penguins.csv", import.meta.url), "utf8");
 
 function demonstration(parameters, table = "") {
   const options = optionsFor("ml-sessions", 1, { ...parameters, ...(table && { data: "table.csv" }) });

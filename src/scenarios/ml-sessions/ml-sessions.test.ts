@@ -1,11 +1,11 @@
 // Sessions on the running platform: their results, deadlines and cancellation, and the loss of agents and leaders.
 
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { readLeader } from "../../foundation/consensus/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readLeader } from "#foundation/consensus/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { SESSIONS_MACHINE } from "./model/machine.ts";
 import { KINDS } from "./model/names.ts";
 import { readSessions } from "./readings.ts";

@@ -1,9 +1,9 @@
 /** The sessions of a running cluster in words, for the page and `--summary`. Reading changes nothing. */
 
-import { percentText } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import { sum } from "../../beam/numeric/index.ts";
-import { readServerState, readTeam } from "../../mabeam/platform/index.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { readServerState, readTeam } from "#mabeam/platform/index.ts";
 import { formatScore, type SessionData } from "./kinds/data.ts";
 import { WORKFLOWS } from "./kinds/index.ts";
 import { inWords, type Kind, SESSION_MANAGER } from "./model/names.ts";

@@ -1,6 +1,6 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 import { ENDS_AGAIN, IGNORES_DEADLINE, SKIPS_DEPENDENCY, WAITS_FOR_LOST_AGENT } from "./model/names.ts";
 
 const where = { component: "session manager", scenario: "ml-sessions" };

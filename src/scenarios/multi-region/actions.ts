@@ -1,24 +1,24 @@
 /** Outages, and work for the on-demand agents. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { nodeName, pluralize } from "../../beam/base/index.ts";
-import { type Node, sendFromOutside } from "../../beam/kernel/index.ts";
-import { applyInput } from "../../beam/world/apply-input.ts";
-import type { ProposalValue } from "../../beam/world/faults/action.ts";
+import { nodeName, pluralize } from "#beam/base/index.ts";
+import { type Node, sendFromOutside } from "#beam/kernel/index.ts";
+import { applyInput } from "#beam/world/apply-input.ts";
+import type { ProposalValue } from "#beam/world/faults/action.ts";
 import {
   type ActionSpec,
   type Affected,
   choiceField,
   defineAction,
   numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { whyLostBy } from "../../beam/world/faults/request-action.ts";
-import { quoted } from "../../beam/world/faults/tokens.ts";
-import { extraNodeOf, ORCHESTRATOR } from "../../mabeam/platform/index.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { whyLostBy } from "#beam/world/faults/request-action.ts";
+import { quoted } from "#beam/world/faults/tokens.ts";
+import { extraNodeOf, ORCHESTRATOR } from "#mabeam/platform/index.ts";
 import { DISPATCHER, LEVELS, type Level, MULTI_REGION, placeName, REQUEST_TASKS } from "./model/names.ts";
 
 type Domain = { readonly level: Level; readonly name: ProposalValue };
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     begin_outage: Domain;
     end_outage: Domain;

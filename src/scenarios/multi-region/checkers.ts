@@ -1,16 +1,16 @@
 /** The invariants behind the reported figures: an acknowledged write is committed, and only running time is billed. */
 
-import type { Node, Pid } from "../../beam/kernel/index.ts";
-import { serverModuleOf, serverStateOf } from "../../beam/otp/index.ts";
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { Cell } from "../../beam/world/checkers/memory/memory.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import type { ChangeDetector } from "../../beam/world/checkers/subscriptions.ts";
-import { turnsOf } from "../../beam/world/checkers/turns.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
-import { type AgentState, readServerState } from "../../mabeam/platform/index.ts";
-import { CONSENSUS, type ConsensusState } from "../../foundation/consensus/index.ts";
-import { LEARNER } from "../../mabeam/agents/core/index.ts";
+import type { Node, Pid } from "#beam/kernel/index.ts";
+import { serverModuleOf, serverStateOf } from "#beam/otp/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import type { ChangeDetector } from "#beam/world/checkers/subscriptions.ts";
+import { turnsOf } from "#beam/world/checkers/turns.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import { CONSENSUS, type ConsensusState } from "#foundation/consensus/index.ts";
+import { LEARNER } from "#mabeam/agents/core/index.ts";
+import { type AgentState, readServerState } from "#mabeam/platform/index.ts";
 import { billedTotalUs } from "./model/dispatcher.ts";
 import { writesMachine } from "./model/gateway.ts";
 import { DISPATCHER, WRITE_CLIENT } from "./model/names.ts";

@@ -1,8 +1,9 @@
 /** multi-region: the platform's nodes are placed in zones, and one further node is their client. */
 
-import { mistake } from "../../beam/base/index.ts";
-import { defineSupervisor, namedServer } from "../../beam/otp/index.ts";
-import type { ParameterSpec, ParametersOf } from "../../beam/world/scenario.ts";
+import { mistake } from "#beam/base/index.ts";
+import { defineSupervisor, namedServer } from "#beam/otp/index.ts";
+import type { ParameterSpec, ParametersOf } from "#beam/world/scenario.ts";
+import type { HookValue } from "#foundation/hooks/index.ts";
 import {
   agentName,
   type ClusterExtension,
@@ -12,8 +13,7 @@ import {
   type PlatformFeature,
   type PlatformParameters,
   RESERVED_AGENTS,
-} from "../../mabeam/platform/index.ts";
-import type { HookValue } from "../../foundation/hooks/index.ts";
+} from "#mabeam/platform/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKERS } from "./checkers.ts";
 import { domainsOf, type Layout, linksOf, nearestFirst, readLayout, roundTripUsOf } from "./layout.ts";

@@ -1,11 +1,11 @@
 /** The comparison's work for pool workers: one placement, on a given seed and inputs. */
 
-import type { JobRunner } from "../../analysis/experiments/feature-job.ts";
-import { runOptionsOf } from "../../analysis/experiments/open-order.ts";
-import { Run } from "../../analysis/run/run.ts";
-import { assert } from "../../beam/base/index.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
-import type { Parameters, Scenario } from "../../beam/world/scenario.ts";
+import type { JobRunner } from "#analysis/experiments/feature-job.ts";
+import { runOptionsOf } from "#analysis/experiments/open-order.ts";
+import { Run } from "#analysis/run/run.ts";
+import { assert } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
 import { readLayout } from "./layout.ts";
 import { type Figures, readFigures } from "./readings.ts";
 import { SCENARIOS } from "./scenarios/index.ts";

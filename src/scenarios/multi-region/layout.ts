@@ -1,8 +1,8 @@
 /** Where the nodes run, and what follows from that: the latency of each link, what fails together, and placements to compare. */
 
-import { err, ok, pluralize, type Result } from "../../beam/base/index.ts";
-import { quoted } from "../../beam/world/faults/tokens.ts";
-import type { LinkBetween } from "../../beam/world/link-state.ts";
+import { err, ok, pluralize, type Result } from "#beam/base/index.ts";
+import { quoted } from "#beam/world/faults/tokens.ts";
+import type { LinkBetween } from "#beam/world/link-state.ts";
 import type { MultiRegionParameters } from "./feature.ts";
 import { readTables, rowsOf, SAME_ZONE_ROUND_TRIP_MS, type Tables, whyUnknownRegion } from "./tables.ts";
 

@@ -1,11 +1,11 @@
 // Placements under the same faults, the tables, and the on-demand agents.
 
 import { expect, test } from "vitest";
-import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { readAgents } from "../../mabeam/platform/index.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { readAgents } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { ACTIONS } from "./actions.ts";
 import { JOB_RUNNER } from "./jobs.ts";
 import { candidatePlacements, readLayout } from "./layout.ts";

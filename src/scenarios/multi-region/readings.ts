@@ -1,10 +1,10 @@
 /** Latency, availability and cost as measured so far: for the page, the comparison and `--summary`. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { type Histogram, quantileOfHistogram } from "../../beam/numeric/index.ts";
-import type { Network } from "../../beam/world/network.ts";
-import { extraNodeOf, memberNodes } from "../../mabeam/platform/index.ts";
-import { readLeader } from "../../foundation/consensus/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type Histogram, quantileOfHistogram } from "#beam/numeric/index.ts";
+import type { Network } from "#beam/world/network.ts";
+import { readLeader } from "#foundation/consensus/index.ts";
+import { extraNodeOf, memberNodes } from "#mabeam/platform/index.ts";
 import type { Layout } from "./layout.ts";
 import { billedTotalUs, type Dispatch, NO_DISPATCH } from "./model/dispatcher.ts";
 import { DISPATCHER, MULTI_REGION, WRITE_CLIENT } from "./model/names.ts";

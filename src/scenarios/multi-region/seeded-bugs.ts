@@ -1,6 +1,6 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 import { ACKS_BEFORE_COMMIT, BILLS_STOPPED_AGENTS } from "./model/names.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [

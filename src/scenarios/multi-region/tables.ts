@@ -19,8 +19,8 @@
  * @format Region tables
  */
 
-import { err, nearestName, ok, type Result } from "../../beam/base/index.ts";
-import { quoted } from "../../beam/world/faults/tokens.ts";
+import { err, nearestName, ok, type Result } from "#beam/base/index.ts";
+import { quoted } from "#beam/world/faults/tokens.ts";
 
 /** Made-up examples, like the prices. */
 export const DEFAULT_LATENCY =

@@ -1,6 +1,6 @@
 /** What the catalog lists of this feature before its code is loaded. */
 
-import type { FeatureManifest } from "../../analysis/catalog.ts";
+import type { FeatureManifest } from "#analysis/catalog.ts";
 
 export const manifest = {
   id: "own-tree",

@@ -1,16 +1,16 @@
 /** Ids with capitals and of any script, from the tree to plans and exports. */
 
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { inputsOfPlan } from "../../api/run-setup.ts";
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { INPUT_LIMITS } from "../../beam/base/index.ts";
-import { writePlan } from "../../beam/world/faults/plan-text.ts";
-import { whyImpossible } from "../../beam/world/impossible-action.ts";
-import { acceptPlan } from "../../worker/check-plan.ts";
-import { faultFacade } from "../../worker/fault-facade.ts";
-import { attachText } from "../../worker/node/resources.ts";
-import { exportOf } from "../../worker/run-export.ts";
+import { Run } from "#analysis/run/run.ts";
+import { inputsOfPlan } from "#api/run-setup.ts";
+import { INPUT_LIMITS } from "#beam/base/index.ts";
+import { writePlan } from "#beam/world/faults/plan-text.ts";
+import { whyImpossible } from "#beam/world/impossible-action.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { acceptPlan } from "#worker/check-plan.ts";
+import { faultFacade } from "#worker/fault-facade.ts";
+import { attachText } from "#worker/node/resources.ts";
+import { exportOf } from "#worker/run-export.ts";
 import { readTree } from "./model/read-tree.ts";
 import { TreeNames } from "./model/tree-names.ts";
 import { ownTree } from "./scenarios/index.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { whyImpossible } from "../../beam/world/impossible-action.ts";
+import { Run } from "#analysis/run/run.ts";
+import { whyImpossible } from "#beam/world/impossible-action.ts";
 import { measureImpacts } from "./model/crash-impact.ts";
 import { addChild, moveProcess, removeProcess, updateProcess } from "./model/edit-tree.ts";
 import { readTree, readTreeText } from "./model/read-tree.ts";

@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { runBinary } from "../../testing/testkit/binary.ts";
+import { runBinary } from "#testing/testkit/binary.ts";
 import { measureImpacts } from "./model/crash-impact.ts";
 import { readTreeText } from "./model/read-tree.ts";
 import { processesOf } from "./model/tree.ts";

@@ -1,12 +1,12 @@
 /** Turns a replica Byzantine, or correct again. Parsers load this file for every scenario, so it imports only names. */
 
-import { sendFromOutside } from "../../beam/kernel/index.ts";
-import { type ActionSpec, choiceField, defineAction } from "../../beam/world/faults/action-spec.ts";
-import { nodeIndexOf } from "../../beam/world/faults/targets.ts";
-import { processAt } from "../../beam/world/process-at.ts";
+import { sendFromOutside } from "#beam/kernel/index.ts";
+import { type ActionSpec, choiceField, defineAction } from "#beam/world/faults/action-spec.ts";
+import { nodeIndexOf } from "#beam/world/faults/targets.ts";
+import { processAt } from "#beam/world/process-at.ts";
 import { REPLICA, REPLICA_BEHAVIOURS, type ReplicaBehaviour, SET_BEHAVIOUR } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     turn_replica: { readonly behaviour: ReplicaBehaviour };
   }

@@ -1,10 +1,10 @@
 /** PBFT's safety properties. They are promised for correct replicas, as long as at most f are Byzantine. */
 
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { AppendMap } from "../../beam/world/checkers/memory/append-map.ts";
-import type { ChangeDetector } from "../../beam/world/checkers/subscriptions.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
-import { createRequest, type Execution, type Slot } from "../../mabeam/pbft/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { AppendMap } from "#beam/world/checkers/memory/append-map.ts";
+import type { ChangeDetector } from "#beam/world/checkers/subscriptions.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import { createRequest, type Execution, type Slot } from "#mabeam/pbft/index.ts";
 import { REPLICA } from "./model/names.ts";
 import { describeOperation } from "./model/registry.ts";
 import { readReplica } from "./readings.ts";

@@ -4,13 +4,13 @@
  * Up to f Byzantine replicas are left out of that quorum. More than f are no excuse: like agreement, the invariant then breaks.
  */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import type { Checker, WorldView } from "../../beam/world/checkers/checker.ts";
-import { Cell } from "../../beam/world/checkers/memory/memory.ts";
-import type { ChangeDetector } from "../../beam/world/checkers/subscriptions.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
-import { processAt } from "../../beam/world/process-at.ts";
-import type { Group } from "../../mabeam/pbft/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker, WorldView } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import type { ChangeDetector } from "#beam/world/checkers/subscriptions.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import type { Group } from "#mabeam/pbft/index.ts";
 import { REPLICA, TRAINER } from "./model/names.ts";
 import { VIEW_TIMEOUT_US } from "./model/setup.ts";
 import { outstandingOf } from "./model/trainer.ts";

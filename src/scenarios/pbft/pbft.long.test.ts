@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { runSeed } from "../../analysis/campaign/seed-run.ts";
-import { testSeeds } from "../../testing/testkit/seeds.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { BEHAVIOURS } from "../../mabeam/pbft/index.ts";
+import { runSeed } from "#analysis/campaign/seed-run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { BEHAVIOURS } from "#mabeam/pbft/index.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { summarize } from "./readings.ts";
 
 test.each(BEHAVIOURS)(

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { BEHAVIOURS } from "../../mabeam/pbft/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { BEHAVIOURS } from "#mabeam/pbft/index.ts";
+import { openRun, optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { ACTIONS } from "./actions.ts";
 import { readReplicas, summarize } from "./readings.ts";
 import { createPbftView } from "./view/pbft-view.ts";

@@ -1,9 +1,9 @@
 /** Reads the replicas and the trainer for checkers, the summary and the page. Reading never changes a run. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import { processAt } from "../../beam/world/process-at.ts";
-import { primaryOf } from "../../mabeam/pbft/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import { primaryOf } from "#mabeam/pbft/index.ts";
 import { REPLICA, replicaName, TRAINER } from "./model/names.ts";
 import { isModelVersion } from "./model/registry.ts";
 import type { ReplicaServer } from "./model/replica-server.ts";

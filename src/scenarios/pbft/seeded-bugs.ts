@@ -1,7 +1,7 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import { PBFT_BUGS } from "../../mabeam/pbft/index.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
+import { PBFT_BUGS } from "#mabeam/pbft/index.ts";
 
 const IN_PBFT = { component: "pbft", scenario: "pbft" };
 

@@ -1,6 +1,6 @@
 /** Seeded bugs of the votes between interests. Of the three agents, `agent_02` speaks for headroom and the others for speed. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 import { LIGHT_SEED, QUIET } from "./tuning-bugs.ts";
 
 /** A batch size of 1 gives a headroom of 2, and each size up to 32 meets the latency objective. */

@@ -1,6 +1,6 @@
 /** Seeded bugs of the platform. Plain data: Compare and Measure load this list in every scenario. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 import { INTEREST_SEEDED_BUGS } from "./interest-bugs.ts";
 import { TUNING_SEEDED_BUGS } from "./tuning-bugs.ts";
 

@@ -1,6 +1,6 @@
 /** Seeded bugs of the tuning loop. Most plans begin in the healed cluster, where a trial can run to its end. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 
 const SMALL = { nodes: 3, trialEveryTasks: 0 } as const;
 /** Parameters with cheap training, for bugs that do not depend on what the agents learn. */

@@ -1,15 +1,10 @@
 /** What a user can do to the primitives. Parsers load this file for every scenario, so it imports only names. */
 
-import {
-  type ActionSpec,
-  choiceField,
-  defineAction,
-  numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { requestsTo } from "../../beam/world/faults/request-action.ts";
+import { type ActionSpec, choiceField, defineAction, numberField } from "#beam/world/faults/action-spec.ts";
+import { requestsTo } from "#beam/world/faults/request-action.ts";
 import { MACHINE_OF, ROUNDS, type Safeguard, UPLOADER } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     set_safeguard: { readonly safeguard: string; readonly state: string };
     pause_lock_holder: { readonly ms: number; readonly waitedUs?: number };

@@ -1,15 +1,15 @@
 /** One invariant for each primitive. Each is about what the agents do with it; the Foundation checks the primitive itself. */
 
-import type { Node, Process } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import type { Checker, WorldView } from "../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import { type Seen, sharedReaders } from "../../beam/world/checkers/shared-reader.ts";
-import { type ChangeWatchOptions, watchChanges } from "../../beam/world/checkers/watch.ts";
-import type { AgentState } from "../../mabeam/platform/index.ts";
-import { compareClocks } from "../../foundation/shared-data/index.ts";
-import { LEARNER } from "../../mabeam/agents/core/index.ts";
-import { variablesChecker } from "../../mabeam/checkers/index.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { Checker, WorldView } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import { type Seen, sharedReaders } from "#beam/world/checkers/shared-reader.ts";
+import { type ChangeWatchOptions, watchChanges } from "#beam/world/checkers/watch.ts";
+import { compareClocks } from "#foundation/shared-data/index.ts";
+import { LEARNER } from "#mabeam/agents/core/index.ts";
+import { variablesChecker } from "#mabeam/checkers/index.ts";
+import type { AgentState } from "#mabeam/platform/index.ts";
 import { ancestorsOf, type ModelEvent, RECEIVED } from "./model/causality.ts";
 import { MODEL_STORE, type Safeguard } from "./model/names.ts";
 import { partyOf } from "./model/role.ts";

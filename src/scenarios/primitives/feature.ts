@@ -1,18 +1,10 @@
 /** The agents use the Foundation's lock, barrier, vector clocks and shared counter, each for a job of its own. */
 
-import { mistake } from "../../beam/base/index.ts";
-import type { Term } from "../../beam/kernel/index.ts";
-import { namedServer } from "../../beam/otp/index.ts";
-import {
-  type ClusterExtension,
-  type LearningTask,
-  MODEL_SOURCES,
-  type ModelSource,
-  type PlatformFeature,
-  shapeFor,
-} from "../../mabeam/platform/index.ts";
-import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "../../foundation/checkers/index.ts";
-import { CONSENSUS, type StateMachine } from "../../foundation/consensus/index.ts";
+import { mistake } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { namedServer } from "#beam/otp/index.ts";
+import { LOCK_CHECKERS, SHARED_DATA_CHECKERS } from "#foundation/checkers/index.ts";
+import { CONSENSUS, type StateMachine } from "#foundation/consensus/index.ts";
 import {
   BARRIER_MACHINE,
   LOCK_MACHINE,
@@ -20,14 +12,22 @@ import {
   PRIMITIVES,
   primitivesChild,
   primitivesModule,
-} from "../../foundation/primitives/index.ts";
+} from "#foundation/primitives/index.ts";
 import {
   SHARED_DATA,
   SHARED_DATA_EVENTS,
   sharedDataChild,
   sharedDataModule,
-} from "../../foundation/shared-data/index.ts";
-import { layersOf } from "../../ml/learning/index.ts";
+} from "#foundation/shared-data/index.ts";
+import {
+  type ClusterExtension,
+  type LearningTask,
+  MODEL_SOURCES,
+  type ModelSource,
+  type PlatformFeature,
+  shapeFor,
+} from "#mabeam/platform/index.ts";
+import { layersOf } from "#ml/learning/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { CHECKER_OF, CHECKERS } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

@@ -1,9 +1,9 @@
 /** The feature's parameters. The page's form loads this file, so it imports no model. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
-import { quoted } from "../../beam/world/faults/tokens.ts";
-import type { ParameterSpec, Parameters, ParametersOf } from "../../beam/world/scenario.ts";
-import type { PlatformParameters } from "../../mabeam/platform/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { quoted } from "#beam/world/faults/tokens.ts";
+import type { ParameterSpec, Parameters, ParametersOf } from "#beam/world/scenario.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
 import { PARTIES_MAX } from "./model/protocol.ts";
 
 export const TASKS_PER_MINUTE = {

@@ -1,8 +1,7 @@
 /** The four primitives as the Event store, the samples and `--summary` show them. Reading never changes a run. */
 
-import { type Node, readObservations } from "../../beam/kernel/index.ts";
-import { processAt } from "../../beam/world/process-at.ts";
-import { readServerState, readTeam } from "../../mabeam/platform/index.ts";
+import { type Node, readObservations } from "#beam/kernel/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
 import {
   countOf,
   GROWING_COUNTER,
@@ -11,7 +10,8 @@ import {
   readSharedData,
   SHARED_DATA,
   type VectorClock,
-} from "../../foundation/shared-data/index.ts";
+} from "#foundation/shared-data/index.ts";
+import { readServerState, readTeam } from "#mabeam/platform/index.ts";
 import type { Budget } from "./model/budget-machine.ts";
 import { TASKS_SPENT } from "./model/budget-server.ts";
 import type { ModelEvent } from "./model/causality.ts";

@@ -12,7 +12,7 @@
  * @format Run summary
  */
 
-import type { Node } from "../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { type Comparison, comparePairs, type ModelEvent } from "./model/causality.ts";
 import { BUDGET, MODEL_STORE, ROUNDS, type Safeguard } from "./model/names.ts";
 import { type History, type Machines, readBudget, readHistory, readMachines, waitsOf } from "./readings.ts";

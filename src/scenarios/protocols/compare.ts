@@ -1,11 +1,11 @@
 /** One row of the comparison: the user's run, repeated under one protocol. */
 
-import type { JobHost } from "../../analysis/experiments/feature-job.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { ComparisonJob, ComparisonRow } from "../../analysis/variants/protocol-comparison.ts";
-import { runVariant } from "../../analysis/variants/run-variant.ts";
-import { varyRun } from "../../analysis/variants/variation.ts";
-import { assert, SECOND_US } from "../../beam/base/index.ts";
+import type { JobHost } from "#analysis/experiments/feature-job.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { ComparisonJob, ComparisonRow } from "#analysis/variants/protocol-comparison.ts";
+import { runVariant } from "#analysis/variants/run-variant.ts";
+import { varyRun } from "#analysis/variants/variation.ts";
+import { assert, SECOND_US } from "#beam/base/index.ts";
 import {
   costsOf,
   readObjectives,
@@ -14,8 +14,8 @@ import {
   readTeam,
   type SessionReading,
   takePlatformSample,
-} from "../../mabeam/platform/index.ts";
-import { agreedValues } from "../../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import { agreedValues } from "#mabeam/tuning/model/index.ts";
 import { platform } from "../platform/index.ts";
 
 export function runComparisonJob(

@@ -2,18 +2,18 @@
 // they are counted; everywhere else they follow the agents' measurements. An accepted change is `active` during its probation.
 
 import { describe, expect, test } from "vitest";
-import { describeRequest } from "../../analysis/incident/request-outcome.ts";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { createProposalsView } from "../../dashboard/pages/decisions/view/proposals/proposals-view.ts";
+import { describeRequest } from "#analysis/incident/request-outcome.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { createProposalsView } from "#dashboard/pages/decisions/view/proposals/proposals-view.ts";
 import {
   readCalls,
   readProposals,
   readSessions,
   readVariableValues,
   votingPolicyModule,
-} from "../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "../platform/index.ts";
 import { runComparisonJob } from "./compare.ts";
 

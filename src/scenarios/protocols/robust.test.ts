@@ -1,11 +1,11 @@
 // The protocols on the running platform: a corrupt PBFT coordinator, lying bidders, and ballots that come late.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { defineFeature } from "../../api/define-feature.ts";
-import { optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { readProposals } from "../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { defineFeature } from "#api/define-feature.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { readProposals } from "#mabeam/platform/index.ts";
+import { optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 
 const SMALL = { nodes: 2, agentsPerNode: 2, trialEveryTasks: 0, taskEveryMs: 5_000 };
 

@@ -1,10 +1,10 @@
 // A lying PBFT coordinator and a lying bidder on the running platform, with and without `protocolSafeguards`.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { readProposals } from "../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { readProposals } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "../platform/index.ts";
 
 const SMALL = { nodes: 2, agentsPerNode: 2, trialEveryTasks: 0, protocolSafeguards: true };

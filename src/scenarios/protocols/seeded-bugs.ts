@@ -1,7 +1,7 @@
 /** Seeded bugs of the protocol engine and its protocols. Plain data: Compare and Measure load this list in every scenario. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
-import type { Parameters } from "../../beam/world/scenario.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 
 const HARMFUL = ["at 1.5 s: propose learning_rate = 0.00001", "at 3 s: propose learning_rate = 0.00002"];
 const USEFUL = "at 1 s: propose learning_rate = 0.05";

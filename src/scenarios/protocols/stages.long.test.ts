@@ -1,12 +1,12 @@
 // Every protocol at every stage of the roadmap: a good proposal becomes the next version, and the page shows how.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { createProposalsView } from "../../dashboard/pages/decisions/view/proposals/proposals-view.ts";
-import { readVariableValues } from "../../mabeam/platform/index.ts";
-import { PROTOCOLS } from "../../mabeam/protocols/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { createProposalsView } from "#dashboard/pages/decisions/view/proposals/proposals-view.ts";
+import { readVariableValues } from "#mabeam/platform/index.ts";
+import { PROTOCOLS } from "#mabeam/protocols/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "../platform/index.ts";
 
 const TEAM = { nodes: 4, agentsPerNode: 1, trialEveryTasks: 0, protocolRounds: 2, clusterSize: 2 };

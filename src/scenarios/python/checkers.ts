@@ -1,7 +1,7 @@
 /** The invariants of a run with a user's function. */
 
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
 import { type CallLog, readCallLog } from "./model/call-log.ts";
 import { type Language, stateText } from "./model/contract.ts";
 

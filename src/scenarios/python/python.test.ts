@@ -1,6 +1,6 @@
 // With functions written in TypeScript; src/api/user-code/python/python.long.test.ts has those in Python.
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { readStudy } from "../studies/index.ts";
 import { readCallTotals } from "./model/call-log.ts";
 import { PYTHON } from "./model/contract.ts";

@@ -1,6 +1,6 @@
 /** Mistakes that can be switched on, to show that the checkers find them. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 import { NULL_FOR_NONE, STATE_DROPPED } from "./model/names.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { playFeatures } from "../../testing/testkit/sim/run-with-features.ts";
-import { readTeam } from "../../mabeam/platform/index.ts";
+import { readTeam } from "#mabeam/platform/index.ts";
+import { scenarioNamed } from "#testing/testkit/sim/open-run.ts";
+import { playFeatures } from "#testing/testkit/sim/run-with-features.ts";
 import { PYTHON } from "./model/contract.ts";
 import { policyScenario } from "./scenarios/policy.ts";
 

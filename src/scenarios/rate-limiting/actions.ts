@@ -1,12 +1,12 @@
 /** What a user can tell a gateway. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { pluralize } from "../../beam/base/index.ts";
-import { serverModuleOf } from "../../beam/otp/index.ts";
-import { type ActionSpec, defineAction, numberField } from "../../beam/world/faults/action-spec.ts";
-import { checkProcess, sendToProcess } from "../../beam/world/faults/process-target.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { serverModuleOf } from "#beam/otp/index.ts";
+import { type ActionSpec, defineAction, numberField } from "#beam/world/faults/action-spec.ts";
+import { checkProcess, sendToProcess } from "#beam/world/faults/process-target.ts";
 import { GATEWAY } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     set_burst_size: { readonly requests: number };
   }

@@ -1,7 +1,7 @@
 /** The invariant of this feature. */
 
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
 import { ALGORITHMS, readGateway } from "./model/gateway.ts";
 
 export const burstBounded: Checker = {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { createRateLimitsView } from "./view/rate-limits-view.ts";
 
 const AT_REST = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

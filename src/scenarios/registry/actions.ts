@@ -1,10 +1,10 @@
 /** Makes the configuration change of `unused-setting` now. Parsers load this file for every scenario, so it imports only a name. */
 
-import { type Node, sendFromOutside } from "../../beam/kernel/index.ts";
-import { type ActionSpec, defineAction } from "../../beam/world/faults/action-spec.ts";
+import { type Node, sendFromOutside } from "#beam/kernel/index.ts";
+import { type ActionSpec, defineAction } from "#beam/world/faults/action-spec.ts";
 import { ADMIN } from "./model/names.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     choose_ets_backend: object;
   }

@@ -1,9 +1,9 @@
 /** O1: replicas that agree before selling have the same list of buyers, never longer than the stock. */
 
-import type { Checker } from "../../beam/world/checkers/checker.ts";
-import { Cell } from "../../beam/world/checkers/memory/memory.ts";
-import { serviceChanges, serviceChecker } from "../../foundation/checkers/index.ts";
-import { livenessOf } from "../../foundation/consensus/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { serviceChanges, serviceChecker } from "#foundation/checkers/index.ts";
+import { livenessOf } from "#foundation/consensus/index.ts";
 import type { LogState } from "./model/by-log.ts";
 import { type ProtocolName, readReplica, STRICT_PROTOCOLS } from "./model/index.ts";
 import type { ReplicaState } from "./model/replica-state.ts";

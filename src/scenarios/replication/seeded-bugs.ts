@@ -1,6 +1,6 @@
 /** Seeded bugs of selling by agreement. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 
 const atOffices = { component: "offices", invariant: "O1", scenario: "last-seats" } as const;
 

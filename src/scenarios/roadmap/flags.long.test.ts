@@ -1,8 +1,8 @@
 // Every criterion can fail: with one of its flags off alone, and with one of its seeded bugs while all flags are on.
 
 import { describe, expect, test } from "vitest";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { FLAGS, HOT_CALLS, LAST_STAGE } from "../../mabeam/platform/index.ts";
+import { FLAGS, HOT_CALLS, LAST_STAGE } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { CRITERIA } from "./criteria/all.ts";
 import type { Configuration, Criterion, Readings } from "./criteria/criterion.ts";
 import { evaluate, jobKey, planJobs } from "./measure/evaluate.ts";

@@ -1,8 +1,8 @@
 // The list of criteria as data. flags.long.test.ts runs them.
 
 import { expect, test } from "vitest";
-import { checkSeededBugs } from "../../api/run-setup.ts";
-import { FLAGS, LAST_STAGE } from "../../mabeam/platform/index.ts";
+import { checkSeededBugs } from "#api/run-setup.ts";
+import { FLAGS, LAST_STAGE } from "#mabeam/platform/index.ts";
 import { CRITERIA } from "./criteria/all.ts";
 import { CRITERION_BUGS } from "./criteria/bugs.ts";
 import { isStandIn } from "./measure/tally.ts";

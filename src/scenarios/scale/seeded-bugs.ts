@@ -1,6 +1,6 @@
 /** A mistake that can be switched on, to show that the checker finds it. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 
 export const SEEDED_BUGS: readonly SeededBug[] = [
   {

@@ -1,17 +1,17 @@
 /** What named users and the forger can do. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import type { ProposalValue } from "../../beam/world/faults/action.ts";
+import type { ProposalValue } from "#beam/world/faults/action.ts";
 import {
   type ActionSpec,
   type Affected,
   choiceField,
   defineAction,
   type FieldSpec,
-} from "../../beam/world/faults/action-spec.ts";
-import { requestsTo } from "../../beam/world/faults/request-action.ts";
-import { readSetting } from "../../beam/world/faults/settings.ts";
-import { unknownName } from "../../beam/world/faults/unknown-name.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { requestsTo } from "#beam/world/faults/request-action.ts";
+import { readSetting } from "#beam/world/faults/settings.ts";
+import { unknownName } from "#beam/world/faults/unknown-name.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import {
   ADMIN,
   AGENT_VERBS,
@@ -28,7 +28,7 @@ import {
 
 type Attack = { readonly value: ProposalValue; readonly also?: readonly string[] };
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     forge_votes: Attack;
     tamper_votes: Attack;

@@ -1,17 +1,13 @@
 /** The platform behind access control: signatures, roles and an audit log. */
 
-import { namedServer } from "../../beam/otp/index.ts";
-import type { ParameterSpec, ParametersOf } from "../../beam/world/scenario.ts";
-import {
-  MACHINE_GUARDS,
-  type PlatformFeature,
-  type PlatformParameters,
-} from "../../mabeam/platform/index.ts";
-import { COMMAND_RULES, CONSENSUS } from "../../foundation/consensus/index.ts";
-import { VOTE_RULES } from "../../mabeam/agents/core/index.ts";
-import { TICK_US } from "../../mabeam/coordination/index.ts";
-import { BALLOT_RULES } from "../../mabeam/protocols/index.ts";
-import { ANSWER_RULES } from "../../mabeam/rounds/index.ts";
+import { namedServer } from "#beam/otp/index.ts";
+import type { ParameterSpec, ParametersOf } from "#beam/world/scenario.ts";
+import { COMMAND_RULES, CONSENSUS } from "#foundation/consensus/index.ts";
+import { VOTE_RULES } from "#mabeam/agents/core/index.ts";
+import { TICK_US } from "#mabeam/coordination/index.ts";
+import { MACHINE_GUARDS, type PlatformFeature, type PlatformParameters } from "#mabeam/platform/index.ts";
+import { BALLOT_RULES } from "#mabeam/protocols/index.ts";
+import { ANSWER_RULES } from "#mabeam/rounds/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { SECURITY_CHECKERS, whyForgeryExpected } from "./checkers.ts";
 import { manifest } from "./manifest.ts";

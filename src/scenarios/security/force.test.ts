@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { playFeatures } from "../../testing/testkit/sim/run-with-features.ts";
-import { readTeam } from "../../mabeam/platform/index.ts";
+import { readTeam } from "#mabeam/platform/index.ts";
+import { playFeatures } from "#testing/testkit/sim/run-with-features.ts";
 import { isPermitted, PERMISSIONS } from "./model/policy.ts";
 
 test("forcing is audited as an action that only an admin may take", () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { platformAfter } from "../../testing/testkit/sim/run-with-features.ts";
-import { proposeAsync } from "../../mabeam/coordination/index.ts";
+import { proposeAsync } from "#mabeam/coordination/index.ts";
+import { platformAfter } from "#testing/testkit/sim/run-with-features.ts";
 import { readSecured } from "./model/state.ts";
 
 /** Fails if anything was denied. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { platformAfter } from "../../testing/testkit/sim/run-with-features.ts";
-import { COMMAND_RULES } from "../../foundation/consensus/index.ts";
-import { BALLOT_RULES, PROTOCOLS } from "../../mabeam/protocols/index.ts";
+import { COMMAND_RULES } from "#foundation/consensus/index.ts";
+import { BALLOT_RULES, PROTOCOLS } from "#mabeam/protocols/index.ts";
+import { platformAfter } from "#testing/testkit/sim/run-with-features.ts";
 import { signed } from "./model/requests.ts";
 import { readSecured } from "./model/state.ts";
 import { readSecurity } from "./readings.ts";

@@ -1,8 +1,8 @@
 /** The results of access control, for `--summary` and the page. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import type { Proposal } from "../../mabeam/variables/index.ts";
-import type { AuditEntry } from "../../foundation/security/audit/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { AuditEntry } from "#foundation/security/audit/index.ts";
+import type { Proposal } from "#mabeam/variables/index.ts";
 import { NOT_PERMITTED } from "./model/access.ts";
 import { FALSE_REASONS } from "./model/attacks.ts";
 import { FORGER } from "./model/names.ts";

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { findResponse } from "../../analysis/incident/incident.ts";
-import { readIncident } from "../../analysis/incident/read-incident.ts";
-import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { createVariablesMachine } from "../../mabeam/variables/index.ts";
-import { verifyAuditFile, writeAuditFile } from "../../foundation/security/audit/index.ts";
+import { findResponse } from "#analysis/incident/incident.ts";
+import { readIncident } from "#analysis/incident/read-incident.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { verifyAuditFile, writeAuditFile } from "#foundation/security/audit/index.ts";
+import { createVariablesMachine } from "#mabeam/variables/index.ts";
+import { openRun, optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { guarded } from "./model/guarded-machine.ts";
 import { initialPolicy } from "./model/policy.ts";
 import { signed } from "./model/requests.ts";

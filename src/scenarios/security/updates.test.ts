@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { outcomesOf } from "../../analysis/run/input-outcomes.ts";
-import { platformAfter } from "../../testing/testkit/sim/run-with-features.ts";
-import { ANSWER_RULES } from "../../mabeam/rounds/index.ts";
-import { verifyAuditFile, writeAuditFile } from "../../foundation/security/audit/index.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { verifyAuditFile, writeAuditFile } from "#foundation/security/audit/index.ts";
+import { ANSWER_RULES } from "#mabeam/rounds/index.ts";
+import { platformAfter } from "#testing/testkit/sim/run-with-features.ts";
 import { BUGS } from "./model/names.ts";
 import { readSecured } from "./model/state.ts";
 import { readSecurity } from "./readings.ts";

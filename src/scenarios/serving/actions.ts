@@ -1,7 +1,7 @@
 /** What a user can do with the served model. Parsers load this file for every scenario, so it imports only names of the model. */
 
-import { pluralize } from "../../beam/base/index.ts";
-import { sendFromOutside, type Term } from "../../beam/kernel/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { sendFromOutside, type Term } from "#beam/kernel/index.ts";
 import {
   type ActionSpec,
   type Affected,
@@ -9,8 +9,8 @@ import {
   defineAction,
   type FieldSpec,
   numberField,
-} from "../../beam/world/faults/action-spec.ts";
-import { requestsTo, runsServer } from "../../beam/world/faults/request-action.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { requestsTo, runsServer } from "#beam/world/faults/request-action.ts";
 import {
   CANARY_PERCENT,
   CLIENT,
@@ -21,7 +21,7 @@ import {
 } from "./model/names.ts";
 import { declareSurge, loadOpening } from "./text/load-opening.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     /** JSON: a KServe V2 request, an array of pixels, or an object with a value for each column. */
     infer: { readonly request: ProposalValue };

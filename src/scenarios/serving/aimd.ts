@@ -3,8 +3,8 @@
  * They read the gateways directly and need no vote, which favours them.
  */
 
-import { sumBy } from "../../beam/numeric/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { World } from "#beam/world/world.ts";
 import type { ServingParameters } from "./feature.ts";
 import type { Gateway } from "./model/gateway.ts";
 import { GATEWAY } from "./model/names.ts";

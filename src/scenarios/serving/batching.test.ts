@@ -1,10 +1,10 @@
 // The serving path: its cost model, live settings, metrics and fallbacks.
 
 import { expect, test } from "vitest";
-import { playFeatures, SMALL_SERVICE } from "../../testing/testkit/sim/run-with-features.ts";
-import { readServerState } from "../../mabeam/platform/index.ts";
-import { breakerOn } from "../../foundation/circuit-breaker/index.ts";
-import { readMetrics } from "../../foundation/telemetry/index.ts";
+import { breakerOn } from "#foundation/circuit-breaker/index.ts";
+import { readMetrics } from "#foundation/telemetry/index.ts";
+import { readServerState } from "#mabeam/platform/index.ts";
+import { playFeatures, SMALL_SERVICE } from "#testing/testkit/sim/run-with-features.ts";
 import { countsBetween, latencyQuantileMs, readClients } from "./read-clients.ts";
 import { readRegistry } from "./readings.ts";
 import { createServingView } from "./view/serving-view.ts";

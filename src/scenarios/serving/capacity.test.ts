@@ -1,11 +1,11 @@
 // Capacity, against what overloaded nodes really answer.
 
 import { expect, test } from "vitest";
-import { readNewestSecond } from "../../analysis/cluster/traffic.ts";
-import { Run } from "../../analysis/run/run.ts";
-import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
+import { readNewestSecond } from "#analysis/cluster/traffic.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { GATEWAY } from "./model/names.ts";
 
 function open(parameters = {}): Run {

@@ -1,16 +1,16 @@
 /** The invariants of model serving. */
 
-import { nodeName, pluralize } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import { sumBy } from "../../beam/numeric/index.ts";
-import type { Checker, WorldView } from "../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../beam/world/checkers/memory/small-map.ts";
-import { turnsOf } from "../../beam/world/checkers/turns.ts";
-import { watch } from "../../beam/world/checkers/watch.ts";
-import { currentTaskOf, greenWhileMissed, readServerState, taskOf } from "../../mabeam/platform/index.ts";
-import { SETTINGS_ROW } from "../../foundation/config/index.ts";
-import { CONFIG_SERVER, type Settings } from "../../foundation/service/index.ts";
-import { hasDrifted } from "../../mabeam/agents/core/index.ts";
+import { nodeName, pluralize } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { Checker, WorldView } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import { turnsOf } from "#beam/world/checkers/turns.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import { SETTINGS_ROW } from "#foundation/config/index.ts";
+import { CONFIG_SERVER, type Settings } from "#foundation/service/index.ts";
+import { hasDrifted } from "#mabeam/agents/core/index.ts";
+import { currentTaskOf, greenWhileMissed, readServerState, taskOf } from "#mabeam/platform/index.ts";
 import { HANDLER_DEADLINE_US, type Route } from "./model/attempts.ts";
 import type { Balancer, Pending } from "./model/balancer.ts";
 import { errorRate, lateShare, TOLERANCE } from "./model/canary-analysis.ts";

@@ -1,11 +1,11 @@
 // The clients outside the cluster, the load balancer, and the health that follows them.
 
 import { expect, test } from "vitest";
-import { readClusterPicture } from "../../analysis/cluster/read-picture.ts";
-import { describeOutcome } from "../../analysis/faults/outcome.ts";
-import { describeIncident } from "../../testing/testkit/incident-words.ts";
-import { playFeatures, SMALL_SERVICE } from "../../testing/testkit/sim/run-with-features.ts";
-import { readAlertHistory, readServerState, readStatus } from "../../mabeam/platform/index.ts";
+import { readClusterPicture } from "#analysis/cluster/read-picture.ts";
+import { describeOutcome } from "#analysis/faults/outcome.ts";
+import { readAlertHistory, readServerState, readStatus } from "#mabeam/platform/index.ts";
+import { describeIncident } from "#testing/testkit/incident-words.ts";
+import { playFeatures, SMALL_SERVICE } from "#testing/testkit/sim/run-with-features.ts";
 import { GATEWAY } from "./model/names.ts";
 import { countFailure, countSuccess, NO_COUNTS } from "./model/traffic.ts";
 import { countsBetween, latencyQuantileMs, readClients } from "./read-clients.ts";

@@ -1,13 +1,13 @@
 // Digits as people draw them with a mouse, against the model that the landing page serves.
 
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { DEFAULT_SCENARIO } from "../../catalog/provided.ts";
-import { scriptedDigits } from "../../testing/testkit/scripted-digits.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { readAccuracy, taskOf } from "../../mabeam/platform/index.ts";
-import { pixelsOf } from "../../ml/drawing.ts";
-import { applyLayers, slanted } from "../../ml/learning/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { readAccuracy, taskOf } from "#mabeam/platform/index.ts";
+import { pixelsOf } from "#ml/drawing.ts";
+import { applyLayers, slanted } from "#ml/learning/index.ts";
+import { scriptedDigits } from "#testing/testkit/scripted-digits.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { largestOf } from "./model/measurement.ts";
 
 const DRAWINGS = scriptedDigits(100);

@@ -1,14 +1,10 @@
 /** Model serving as a feature of the platform: a registry of versions, and a gateway and replicas on every node. */
 
-import type { Blocking, Context, Module } from "../../beam/kernel/index.ts";
-import {
-  type ChildSpec,
-  defineSupervisor,
-  namedServer,
-  namedSupervisor,
-  tryCall,
-} from "../../beam/otp/index.ts";
-import type { ParameterSpec, ParametersOf, ScenarioVariable } from "../../beam/world/scenario.ts";
+import type { Blocking, Context, Module } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer, namedSupervisor, tryCall } from "#beam/otp/index.ts";
+import type { ParameterSpec, ParametersOf, ScenarioVariable } from "#beam/world/scenario.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
+import type { HookValue } from "#foundation/hooks/index.ts";
 import {
   CLIENT_FIGURES,
   type ClusterExtension,
@@ -25,10 +21,8 @@ import {
   READINESS_CHECKS,
   SERVICE_LEVEL_OBJECTIVES,
   shapeFor,
-} from "../../mabeam/platform/index.ts";
-import { CONSENSUS } from "../../foundation/consensus/index.ts";
-import type { HookValue } from "../../foundation/hooks/index.ts";
-import type { Interest, VariableDefinition } from "../../mabeam/variable-definition/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Interest, VariableDefinition } from "#mabeam/variable-definition/index.ts";
 import { ACTIONS } from "./actions.ts";
 import { startAimd } from "./aimd.ts";
 import { SERVING_CHECKERS } from "./checkers.ts";

@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
-import { runCli } from "../../testing/testkit/released.ts";
-import { playFeatures } from "../../testing/testkit/sim/run-with-features.ts";
-import { checkAction } from "../../beam/world/check-action.ts";
-import { readAccuracy, readAgents, readAlertHistory, readPredictions } from "../../mabeam/platform/index.ts";
+import { checkAction } from "#beam/world/check-action.ts";
+import { readAccuracy, readAgents, readAlertHistory, readPredictions } from "#mabeam/platform/index.ts";
+import { runCli } from "#testing/testkit/released.ts";
+import { playFeatures } from "#testing/testkit/sim/run-with-features.ts";
 import { readRegistry } from "./readings.ts";
 import { createPredictionReading } from "./view/prediction.ts";
 

@@ -1,11 +1,11 @@
 // Ten agents on five nodes vote on a smaller batch: six gain faster answers, and four lose headroom within their limit.
 
 import { describe, expect, test } from "vitest";
-import { playFeatures, SMALL_SERVICE } from "../../testing/testkit/sim/run-with-features.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { readTeam } from "../../mabeam/platform/index.ts";
-import { TUNING } from "../../mabeam/tuning/model/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readTeam } from "#mabeam/platform/index.ts";
+import { TUNING } from "#mabeam/tuning/model/index.ts";
+import { playFeatures, SMALL_SERVICE } from "#testing/testkit/sim/run-with-features.ts";
 
 const SERVICE = {
   ...{

@@ -1,14 +1,14 @@
 // Serving together with the features that offer models. Answers are compared with the offering feature's own model.
 
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { columnFeeds, expectClose, runOnnx } from "../../testing/testkit/onnx-oracle.ts";
-import { optionsFor, scenarioNamed } from "../../testing/testkit/sim/open-run.ts";
-import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import { exportOf } from "../../worker/run-export.ts";
-import { taskOf } from "../../mabeam/platform/index.ts";
-import { applyLayers, softmax } from "../../ml/learning/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { taskOf } from "#mabeam/platform/index.ts";
+import { applyLayers, softmax } from "#ml/learning/index.ts";
+import { columnFeeds, expectClose, runOnnx } from "#testing/testkit/onnx-oracle.ts";
+import { optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
+import { exportOf } from "#worker/run-export.ts";
 import { inferenceResponse } from "./model/protocol.ts";
 import { readRegistry } from "./readings.ts";
 import { createServingView } from "./view/serving-view.ts";

@@ -9,10 +9,10 @@
  * @format Run summary
  */
 
-import { ensure } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import { mergeHistograms, quantileOfHistogram, subtractHistogram } from "../../beam/numeric/index.ts";
-import { type ClientLoad, outsideNode, readServerState } from "../../mabeam/platform/index.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { mergeHistograms, quantileOfHistogram, subtractHistogram } from "#beam/numeric/index.ts";
+import { type ClientLoad, outsideNode, readServerState } from "#mabeam/platform/index.ts";
 import { type Client, LEDGER } from "./model/client.ts";
 import { WINDOW_US } from "./model/gateway-counts.ts";
 import { CLIENT, REQUESTS_PER_SECOND_MAX } from "./model/names.ts";

@@ -1,6 +1,6 @@
 /** The request that the clients repeat, and the answer to show for it. */
 
-import type { Node } from "../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import type { TimedAnswer } from "./model/watch.ts";
 import { readClient } from "./read-clients.ts";
 import { readRegistry } from "./readings.ts";

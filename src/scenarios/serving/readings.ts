@@ -1,8 +1,8 @@
 /** Reads the registry, the traffic and the user's requests, for the page and for `--summary`. Reading never changes a run. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import { quantileOfHistogram, quantiles, sumBy } from "../../beam/numeric/index.ts";
-import { MODEL_SOURCES, readServerState, readTeam } from "../../mabeam/platform/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { quantileOfHistogram, quantiles, sumBy } from "#beam/numeric/index.ts";
+import { MODEL_SOURCES, readServerState, readTeam } from "#mabeam/platform/index.ts";
 import { errorRate } from "./model/canary-analysis.ts";
 import type { Exchange } from "./model/exchanges.ts";
 import type { Gateway } from "./model/gateway.ts";

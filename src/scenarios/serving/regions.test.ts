@@ -1,8 +1,8 @@
 // Requests from the client's region while a region is down.
 
 import { expect, test } from "vitest";
-import { playFeatures, SMALL_SERVICE } from "../../testing/testkit/sim/run-with-features.ts";
-import { featureSample } from "../../mabeam/platform/index.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
+import { playFeatures, SMALL_SERVICE } from "#testing/testkit/sim/run-with-features.ts";
 import { createServingView } from "./view/serving-view.ts";
 
 const REGIONS = { ...SMALL_SERVICE, with: "multi-region+serving", onDemandAgents: 0 };

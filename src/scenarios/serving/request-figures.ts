@@ -1,13 +1,13 @@
 /** The one reading of requests, latency and queues that the Overview and the Telemetry page both show. */
 
-import type { Node } from "../../beam/kernel/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   type ClientSecond,
   type RequestFigures,
   readNodesOnTrial,
   readServerState,
-} from "../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import type { Balancer } from "./model/balancer.ts";
 import type { Client } from "./model/client.ts";
 import type { Gateway } from "./model/gateway.ts";

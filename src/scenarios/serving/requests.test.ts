@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../beam/world/fault-script.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { ACTIONS } from "./actions.ts";
 import { readRegistry } from "./readings.ts";
 

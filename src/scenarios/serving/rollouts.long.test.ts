@@ -1,8 +1,8 @@
 // The headline combination at its defaults: no seed loses a request in a rollout.
 
 import { expect, test } from "vitest";
-import { testSeeds } from "../../testing/testkit/seeds.ts";
-import { playFeatures } from "../../testing/testkit/sim/run-with-features.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { playFeatures } from "#testing/testkit/sim/run-with-features.ts";
 
 test.each(testSeeds([1], 3))(
   "a federated model is served through a rollout of signed nodes (seed %i)",

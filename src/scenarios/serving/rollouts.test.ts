@@ -1,8 +1,8 @@
 // Requests from outside the cluster while Kubernetes replaces the pods that serve them.
 
 import { expect, test } from "vitest";
-import { describeOutcome } from "../../analysis/faults/outcome.ts";
-import { playFeatures, SMALL_SERVICE } from "../../testing/testkit/sim/run-with-features.ts";
+import { describeOutcome } from "#analysis/faults/outcome.ts";
+import { playFeatures, SMALL_SERVICE } from "#testing/testkit/sim/run-with-features.ts";
 
 /** Requests wait long for their batch, so that a pod always has some in flight. */
 const PODS = {

@@ -1,10 +1,10 @@
 // The sequential test in the running scenario, on models whose error is known.
 
 import { expect, test } from "vitest";
-import { openOnTable } from "../../testing/testkit/sim/run-on-table.ts";
-import { sendFromOutside } from "../../beam/kernel/index.ts";
-import { learningTaskOf, shapeFor, trainedModelOf } from "../../mabeam/platform/index.ts";
-import { layersOf, weightCount } from "../../ml/learning/index.ts";
+import { sendFromOutside } from "#beam/kernel/index.ts";
+import { learningTaskOf, shapeFor, trainedModelOf } from "#mabeam/platform/index.ts";
+import { layersOf, weightCount } from "#ml/learning/index.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
 import { manifest } from "./manifest.ts";
 import { MODEL_REGISTRY } from "./model/names.ts";
 import { readRegistry } from "./readings.ts";

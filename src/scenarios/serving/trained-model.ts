@@ -1,8 +1,8 @@
 /** The stable version, for the ONNX and MLflow exports. */
 
-import { err, ok } from "../../beam/base/index.ts";
-import { taskOf, trainedModelOf } from "../../mabeam/platform/index.ts";
-import { metricOf, type ReadTrainedModel } from "../../ml/learning/index.ts";
+import { err, ok } from "#beam/base/index.ts";
+import { taskOf, trainedModelOf } from "#mabeam/platform/index.ts";
+import { metricOf, type ReadTrainedModel } from "#ml/learning/index.ts";
 import { loadModel } from "./model/stored-model.ts";
 import { readRegistry } from "./readings.ts";
 

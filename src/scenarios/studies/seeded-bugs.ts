@@ -1,6 +1,6 @@
 /** Seeded bugs of studies. */
 
-import type { SeededBug } from "../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 
 const inStudy = { component: "studies", scenario: "tune-digits" } as const;
 

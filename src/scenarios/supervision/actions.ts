@@ -1,11 +1,11 @@
 /** What a user can tell the worker of `let-it-crash`. Parsers load this file for every scenario, so it imports only names. */
 
-import { serverModuleOf } from "../../beam/otp/index.ts";
-import { type ActionSpec, defineAction, numberField } from "../../beam/world/faults/action-spec.ts";
-import { checkProcess, sendToProcess } from "../../beam/world/faults/process-target.ts";
+import { serverModuleOf } from "#beam/otp/index.ts";
+import { type ActionSpec, defineAction, numberField } from "#beam/world/faults/action-spec.ts";
+import { checkProcess, sendToProcess } from "#beam/world/faults/process-target.ts";
 import { FAULTY } from "./model/faulty.ts";
 
-declare module "../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     send_bad_jobs: { readonly count: number };
   }

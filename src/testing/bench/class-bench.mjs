@@ -7,14 +7,14 @@ import { cpus } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { chromium } from "playwright";
 import { WebSocket } from "ws";
-import { medianOf, quantileOf } from "../commands/measuring/statistics.ts";
-import { newPhone, Phone } from "../../course/class/model/phone.ts";
+import { newPhone, Phone } from "#course/class/model/phone.ts";
 import { findBrowser, launchArguments } from "../../../tools/browser.mjs";
 import { root } from "../../../tools/project.mjs";
+import { medianOf, quantileOf } from "../commands/measuring/statistics.ts";
 
 /** @typedef {import("playwright").Page} Page */
 /** @typedef {{ frames: number, shown: [answers: number, atMs: number][] }} Watched */
-/** @typedef {{ phone: Phone, state?: import("../../course/class/model/phone.ts").PhoneState }} Student */
+/** @typedef {{ phone: Phone, state?: import("#course/class/model/phone.ts").PhoneState }} Student */
 
 const goals = { p95Ms: 250, framesPerSecond: 30, joinMs: 5_000 };
 const rounds = 3;
@@ -109,14 +109,12 @@ async function predict(page, students, round) {
 
 /** @param {Student} student */
 function ballotOf({ state }) {
-  const shared =
-    /** @type {import("../../course/class/model/activities/agent.ts").AgentShared | undefined} */ (
-      state?.shared["agent"]
-    );
-  const own =
-    /** @type {import("../../course/class/model/activities/agent.ts").AgentOwn | undefined} */ (
-      state?.own?.activities["agent"]
-    );
+  const shared = /** @type {import("#course/class/model/activities/agent.ts").AgentShared | undefined} */ (
+    state?.shared["agent"]
+  );
+  const own = /** @type {import("#course/class/model/activities/agent.ts").AgentOwn | undefined} */ (
+    state?.own?.activities["agent"]
+  );
   return { round: shared?.open?.round, canVote: Boolean(own?.seat) };
 }
 

@@ -3,10 +3,10 @@
 import { spawn } from "node:child_process";
 import { delimiter, join } from "node:path";
 import { createInterface } from "node:readline";
-import { geometricMean } from "../commands/measuring/statistics.ts";
-import { printTable } from "../commands/measuring/table.ts";
 import { referenceElixirFolder } from "../../../tools/programs/elixir.mjs";
 import { root } from "../../../tools/project.mjs";
+import { geometricMean } from "../commands/measuring/statistics.ts";
+import { printTable } from "../commands/measuring/table.ts";
 
 const script = join(root, "tools/beam/elixir_bench.exs");
 const callCase = "gen_server_call";

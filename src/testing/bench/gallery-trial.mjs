@@ -4,8 +4,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { LISTED } from "../../catalog/gallery.ts";
-import { SUMMARIES } from "../../catalog/summaries.ts";
+import { LISTED } from "#catalog/gallery.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
 import { findSpecBrowser, launchArguments, withoutCostlyFeatures } from "../../../tools/browser.mjs";
 import { dist, ensureBuilt } from "../../../tools/build/build.mjs";
 import { openGallery } from "../../../tools/generate/topics.mjs";

@@ -5,9 +5,9 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
-import { printTable } from "../commands/measuring/table.ts";
 import { cachedCliBundle } from "../../../tools/build/node-bundle.mjs";
 import { root } from "../../../tools/project.mjs";
+import { printTable } from "../commands/measuring/table.ts";
 
 const goals = { timeRatio: 0.7, memoryRatio: 1.15 };
 const seconds = Number(process.argv[2] ?? 20);

@@ -6,9 +6,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import Papa from "papaparse";
+import { root } from "../../../tools/project.mjs";
 import { meanOf } from "../commands/measuring/statistics.ts";
 import { markdownRow } from "../commands/measuring/table.ts";
-import { root } from "../../../tools/project.mjs";
 
 /** @typedef {{ target: string, metric: string, ignore: string[], linear: number, boosting: number }} Baseline */
 

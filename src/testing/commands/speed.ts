@@ -5,12 +5,12 @@
  * machine affects both. Medians over the legs leave out the first ones, in which the JIT compiles; "in all" includes them.
  */
 
-import type { Run } from "../../analysis/run/run.ts";
-import { openPlan, planOf } from "../../cli/run-plan.ts";
-import { runName } from "../../cli/settings.ts";
-import { startProgress } from "../../worker/node/progress.ts";
-import { type CommandBody, fail, parseOptions } from "../../worker/node/subcommand.ts";
-import { tableNotesField } from "../../worker/node/table-text.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { openPlan, planOf } from "#cli/run-plan.ts";
+import { runName } from "#cli/settings.ts";
+import { startProgress } from "#worker/node/progress.ts";
+import { type CommandBody, fail, parseOptions } from "#worker/node/subcommand.ts";
+import { tableNotesField } from "#worker/node/table-text.ts";
 import { measurePairs, timeMs } from "./measuring/pairs.ts";
 import { quartilesOf } from "./measuring/statistics.ts";
 

@@ -3,22 +3,22 @@
  * every revisited moment has the same hash. With `--every-kind` it makes every kind of move and times nothing.
  */
 
-import { Run } from "../../analysis/run/run.ts";
-import { BUDGET_BYTES } from "../../analysis/timeline/recorder.ts";
-import type { Target } from "../../analysis/timeline/target.ts";
-import { Timeline } from "../../analysis/timeline/timeline.ts";
-import { WANDER_KINDS, type WanderKind, type WanderReport, wander } from "../../analysis/timeline/wander.ts";
-import { findScenario } from "../../catalog/scenarios.ts";
-import { isCodeFile, isProjectPath, scenarioOfFile } from "../../cli/code-file.ts";
-import { configure, impliedScenario } from "../../cli/settings.ts";
-import { createPrng } from "../../beam/base/index.ts";
-import { sum } from "../../beam/numeric/index.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
-import { SEED_MAX } from "../../beam/world/journal.ts";
-import { DiskCache } from "../../worker/checkpoint-cache/disk-cache.ts";
-import { startProgress } from "../../worker/node/progress.ts";
-import { readResources } from "../../worker/node/resources.ts";
-import type { Configured } from "../../worker/node/run-options.ts";
+import { Run } from "#analysis/run/run.ts";
+import { BUDGET_BYTES } from "#analysis/timeline/recorder.ts";
+import type { Target } from "#analysis/timeline/target.ts";
+import { Timeline } from "#analysis/timeline/timeline.ts";
+import { WANDER_KINDS, type WanderKind, type WanderReport, wander } from "#analysis/timeline/wander.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { SEED_MAX } from "#beam/world/journal.ts";
+import { findScenario } from "#catalog/scenarios.ts";
+import { isCodeFile, isProjectPath, scenarioOfFile } from "#cli/code-file.ts";
+import { configure, impliedScenario } from "#cli/settings.ts";
+import { DiskCache } from "#worker/checkpoint-cache/disk-cache.ts";
+import { startProgress } from "#worker/node/progress.ts";
+import { readResources } from "#worker/node/resources.ts";
+import type { Configured } from "#worker/node/run-options.ts";
 import {
   type CommandBody,
   durationOption,
@@ -26,8 +26,8 @@ import {
   noteUnused,
   parseOptions,
   wholeNumbers,
-} from "../../worker/node/subcommand.ts";
-import { openTemporaryFile } from "../../worker/node/temporary-file.ts";
+} from "#worker/node/subcommand.ts";
+import { openTemporaryFile } from "#worker/node/temporary-file.ts";
 import { highestOf, medianOf, quantileOf } from "./measuring/statistics.ts";
 
 const USAGE = `usage: mabeam travel SCENARIO [options]

@@ -1,7 +1,7 @@
 /** Operations about agents, and the functions the agents of a scenario carry out. */
 
-import type { Blocking, Context, Mfa, Module, Term } from "../../beam/kernel/index.ts";
-import { agent } from "../../beam/otp/index.ts";
+import type { Blocking, Context, Mfa, Module, Term } from "#beam/kernel/index.ts";
+import { agent } from "#beam/otp/index.ts";
 import { stopElixir } from "./dynamic-operations.ts";
 import { type Json, type JsonRecord, type Op, record, text } from "./json.ts";
 import { type OperationTable, optionsOf, type Run, serverOf, timeUs } from "./operation.ts";

@@ -1,6 +1,6 @@
 /** Converts the scenario language's child specifications, including invalid ones, to supervisor terms. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { isRecord, type Json, type JsonRecord, list } from "./json.ts";
 import type { World } from "./world.ts";
 

@@ -1,6 +1,6 @@
 /** Tags the commands sent to an actor with a marker that no scenario message uses. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { isRecord, type Json, type Op } from "./json.ts";
 
 export const ACTOR = "actor";

@@ -1,7 +1,7 @@
 /** Operations about Elixir's DynamicSupervisor. */
 
-import { type Blocking, exit, Raise, STACK, type Term } from "../../beam/kernel/index.ts";
-import { dynamicSupervisor, stopServer } from "../../beam/otp/index.ts";
+import { type Blocking, exit, Raise, STACK, type Term } from "#beam/kernel/index.ts";
+import { dynamicSupervisor, stopServer } from "#beam/otp/index.ts";
 import { childSpec } from "./child-term.ts";
 import { type Json, type Op, record, text } from "./json.ts";
 import { type OperationTable, pidOf, type Run, serverOf, timeUs } from "./operation.ts";

@@ -1,6 +1,6 @@
 /** Shared by operations and the fixture server: the server's name and the tag of a callback instruction. */
 
-import { isTagged, type Term } from "../../beam/kernel/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
 import { isRecord, type Json, type JsonRecord, record } from "./json.ts";
 import { JSON_MARK } from "./terms.ts";
 

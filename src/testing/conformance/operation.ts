@@ -1,6 +1,6 @@
 /** The type of a scenario operation, and helpers that resolve its arguments. */
 
-import type { Address, Blocking, Context, Pid, Ref, Term } from "../../beam/kernel/index.ts";
+import type { Address, Blocking, Context, Pid, Ref, Term } from "#beam/kernel/index.ts";
 import { isRecord, type Json, type JsonRecord, type Op } from "./json.ts";
 import { Unlabelled, type World } from "./world.ts";
 

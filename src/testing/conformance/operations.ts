@@ -1,6 +1,6 @@
 /** Executes a list of operations in the current process and logs each result. */
 
-import { type Blocking, type Context, isBlocking, Raise } from "../../beam/kernel/index.ts";
+import { type Blocking, type Context, isBlocking, Raise } from "#beam/kernel/index.ts";
 import { AGENT_OPERATIONS } from "./agent-operations.ts";
 import { DYNAMIC_OPERATIONS } from "./dynamic-operations.ts";
 import type { Json, Op } from "./json.ts";

@@ -1,6 +1,6 @@
 /** Operations of plain processes: signals, links, monitors, names, timers, aliases, receive. */
 
-import { ensure } from "../../beam/base/index.ts";
+import { ensure } from "#beam/base/index.ts";
 import {
   type AliasMode,
   type Blocking,
@@ -11,8 +11,8 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../beam/kernel/index.ts";
-import { sameTerm } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { sameTerm } from "#beam/otp/index.ts";
 import { isCommand } from "./command.ts";
 import { isRecord, type Json, list, type Op, text } from "./json.ts";
 import { addressOf, MS_US, type OperationTable, pidOf, type Run, refOf, timeUs, tuple } from "./operation.ts";

@@ -1,6 +1,6 @@
 /** Raises an exception given as `[CLASS, REASON]` in the scenario language. */
 
-import { Raise, type RaiseClass } from "../../beam/kernel/index.ts";
+import { Raise, type RaiseClass } from "#beam/kernel/index.ts";
 import type { Json } from "./json.ts";
 import type { World } from "./world.ts";
 

@@ -1,6 +1,6 @@
 /** Operations about registries. All work on behalf of the process that carries them out. */
 
-import { type Blocking, error, type Term } from "../../beam/kernel/index.ts";
+import { type Blocking, error, type Term } from "#beam/kernel/index.ts";
 import {
   countEntries,
   deleteMeta,
@@ -24,7 +24,7 @@ import {
   updateValue,
   type Via,
   whereisName,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { type Json, type Op, record, text } from "./json.ts";
 import { type OperationTable, optionsOf, pidOf, type Run, tuple } from "./operation.ts";
 import { raiseJson } from "./raise-json.ts";

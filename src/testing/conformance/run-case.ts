@@ -13,8 +13,8 @@ import {
   receive,
   SIGNAL,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { OTP_MODULES } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { OTP_MODULES } from "#beam/otp/index.ts";
 import { agentFixture } from "./agent-operations.ts";
 import { checkScenario } from "./check-scenario.ts";
 import { ACTOR, command, isCommand } from "./command.ts";

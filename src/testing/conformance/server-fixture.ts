@@ -7,8 +7,8 @@ import {
   type Module,
   raiseThrow,
   type Term,
-} from "../../beam/kernel/index.ts";
-import { defineServer, type Then } from "../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, type Then } from "#beam/otp/index.ts";
 import { instruction, instructionOf, SERVER } from "./instruction.ts";
 import { type Json, type JsonRecord, ops, record } from "./json.ts";
 import { timeUs } from "./operation.ts";

@@ -1,6 +1,6 @@
 /** Operations about gen_servers. */
 
-import { type Blocking, error, type Pid, type Term } from "../../beam/kernel/index.ts";
+import { type Blocking, error, type Pid, type Term } from "#beam/kernel/index.ts";
 import {
   call,
   cast,
@@ -14,7 +14,7 @@ import {
   startMonitor,
   stopServer,
   waitResponse,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { instruction, SERVER } from "./instruction.ts";
 import { isRecord, type Json, type Op, record, text } from "./json.ts";
 import { addressOf, type OperationTable, type Run, refOf, serverOf, timeUs } from "./operation.ts";

@@ -1,6 +1,6 @@
 /** The scenario language's FN: a function of one value, for agents and for update_value. */
 
-import { type Blocking, type Context, error, receiveWithin, type Term } from "../../beam/kernel/index.ts";
+import { type Blocking, type Context, error, receiveWithin, type Term } from "#beam/kernel/index.ts";
 import { type JsonRecord, record } from "./json.ts";
 import { timeUs } from "./operation.ts";
 import { raiseJson } from "./raise-json.ts";

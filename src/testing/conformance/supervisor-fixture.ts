@@ -1,7 +1,7 @@
 /** Supervisors of the scenarios and the start functions of their children. */
 
-import { type Blocking, type Context, isTagged, type Module, type Term } from "../../beam/kernel/index.ts";
-import { defineSupervisor, dynamicSupervisor, startLink, supervisor } from "../../beam/otp/index.ts";
+import { type Blocking, type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { defineSupervisor, dynamicSupervisor, startLink, supervisor } from "#beam/otp/index.ts";
 import { childSpec } from "./child-term.ts";
 import { SERVER } from "./instruction.ts";
 import { type Json, type JsonRecord, list, record, text } from "./json.ts";

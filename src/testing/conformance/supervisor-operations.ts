@@ -1,6 +1,6 @@
 /** Operations about supervisors. */
 
-import { type Blocking, isTagged, type Pid, Raise, type Term } from "../../beam/kernel/index.ts";
+import { type Blocking, isTagged, type Pid, Raise, type Term } from "#beam/kernel/index.ts";
 import {
   type ChildCounts,
   type ChildListing,
@@ -8,7 +8,7 @@ import {
   readSupervisor,
   type ServerName,
   supervisor,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { childSpec } from "./child-term.ts";
 import { type Json, list, type Op, record, text } from "./json.ts";
 import { type OperationTable, pidOf, type Run, serverOf, tuple } from "./operation.ts";

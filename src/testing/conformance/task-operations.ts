@@ -1,6 +1,6 @@
 /** Operations about tasks and task supervisors. */
 
-import type { Blocking, Mfa, Pid, Term } from "../../beam/kernel/index.ts";
+import type { Blocking, Mfa, Pid, Term } from "#beam/kernel/index.ts";
 import {
   type Task,
   type TaskOptions,
@@ -14,7 +14,7 @@ import {
   taskSupervisor,
   taskYield,
   taskYieldMany,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { type Json, type JsonRecord, list, type Op, record, text } from "./json.ts";
 import { type OperationTable, optionsOf, pidOf, type Run, serverOf, timeUs } from "./operation.ts";
 import { Unlabelled } from "./world.ts";

@@ -5,8 +5,8 @@
  * boxed terms. What the language hides (stacks, call records, child records) is recognised here.
  */
 
-import { nodeName } from "../../beam/base/index.ts";
-import { isAliasTag, Pid, Ref, type Term } from "../../beam/kernel/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { isAliasTag, Pid, Ref, type Term } from "#beam/kernel/index.ts";
 import {
   BINARY,
   binaryText,
@@ -15,7 +15,7 @@ import {
   type MapEntry,
   mapEntries,
   mapTerm,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { isRecord, type Json } from "./json.ts";
 
 export interface Naming {

@@ -5,8 +5,8 @@
  * itself specifies.
  */
 
-import type { Node, Pid, Ref, Term } from "../../beam/kernel/index.ts";
-import type { From, Task } from "../../beam/otp/index.ts";
+import type { Node, Pid, Ref, Term } from "#beam/kernel/index.ts";
+import type { From, Task } from "#beam/otp/index.ts";
 import type { Json, StepTrace, TraceEvent } from "./json.ts";
 import { decodeTerm, encodeTerm, type Naming } from "./terms.ts";
 

@@ -9,7 +9,7 @@ import {
   refusalOfChange,
   type Transition,
   truncateFrom,
-} from "../../foundation/consensus/index.ts";
+} from "#foundation/consensus/index.ts";
 import type { ScriptCluster } from "./script-cluster.ts";
 import type { ScriptLine } from "./script-line.ts";
 

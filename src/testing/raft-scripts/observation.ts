@@ -10,7 +10,7 @@ import {
   leaderOf,
   type RaftMessage,
   type RaftState,
-} from "../../foundation/consensus/index.ts";
+} from "#foundation/consensus/index.ts";
 import type { ScriptCluster, ScriptServer } from "./script-cluster.ts";
 
 /** One server. Servers are numbered from 1; 0 means none. */

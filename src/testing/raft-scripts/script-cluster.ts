@@ -15,7 +15,7 @@ import {
   type ReadyRead,
   type Snapshot,
   step,
-} from "../../foundation/consensus/index.ts";
+} from "#foundation/consensus/index.ts";
 
 /** One tick of a script in µs: a heartbeat is one, the shortest election timeout three. */
 const TICK_US = 100_000;

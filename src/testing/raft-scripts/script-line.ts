@@ -8,7 +8,7 @@
  * the script, what was observed) is passed over.
  */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 
 /** A parsed command, with its positional and named arguments. */
 export interface ScriptLine {

@@ -1,9 +1,9 @@
 /** Generated CSV files, and their frames. */
 
-import { createPrng, type Result } from "../../beam/base/index.ts";
-import { nextIndex } from "../../beam/numeric/index.ts";
-import type { FrameTask, TableSettings, TableTask } from "../../ml/learning/index.ts";
-import { readTableTask } from "../../ml/tables/index.ts";
+import { createPrng, type Result } from "#beam/base/index.ts";
+import { nextIndex } from "#beam/numeric/index.ts";
+import type { FrameTask, TableSettings, TableTask } from "#ml/learning/index.ts";
+import { readTableTask } from "#ml/tables/index.ts";
 
 /** `pick(n)` draws a whole number below `n`, the same in every call of this function. */
 export function csvOf(

@@ -1,5 +1,5 @@
 /** When an overloaded server first misses a timeout, in the fluid limit. Tests compare runs with it. */
-import { utilisation } from "../../beam/numeric/queueing.ts";
+import { utilisation } from "#beam/numeric/queueing.ts";
 
 /** The first call that cannot be answered in time. */
 export interface DoomedCall {

@@ -1,6 +1,6 @@
 /** A pool's worker without a thread or messages. */
 
-import type { RemoteWorker } from "../../worker/remote-worker.ts";
+import type { RemoteWorker } from "#worker/remote-worker.ts";
 
 export interface FakeCall<Job> {
   readonly job: Job;

@@ -4,4 +4,4 @@ export {
   type FigureReading,
   type HeadlessFigure,
   openFigure,
-} from "../../course/chapters/checker/figure-run.ts";
+} from "#course/chapters/checker/figure-run.ts";

@@ -2,9 +2,9 @@
 
 import * as fc from "fast-check";
 import Papa from "papaparse";
-import { writeOnnx } from "../../analysis/exports/onnx.ts";
-import type { FrameTask } from "../../ml/learning/index.ts";
-import { readTableTask } from "../../ml/tables/index.ts";
+import { writeOnnx } from "#analysis/exports/onnx.ts";
+import type { FrameTask } from "#ml/learning/index.ts";
+import { readTableTask } from "#ml/tables/index.ts";
 import { encodeFrameRow, type MessyTable, type Probe } from "./messy-tables.ts";
 
 const ROWS = 40;

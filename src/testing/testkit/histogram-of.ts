@@ -1,5 +1,5 @@
 /** Histograms for tests. */
-import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../beam/numeric/histogram.ts";
+import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "#beam/numeric/histogram.ts";
 
 /** Histogram of a list. */
 export function histogramOf(values: ArrayLike<number>): Histogram {

@@ -1,10 +1,10 @@
 /** A test fixture: a run host on a manual clock and timer, and the page's end of its port. */
 
-import type { RunAssigns, ViewName } from "../../worker/assigns/views.ts";
-import { applyPatch } from "../../worker/diff.ts";
-import { readResource } from "../../worker/node/resources.ts";
-import type { FrameMessage, PortMessage, WorkerApi } from "../../worker/protocol.ts";
-import type { HostOptions } from "../../worker/ticker.ts";
+import type { RunAssigns, ViewName } from "#worker/assigns/views.ts";
+import { applyPatch } from "#worker/diff.ts";
+import { readResource } from "#worker/node/resources.ts";
+import type { FrameMessage, PortMessage, WorkerApi } from "#worker/protocol.ts";
+import type { HostOptions } from "#worker/ticker.ts";
 
 export interface Machine {
   /** How far the clock moves each time it is read, which makes all work seem slow. */

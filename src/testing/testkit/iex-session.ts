@@ -1,18 +1,18 @@
 /** Opens Elixir source as the Playground does, with the page's loader, driver and views. */
 
-import { provideScenario } from "../../catalog/load-scenario.ts";
-import { ensure } from "../../beam/base/index.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
-import type { Parameters } from "../../beam/world/scenario.ts";
-import type { ConsoleAssigns } from "../../worker/assigns/console.ts";
-import { createConsoleView } from "../../worker/console/console-view.ts";
-import { stepToAnswer } from "../../worker/console/requests.ts";
-import { Driver } from "../../worker/driver.ts";
-import { loadConsole } from "../../worker/load-console.ts";
-import { openSpec } from "../../worker/open-spec.ts";
-import { sessionFileName } from "../../worker/session-file.ts";
-import { scenarioOfElixir } from "../../api/user-code/elixir/load-elixir.ts";
-import { installScenario } from "../../api/user-code/install.ts";
+import { scenarioOfElixir } from "#api/user-code/elixir/load-elixir.ts";
+import { installScenario } from "#api/user-code/install.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import type { ConsoleAssigns } from "#worker/assigns/console.ts";
+import { createConsoleView } from "#worker/console/console-view.ts";
+import { stepToAnswer } from "#worker/console/requests.ts";
+import { Driver } from "#worker/driver.ts";
+import { loadConsole } from "#worker/load-console.ts";
+import { openSpec } from "#worker/open-spec.ts";
+import { sessionFileName } from "#worker/session-file.ts";
 
 interface Options {
   readonly fileName?: string;

@@ -2,19 +2,19 @@
 
 import { act, cleanup, render } from "@testing-library/react";
 import { onTestFinished, vi } from "vitest";
-import type { Run } from "../../analysis/run/run.ts";
-import { SUMMARIES } from "../../catalog/summaries.ts";
-import type { Client } from "../../worker/client.ts";
-import { Driver } from "../../worker/driver.ts";
-import type { OpenRequest, Parameters } from "../../worker/protocol.ts";
-import { RunHost } from "../../worker/run-host.ts";
-import { Headline } from "../../dashboard/shell/headline.tsx";
-import { PageArea } from "../../dashboard/shell/page-area.tsx";
-import { SessionProvider } from "../../dashboard/shell/session-context.tsx";
-import { runStore, uiStore } from "../../dashboard/shell/state/hooks.ts";
-import { applyFrame, EMPTY_RUN } from "../../dashboard/shell/state/run-store.ts";
-import { afterScrub } from "../../dashboard/shell/state/scrubbing.ts";
-import { createSession } from "../../dashboard/shell/state/session.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { Headline } from "#dashboard/shell/headline.tsx";
+import { PageArea } from "#dashboard/shell/page-area.tsx";
+import { SessionProvider } from "#dashboard/shell/session-context.tsx";
+import { runStore, uiStore } from "#dashboard/shell/state/hooks.ts";
+import { applyFrame, EMPTY_RUN } from "#dashboard/shell/state/run-store.ts";
+import { afterScrub } from "#dashboard/shell/state/scrubbing.ts";
+import { createSession } from "#dashboard/shell/state/session.ts";
+import type { Client } from "#worker/client.ts";
+import { Driver } from "#worker/driver.ts";
+import type { OpenRequest, Parameters } from "#worker/protocol.ts";
+import { RunHost } from "#worker/run-host.ts";
 import { type Machine, openHost } from "./host-fixture.ts";
 import { recordingClient } from "./session-fixture.ts";
 

@@ -1,6 +1,6 @@
 /** Presses "Next message" on a headless figure until its end. */
 
-import { toNextMessage } from "../../dashboard/parts/figures/next-message.ts";
+import { toNextMessage } from "#dashboard/parts/figures/next-message.ts";
 import type { FigureReading, HeadlessFigure } from "./figure-run.ts";
 
 /** What the figure shows after each press. */

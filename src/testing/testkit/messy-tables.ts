@@ -2,11 +2,11 @@
 
 import * as fc from "fast-check";
 import Papa from "papaparse";
-import { writeOnnx } from "../../analysis/exports/onnx.ts";
-import type { Bytes } from "../../analysis/exports/protobuf.ts";
-import { mistake } from "../../beam/base/index.ts";
-import type { FrameTask, Preprocessing } from "../../ml/learning/index.ts";
-import { readTable, readTableTask } from "../../ml/tables/index.ts";
+import { writeOnnx } from "#analysis/exports/onnx.ts";
+import type { Bytes } from "#analysis/exports/protobuf.ts";
+import { mistake } from "#beam/base/index.ts";
+import type { FrameTask, Preprocessing } from "#ml/learning/index.ts";
+import { readTable, readTableTask } from "#ml/tables/index.ts";
 
 export interface MessyTable {
   readonly csv: string;

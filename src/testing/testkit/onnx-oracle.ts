@@ -3,19 +3,11 @@
 import { readFileSync } from "node:fs";
 import { env, InferenceSession, Tensor } from "onnxruntime-web";
 import { expect } from "vitest";
-import {
-  type Dataset,
-  PIXEL_MAX,
-  type Preprocessing,
-  type RawValue,
-} from "../../ml/learning/index.ts";
+import { type Dataset, PIXEL_MAX, type Preprocessing, type RawValue } from "#ml/learning/index.ts";
 
 env.wasm.numThreads = 1;
 
-export const PENGUINS = readFileSync(
-  new URL("../../ml/learning/data/penguins.csv", import.meta.url),
-  "utf8",
-);
+export const PENGUINS = readFileSync(new URL("../../ml/learning/data/penguins.csv", import.meta.url), "utf8");
 
 export function pixelFeeds({ features, rows, featureCount }: Dataset): Record<string, Tensor> {
   const pixels = features.map((value) => value * PIXEL_MAX);

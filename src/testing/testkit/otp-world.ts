@@ -15,7 +15,7 @@ import {
   receive,
   SIGNAL,
   type Term,
-} from "../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -25,7 +25,7 @@ import {
   started,
   stop,
   stopInit,
-} from "../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 
 export type WorkerArgs = {
   readonly id: string;

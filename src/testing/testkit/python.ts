@@ -2,8 +2,8 @@
 
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { startInterpreter } from "../../api/user-code/python/interpreter.ts";
-import type { Interpreter } from "../../api/user-code/python/protocol.ts";
+import { startInterpreter } from "#api/user-code/python/interpreter.ts";
+import type { Interpreter } from "#api/user-code/python/protocol.ts";
 
 let interpreter: Promise<Interpreter> | undefined;
 

@@ -3,8 +3,8 @@
  * proportions, share nothing with `tools/generate/drawn-digits.mjs`, and must not be used to tune the model or the normalisation.
  */
 
-import { createPrng } from "../../beam/base/index.ts";
-import type { Point, Stroke } from "../../ml/drawing.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Point, Stroke } from "#ml/drawing.ts";
 
 /** A uniform number between the two. */
 type Between = (low: number, high: number) => number;

@@ -1,7 +1,8 @@
 /** A mock session and a mock client that record their calls, for tests of the shell and of the session. */
-import type { Client } from "../../worker/client.ts";
-import type { Reply } from "../../worker/protocol.ts";
-import type { Session } from "../../dashboard/shell/state/session.ts";
+
+import type { Session } from "#dashboard/shell/state/session.ts";
+import type { Client } from "#worker/client.ts";
+import type { Reply } from "#worker/protocol.ts";
 
 export interface Recorded<T> {
   readonly subject: T;

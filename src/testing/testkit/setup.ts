@@ -6,9 +6,9 @@
 import { relative } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, afterEach, expect, vi } from "vitest";
-import { computeInSimd } from "../../worker/simd/compute-in-simd.ts";
-import { accumulateIn } from "../../ml/boosting/index.ts";
-import { computeIn } from "../../ml/learning/index.ts";
+import { accumulateIn } from "#ml/boosting/index.ts";
+import { computeIn } from "#ml/learning/index.ts";
+import { computeInSimd } from "#worker/simd/compute-in-simd.ts";
 
 const PINNED_SEED = 20_261_123;
 

@@ -1,6 +1,6 @@
 /** The assigns of the rows of Telemetry and Variables. Times are virtual seconds. */
 
-import type { ServiceRow, TelemetrySample } from "../../mabeam/platform/index.ts";
+import type { ServiceRow, TelemetrySample } from "#mabeam/platform/index.ts";
 import type { ColumnSpec, RowHeading } from "../telemetry-rows.ts";
 
 export type Span = readonly [fromS: number, toS: number];

@@ -1,7 +1,7 @@
 /** The console of one node. Parameters: `node`, and `examples` (true to list them although the console is not empty). */
 
-import type { InputInContext } from "../../analysis/console/input-context.ts";
-import type { TranscriptLine } from "../../analysis/console/transcript.ts";
+import type { InputInContext } from "#analysis/console/input-context.ts";
+import type { TranscriptLine } from "#analysis/console/transcript.ts";
 
 export interface ConsoleAssigns {
   readonly node: string;

@@ -1,6 +1,6 @@
 /** The assigns of the Nodes and names page: an Elixir cluster's connections, and who owns its cluster-wide names. */
 
-import type { OutageWindow } from "../../analysis/faults/fault.ts";
+import type { OutageWindow } from "#analysis/faults/fault.ts";
 
 /** It lasts until the next one of its list begins. */
 export interface Period<T> {

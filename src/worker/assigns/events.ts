@@ -1,7 +1,7 @@
 /** Assigns of the events page: the event log, and the causes of an event. The inspector shows causes in the same shape. */
 
 /** The reader's level of expertise. Every sentence exists at each level. */
-export type { Level } from "../../analysis/narration/level.ts";
+export type { Level } from "#analysis/narration/level.ts";
 
 /**
  * Events: newest first, filtered; parameters `filter` (text), `kinds`, `node`, `limit`, `select` (event id), `level`

@@ -1,7 +1,7 @@
 /** What the platform and its features add to the run's assigns, so that every page can say what is wrong at present. */
 
-import type { PictureClients, PictureQueue } from "../../analysis/cluster/picture-data.ts";
-import type { ClusterStatus } from "../../mabeam/platform/index.ts";
+import type { PictureClients, PictureQueue } from "#analysis/cluster/picture-data.ts";
+import type { ClusterStatus } from "#mabeam/platform/index.ts";
 
 export interface ClusterFacts {
   readonly nodes: ClusterStatus["nodes"];

@@ -1,6 +1,6 @@
 /** The assigns of the Registry page: for each name, the processes that have held it and the gaps between them. */
 
-import type { EndCause } from "../../analysis/run/ownership-log.ts";
+import type { EndCause } from "#analysis/run/ownership-log.ts";
 
 /** A time in which a name's holders stayed the same. */
 export interface NamePeriod {

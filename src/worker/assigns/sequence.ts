@@ -1,11 +1,11 @@
 /** Sequence diagrams: that of the run's newest events, and those of what console entries have caused. */
 
-import type { CausalRelation, ConeSizes } from "../../analysis/causality/relation.ts";
-import type { EntryOutcome } from "../../analysis/console/entry-outcome.ts";
-import type { Sequence } from "../../analysis/console/sequence.ts";
-import type { EntrySequence } from "../../analysis/timeline/exchanges.ts";
+import type { CausalRelation, ConeSizes } from "#analysis/causality/relation.ts";
+import type { EntryOutcome } from "#analysis/console/entry-outcome.ts";
+import type { Sequence } from "#analysis/console/sequence.ts";
+import type { EntrySequence } from "#analysis/timeline/exchanges.ts";
 
-export type { Participant, Sequence, SequenceArrow } from "../../analysis/console/sequence.ts";
+export type { Participant, Sequence, SequenceArrow } from "#analysis/console/sequence.ts";
 
 /**
  * Parameters: `mode` (a lifeline for each of the "nodes" or "processes"), `room` (lifelines that fit), `with` (a pid that gets one),

@@ -1,6 +1,6 @@
 /** Assigns of the supervision page. Conventions: worker/assigns/views.ts. */
 
-import type { CrashCard } from "../../analysis/crash/crash-words.ts";
+import type { CrashCard } from "#analysis/crash/crash-words.ts";
 import type { NameLane } from "./registry.ts";
 
 /**

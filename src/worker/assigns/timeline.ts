@@ -6,9 +6,9 @@
  * undoing an intervention, opens another and keeps the old one whole.
  */
 
-import type { DiskRecording } from "../../analysis/timeline/checkpoint-cache.ts";
-import type { MarkKind } from "../../analysis/timeline/marks.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
+import type { DiskRecording } from "#analysis/timeline/checkpoint-cache.ts";
+import type { MarkKind } from "#analysis/timeline/marks.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 
 export interface TimelineAssigns {
   /** The `id` that the run was opened with. It is absent until all the branches of that request have been rebuilt. */

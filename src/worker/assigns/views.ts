@@ -9,17 +9,17 @@
  * - A missing fact is `null`, never an empty string or a zero that looks like a measurement.
  */
 
-import type { SearchSpace } from "../../analysis/experiments/search-types.ts";
-import type { Factor } from "../../analysis/experiments/sweep.ts";
-import type { Fault } from "../../analysis/faults/fault.ts";
-import type { Incident } from "../../analysis/incident/incident.ts";
-import type { RunFacts } from "../../analysis/run/run-facts.ts";
-import type { Result } from "../../beam/base/index.ts";
-import type { Action } from "../../beam/world/input.ts";
-import type { OutcomeTone } from "../../beam/world/messages.ts";
-import type { ParameterSpec, Parameters } from "../../beam/world/scenario.ts";
-import type { FeatureSummary } from "../../mabeam/platform/index.ts";
-import type { TableBaselines } from "../../ml/scoring/index.ts";
+import type { SearchSpace } from "#analysis/experiments/search-types.ts";
+import type { Factor } from "#analysis/experiments/sweep.ts";
+import type { Fault } from "#analysis/faults/fault.ts";
+import type { Incident } from "#analysis/incident/incident.ts";
+import type { RunFacts } from "#analysis/run/run-facts.ts";
+import type { Result } from "#beam/base/index.ts";
+import type { Action } from "#beam/world/input.ts";
+import type { OutcomeTone } from "#beam/world/messages.ts";
+import type { ParameterSpec, Parameters } from "#beam/world/scenario.ts";
+import type { FeatureSummary } from "#mabeam/platform/index.ts";
+import type { TableBaselines } from "#ml/scoring/index.ts";
 import type { InputFacts } from "../input-facts.ts";
 import type { ConsoleAssigns } from "./console.ts";
 import type { DiagnosisAssigns } from "./diagnosis.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { ALL_ACTIONS } from "../../catalog/actions.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { INPUT_LIMITS } from "../../beam/base/index.ts";
-import { journalOf, parseJournal } from "../../beam/world/journal.ts";
-import { World } from "../../beam/world/world.ts";
+import { INPUT_LIMITS } from "#beam/base/index.ts";
+import { journalOf, parseJournal } from "#beam/world/journal.ts";
+import { World } from "#beam/world/world.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { attachText, readResources } from "../node/resources.ts";
 import { attachmentOf } from "./reference.ts";
 

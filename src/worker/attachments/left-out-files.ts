@@ -1,9 +1,9 @@
 /** Puts back the git-ignored files that a link or journal has left out of a project. */
 
-import { bundleOf, type ProjectFile } from "../../elixir/project/bundle.ts";
-import { DATA_SUFFIX } from "../../elixir/project/files.ts";
-import { contentHashOf } from "../../beam/world/attachments.ts";
-import { fillLeftOutFiles, listLeftOutFiles } from "../../beam/world/private-files.ts";
+import { contentHashOf } from "#beam/world/attachments.ts";
+import { fillLeftOutFiles, listLeftOutFiles } from "#beam/world/private-files.ts";
+import { bundleOf, type ProjectFile } from "#elixir/project/bundle.ts";
+import { DATA_SUFFIX } from "#elixir/project/files.ts";
 import { attachmentOf } from "./reference.ts";
 
 const NAMES_SHOWN = 3;

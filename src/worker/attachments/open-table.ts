@@ -1,8 +1,8 @@
 /** The page's side of previewing a table. Each file gets a worker, which holds its columns until it is closed. */
 
-import { ATTACHMENT_BYTES_MAX, err, type Result } from "../../beam/base/index.ts";
-import type { TableSettings } from "../../ml/learning/index.ts";
-import type { TablePreview } from "../../ml/tables/index.ts";
+import { ATTACHMENT_BYTES_MAX, err, type Result } from "#beam/base/index.ts";
+import type { TableSettings } from "#ml/learning/index.ts";
+import type { TablePreview } from "#ml/tables/index.ts";
 import { connectWorker, READER } from "../connect-worker.ts";
 import type { OpenRequest, TableAttachment, TableWorkerApi } from "./table.worker.ts";
 

@@ -1,9 +1,9 @@
 /** Finds the text that a link or journal names by its hash, in a file that the user gives again. */
 
-import { decodeFile, ok, type Result } from "../../beam/base/index.ts";
-import { contentHashOf, fileNameOf } from "../../beam/world/attachments.ts";
-import type { Parameters } from "../../beam/world/scenario.ts";
-import { tidyTable } from "../../ml/tables/index.ts";
+import { decodeFile, ok, type Result } from "#beam/base/index.ts";
+import { contentHashOf, fileNameOf } from "#beam/world/attachments.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { tidyTable } from "#ml/tables/index.ts";
 import { attachmentOf } from "./reference.ts";
 import {
   fileTextOf,

@@ -1,6 +1,6 @@
 /** The users' files of this tab, by content. They are in memory; `dashboard/shell/saved` keeps them over a reload. */
 
-import { contentHashOf } from "../../beam/world/attachments.ts";
+import { contentHashOf } from "#beam/world/attachments.ts";
 import type { Attachment } from "./reference.ts";
 
 const stored = new Map<string, Uint8Array>();

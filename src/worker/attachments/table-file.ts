@@ -1,8 +1,8 @@
 /** A user's table as CSV text, whether the file is text or a workbook. Everything after this sees only the text. */
 
-import { decodeFile, err, listedUpTo, ok, type Result } from "../../beam/base/index.ts";
-import type { ReaderVersion } from "../../ml/learning/index.ts";
-import { headerSettingOf, tidyTable, withChosenLines } from "../../ml/tables/index.ts";
+import { decodeFile, err, listedUpTo, ok, type Result } from "#beam/base/index.ts";
+import type { ReaderVersion } from "#ml/learning/index.ts";
+import { headerSettingOf, tidyTable, withChosenLines } from "#ml/tables/index.ts";
 import { tryLoadCode } from "../load-code.ts";
 import type { ReadingChoice } from "./table-name.ts";
 

@@ -1,8 +1,8 @@
 /** A link holds only a file's name and hash. The name records the user's choices, so that the file can be read alike again. */
 
-import { findEncoding } from "../../beam/base/index.ts";
-import { READING_SUFFIXES } from "../../beam/world/attachments.ts";
-import type { TableLines } from "../../ml/tables/index.ts";
+import { findEncoding } from "#beam/base/index.ts";
+import { READING_SUFFIXES } from "#beam/world/attachments.ts";
+import type { TableLines } from "#ml/tables/index.ts";
 
 /** What the user has chosen about reading a table's file. */
 export interface ReadingChoice {

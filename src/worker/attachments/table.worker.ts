@@ -1,8 +1,8 @@
 /** Decodes, hashes and parses a user's table off the main thread, and previews it with the settings that the user tries. */
 
 import { expose, transfer } from "comlink";
-import { decodeBytes, err, ok, type Result } from "../../beam/base/index.ts";
-import type { TableSettings } from "../../ml/learning/index.ts";
+import { decodeBytes, err, ok, type Result } from "#beam/base/index.ts";
+import type { TableSettings } from "#ml/learning/index.ts";
 import {
   linesFoundIn,
   previewOf,
@@ -10,7 +10,7 @@ import {
   type Table,
   type TableLines,
   type TablePreview,
-} from "../../ml/tables/index.ts";
+} from "#ml/tables/index.ts";
 import { type Attachment, attachmentOf } from "./reference.ts";
 import {
   skippedSheetNotes,

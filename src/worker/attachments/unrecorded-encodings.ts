@@ -3,7 +3,7 @@
  * without recording it. A file that a user opens today never comes here.
  */
 
-import { decodeFile } from "../../beam/base/index.ts";
+import { decodeFile } from "#beam/base/index.ts";
 
 /** The texts that such a release may have made of the bytes. */
 export function* listEarlierTexts(

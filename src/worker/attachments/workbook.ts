@@ -26,9 +26,9 @@
 
 import { strToU8, zipSync } from "fflate";
 import { readSheet } from "read-excel-file/universal";
-import { decodeFile, err, listedUpTo, ok, type Result } from "../../beam/base/index.ts";
-import { READER_VERSION } from "../../ml/learning/index.ts";
-import { sheetFitOf, sizeProblem, withChosenLines } from "../../ml/tables/index.ts";
+import { decodeFile, err, listedUpTo, ok, type Result } from "#beam/base/index.ts";
+import { READER_VERSION } from "#ml/learning/index.ts";
+import { sheetFitOf, sizeProblem, withChosenLines } from "#ml/tables/index.ts";
 import { applyFormats, type FormatFindings } from "./column-formats.ts";
 import { builtInKind, type FormatKind, formatKind } from "./number-formats.ts";
 import { type ZipEntry, zipEntriesOf } from "./read-zip.ts";

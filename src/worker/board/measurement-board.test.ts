@@ -1,8 +1,8 @@
 /** The Telemetry rows of an Elixir program. */
 
 import { expect, it } from "vitest";
-import { openIexSession } from "../../testing/testkit/iex-session.ts";
-import { figureText } from "../../dashboard/pages/shared/ui/rows/readings.ts";
+import { figureText } from "#dashboard/pages/shared/ui/rows/readings.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { createTelemetryView } from "../views/telemetry-view.ts";
 import { withMeasurementSeries } from "./measurement-board.ts";
 

@@ -1,16 +1,12 @@
 /** The Telemetry rows of an Elixir program: one for each measurement of its `:telemetry` events, and one for each event's rate. */
 
-import { listRecent } from "../../analysis/faults/fault.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { Sample } from "../../analysis/run/samples.ts";
-import type { Timeline } from "../../analysis/timeline/timeline.ts";
-import { nodeName, SECOND_US } from "../../beam/base/index.ts";
-import { sumBy } from "../../beam/numeric/index.ts";
-import type {
-  EventTotals,
-  EventTotalsByNode,
-  MeasurementTotals,
-} from "../../beam/world/telemetry-totals.ts";
+import { listRecent } from "#analysis/faults/fault.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
+import { nodeName, SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { EventTotals, EventTotalsByNode, MeasurementTotals } from "#beam/world/telemetry-totals.ts";
 import type { Board } from "../assigns/board.ts";
 import type { MetricSeries } from "../assigns/views.ts";
 import type { ViewParams } from "../live-view.ts";

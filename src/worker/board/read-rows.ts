@@ -1,7 +1,7 @@
 /** Reads the rows of the Telemetry page from a run's samples. */
 
-import type { Run } from "../../analysis/run/run.ts";
-import { labelNode, nodeName, SECOND_US } from "../../beam/base/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { labelNode, nodeName, SECOND_US } from "#beam/base/index.ts";
 import type { Line, Row, Span } from "../assigns/board.ts";
 import type { Moment, RowSpec } from "../telemetry-rows.ts";
 

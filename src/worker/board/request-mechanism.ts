@@ -1,9 +1,9 @@
 /** The sentences of Why? that hold for any service with clients. */
 
-import { failedShareOf } from "../../analysis/cluster/picture-data.ts";
-import type { TrafficSecond } from "../../analysis/cluster/traffic.ts";
-import { FIGURES } from "../../analysis/figures/named-figures.ts";
-import { formatCount } from "../../analysis/figures/numbers.ts";
+import { failedShareOf } from "#analysis/cluster/picture-data.ts";
+import type { TrafficSecond } from "#analysis/cluster/traffic.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
 
 export function outcomeText(second: TrafficSecond): string {
   const failed =

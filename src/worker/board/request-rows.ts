@@ -1,9 +1,9 @@
 /** The Telemetry page's rows and columns for any service with clients: what they get, and the queues that explain it. */
 
-import { failedShareOf } from "../../analysis/cluster/picture-data.ts";
-import { FIGURES } from "../../analysis/figures/named-figures.ts";
-import { nodeName } from "../../beam/base/index.ts";
-import type { ClientFigures, RequestFigures, TelemetrySample } from "../../mabeam/platform/index.ts";
+import { failedShareOf } from "#analysis/cluster/picture-data.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { ClientFigures, RequestFigures, TelemetrySample } from "#mabeam/platform/index.ts";
 import type { ColumnSpec, Moment, RowSpec } from "../telemetry-rows.ts";
 
 export function byNode(

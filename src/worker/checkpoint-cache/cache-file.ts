@@ -1,6 +1,6 @@
 /** The storage under the checkpoint cache: files of the origin private file system in a browser, a temporary file in Node. */
 
-import type { DiskRecording } from "../../analysis/timeline/checkpoint-cache.ts";
+import type { DiskRecording } from "#analysis/timeline/checkpoint-cache.ts";
 
 /**
  * Checkpoints on disk, for all tabs together. A private window may keep these files in memory.

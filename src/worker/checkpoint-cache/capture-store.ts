@@ -8,8 +8,8 @@
  * hold only the objects that it lacks.
  */
 
-import type { RunCapture } from "../../analysis/run/run-capture.ts";
-import type { Sample } from "../../analysis/run/samples.ts";
+import type { RunCapture } from "#analysis/run/run-capture.ts";
+import type { Sample } from "#analysis/run/samples.ts";
 import { bytesOf } from "./bytes.ts";
 import { PAGE_BYTES } from "./cache-file.ts";
 import { type Base, decodeGraph, encodeGraph, type VectorType, vectorTypeOf } from "./graph-codec.ts";

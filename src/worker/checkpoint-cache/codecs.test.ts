@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { createMarkSet, createPrng, keepIdentity } from "../../beam/base/index.ts";
-import { Pid, Rows } from "../../beam/kernel/index.ts";
+import { createMarkSet, createPrng, keepIdentity } from "#beam/base/index.ts";
+import { Pid, Rows } from "#beam/kernel/index.ts";
 import { decodeGraph, encodeGraph, TooDeepError } from "./graph-codec.ts";
 import { bestBase, packWords, unpackWords, wordsOf } from "./vector-codec.ts";
 

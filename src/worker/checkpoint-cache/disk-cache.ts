@@ -7,10 +7,10 @@
  * - Writes are spaced by their size, so the rate has the same bound for every scenario and machine.
  */
 
-import type { Branch } from "../../analysis/timeline/branch.ts";
-import type { Checkpoint, StoredCheckpoint } from "../../analysis/timeline/checkpoint.ts";
-import type { CheckpointCache, DiskRecording } from "../../analysis/timeline/checkpoint-cache.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
+import type { Branch } from "#analysis/timeline/branch.ts";
+import type { Checkpoint, StoredCheckpoint } from "#analysis/timeline/checkpoint.ts";
+import type { CheckpointCache, DiskRecording } from "#analysis/timeline/checkpoint-cache.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import type { CacheFile, CacheProblem, FileOwner, OpenCacheFile } from "./cache-file.ts";
 import { CaptureStore, type Draft, type StoredCapture } from "./capture-store.ts";
 import { TooDeepError } from "./graph-codec.ts";

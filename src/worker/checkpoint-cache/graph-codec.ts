@@ -14,8 +14,8 @@
  * - The copy of a member of a `createMarkSet` is a member too.
  */
 
-import { IDENTITIES, MARK_SETS } from "../../beam/base/index.ts";
-import { SNAPSHOT_CLASSES } from "../../beam/kernel/index.ts";
+import { IDENTITIES, MARK_SETS } from "#beam/base/index.ts";
+import { SNAPSHOT_CLASSES } from "#beam/kernel/index.ts";
 import { ByteReader, ByteWriter, bytesOf } from "./bytes.ts";
 
 /** The low three bits of a token. The others hold a value, an index or a length. */

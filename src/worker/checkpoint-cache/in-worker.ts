@@ -1,6 +1,6 @@
 /** Gives the run on screen a checkpoint cache. Only the simulation worker loads this; the sandbox for users' code does not. */
 
-import type { Timeline } from "../../analysis/timeline/timeline.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
 import { DiskCache } from "./disk-cache.ts";
 import { OpfsFile } from "./opfs-file.ts";
 import { removeOrphans } from "./slots.ts";

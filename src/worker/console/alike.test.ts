@@ -2,12 +2,12 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { readTranscript } from "../../analysis/console/transcript.ts";
-import { openIexSession } from "../../testing/testkit/iex-session.ts";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { CONSOLE_TABLE } from "../../beam/world/console.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
-import type { World } from "../../beam/world/world.ts";
+import { readTranscript } from "#analysis/console/transcript.ts";
+import { CONSOLE_TABLE } from "#beam/world/console.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { World } from "#beam/world/world.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { loadConsole } from "../load-console.ts";
 
 interface Console {

@@ -1,7 +1,7 @@
 // The console as the page uses it: a paused run answers, the transcript follows the time, and every example works.
 import { beforeAll, expect, test } from "vitest";
-import { bindNames, listFreeNames } from "../../elixir/console/platform-code.ts";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
+import { bindNames, listFreeNames } from "#elixir/console/platform-code.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { Driver } from "../driver.ts";
 import { loadConsole } from "../load-console.ts";
 import { createConsoleView } from "./console-view.ts";

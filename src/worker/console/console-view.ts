@@ -1,17 +1,17 @@
 /** The transcript of a node's console at the moment shown. It needs no Elixir. */
 
-import { succeededEntries } from "../../analysis/console/succeeded-entries.ts";
-import { newestOfEachKind, nextEntryNumber, readTranscript } from "../../analysis/console/transcript.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { Kill } from "../../analysis/timeline/exchanges.ts";
-import { labelNode } from "../../beam/base/index.ts";
-import { formatTerm, type Node, type Process } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import { consoleSessionOf } from "../../beam/world/console.ts";
-import { describeDeadlock } from "../../beam/world/deadlock.ts";
-import { readTree, type TreeRow } from "../../beam/world/read-tree.ts";
-import { PLATFORM_ROOT } from "../../mabeam/platform/index.ts";
-import { AGENT_STATES } from "../../mabeam/agents/core/index.ts";
+import { succeededEntries } from "#analysis/console/succeeded-entries.ts";
+import { newestOfEachKind, nextEntryNumber, readTranscript } from "#analysis/console/transcript.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Kill } from "#analysis/timeline/exchanges.ts";
+import { labelNode } from "#beam/base/index.ts";
+import { formatTerm, type Node, type Process } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { consoleSessionOf } from "#beam/world/console.ts";
+import { describeDeadlock } from "#beam/world/deadlock.ts";
+import { readTree, type TreeRow } from "#beam/world/read-tree.ts";
+import { AGENT_STATES } from "#mabeam/agents/core/index.ts";
+import { PLATFORM_ROOT } from "#mabeam/platform/index.ts";
 import type { ConsoleExample, ConsoleLine } from "../assigns/console.ts";
 import { type LiveView, textParam } from "../live-view.ts";
 import { isWaiting } from "./requests.ts";

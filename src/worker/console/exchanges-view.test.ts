@@ -2,13 +2,13 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { parseEventId } from "../../analysis/narration/why.ts";
-import { Run } from "../../analysis/run/run.ts";
-import type { Target } from "../../analysis/timeline/target.ts";
-import { openIexSession } from "../../testing/testkit/iex-session.ts";
-import { callbackStateOf } from "../../beam/otp/index.ts";
-import { labelText } from "../../dashboard/parts/sequence-layout.ts";
-import { groupByEntry } from "../../dashboard/tools/playground/entry-groups.ts";
+import { parseEventId } from "#analysis/narration/why.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { Target } from "#analysis/timeline/target.ts";
+import { callbackStateOf } from "#beam/otp/index.ts";
+import { labelText } from "#dashboard/parts/sequence-layout.ts";
+import { groupByEntry } from "#dashboard/tools/playground/entry-groups.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { createConsoleView } from "./console-view.ts";
 import { createExchangesView } from "./exchanges-view.ts";
 

@@ -1,8 +1,8 @@
 /** A session's inputs, repeated after a change to a comment and after real changes. */
 
 import { expect, it } from "vitest";
-import { readTranscript } from "../../analysis/console/transcript.ts";
-import { type IexSession, openIexSession } from "../../testing/testkit/iex-session.ts";
+import { readTranscript } from "#analysis/console/transcript.ts";
+import { type IexSession, openIexSession } from "#testing/testkit/iex-session.ts";
 import { repeatInputs } from "./repeat.ts";
 import { stepToAnswer } from "./requests.ts";
 

@@ -8,10 +8,10 @@
  *   run. All later inputs are delayed by the same amount.
  */
 
-import { countUnanswered, type InputInContext } from "../../analysis/console/input-context.ts";
-import { processAt } from "../../analysis/console/process-place.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { ok } from "../../beam/base/index.ts";
+import { countUnanswered, type InputInContext } from "#analysis/console/input-context.ts";
+import { processAt } from "#analysis/console/process-place.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { ok } from "#beam/base/index.ts";
 import type { Driver } from "../driver.ts";
 import type { RepeatedInput, Reply } from "../protocol.ts";
 import { timesToAnswer } from "./requests.ts";

@@ -1,10 +1,10 @@
 /** What the page asks of a console besides its entries. */
 
-import { readTranscript, type Transcript } from "../../analysis/console/transcript.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { err, ok } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import { type Completions, consoleSessionOf } from "../../beam/world/console.ts";
+import { readTranscript, type Transcript } from "#analysis/console/transcript.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { err, ok } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type Completions, consoleSessionOf } from "#beam/world/console.ts";
 import type { Driver } from "../driver.ts";
 import { loadConsole } from "../load-console.ts";
 import type { Reply } from "../protocol.ts";

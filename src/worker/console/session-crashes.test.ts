@@ -1,8 +1,8 @@
 /** The Playground tells every crash of an entry, and says when calls have waited in a circle. */
 
 import { expect, it } from "vitest";
-import { openIexSession } from "../../testing/testkit/iex-session.ts";
-import { createSupervisionView } from "../../dashboard/pages/supervisors/view/supervision-view.ts";
+import { createSupervisionView } from "#dashboard/pages/supervisors/view/supervision-view.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 
 const PROGRAM = `defmodule Clerk do
   use GenServer

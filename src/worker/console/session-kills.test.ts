@@ -1,11 +1,11 @@
 /** Kills in a session: who is said to have killed, how another run finds the process, and how the pages write its pid. */
 
 import { expect, it } from "vitest";
-import { processAt } from "../../analysis/console/process-place.ts";
-import { type IexSession, openIexSession } from "../../testing/testkit/iex-session.ts";
-import { createEventsView } from "../../dashboard/pages/events/view/events-view.ts";
-import { createRegistryView } from "../../dashboard/pages/registry/view/registry-view.ts";
-import { createSupervisionView } from "../../dashboard/pages/supervisors/view/supervision-view.ts";
+import { processAt } from "#analysis/console/process-place.ts";
+import { createEventsView } from "#dashboard/pages/events/view/events-view.ts";
+import { createRegistryView } from "#dashboard/pages/registry/view/registry-view.ts";
+import { createSupervisionView } from "#dashboard/pages/supervisors/view/supervision-view.ts";
+import { type IexSession, openIexSession } from "#testing/testkit/iex-session.ts";
 import { createInspectorView } from "../views/inspector-view.ts";
 
 const PROGRAM = `sleeper = fn -> spawn(fn -> Process.sleep(:infinity) end) end

@@ -1,7 +1,7 @@
 /** A session without events stops its clock. The next input starts it again, unless the user has paused. */
 
 import { expect, it } from "vitest";
-import { openIexSession } from "../../testing/testkit/iex-session.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 
 it("plays on for an entry's timer only if the run had stopped by itself", async () => {
   const { driver, enter, view } = await openIexSession("x = 1");

@@ -1,6 +1,6 @@
 /** Diagnoses projects in sandboxes of their own, so that the live run goes on meanwhile, and keeps the latest results. */
 
-import type { Diagnosis, Progress } from "../../elixir/diagnosis/report.ts";
+import type { Diagnosis, Progress } from "#elixir/diagnosis/report.ts";
 import { attach } from "../attachments/attach.ts";
 import { reasonOf } from "../load-code.ts";
 import type { Parameters, Reply } from "../protocol.ts";

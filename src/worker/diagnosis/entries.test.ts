@@ -1,9 +1,9 @@
 /** The diagnosis of a session's code together with its entries. */
 
 import { expect, it } from "vitest";
-import { openIexSession } from "../../testing/testkit/iex-session.ts";
-import { bundleOf } from "../../elixir/project/bundle.ts";
-import { createDiagnosisHost } from "../../api/user-code/elixir/diagnosis-host.ts";
+import { createDiagnosisHost } from "#api/user-code/elixir/diagnosis-host.ts";
+import { bundleOf } from "#elixir/project/bundle.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { withEntries } from "./entries.ts";
 
 const JAR = `defmodule Jar do

@@ -1,7 +1,7 @@
 /** Adds the entries of a console to its code, so that a diagnosis sees what they have started and called. */
 
-import { isShellExit, succeededEntries } from "../../analysis/console/succeeded-entries.ts";
-import { ENTRIES_FILE, KEEP_ALIVE } from "../../elixir/project/files.ts";
+import { isShellExit, succeededEntries } from "#analysis/console/succeeded-entries.ts";
+import { ENTRIES_FILE, KEEP_ALIVE } from "#elixir/project/files.ts";
 import type { ConsoleLine } from "../assigns/console.ts";
 import type { UserCode } from "../user-code.ts";
 import { isMixProject, marked } from "./projects.ts";

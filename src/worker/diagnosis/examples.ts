@@ -1,7 +1,7 @@
 /** The example projects, each as the bundle that dropping its folder would give. */
 
-import { bundleOf } from "../../elixir/project/bundle.ts";
-import { inPathOrder } from "../../elixir/project/files.ts";
+import { bundleOf } from "#elixir/project/bundle.ts";
+import { inPathOrder } from "#elixir/project/files.ts";
 import { attach } from "../attachments/attach.ts";
 import type { Parameters } from "../protocol.ts";
 import { approveCode } from "../sandbox/approval.ts";

@@ -1,9 +1,9 @@
 /** The runs of a Mix project that its diagnosis is shown on. It needs no compiler. */
 
-import { bundleOf, filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
-import { TESTS_MARK } from "../../elixir/project/files.ts";
-import { decodeBytes } from "../../beam/base/index.ts";
-import { fileNameOf } from "../../beam/world/attachments.ts";
+import { decodeBytes } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { bundleOf, filesOfBundle, type ProjectFile } from "#elixir/project/bundle.ts";
+import { TESTS_MARK } from "#elixir/project/files.ts";
 import { storedBytes } from "../attachments/store.ts";
 import type { Parameters } from "../protocol.ts";
 import { codeIn, type UserCode } from "../user-code.ts";

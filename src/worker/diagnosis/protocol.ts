@@ -1,7 +1,7 @@
 /** What the page and a sandbox of the role `diagnosis` say to each other. */
 
 import * as v from "valibot";
-import { type Diagnosis, FINDING_KINDS, type Progress } from "../../elixir/diagnosis/report.ts";
+import { type Diagnosis, FINDING_KINDS, type Progress } from "#elixir/diagnosis/report.ts";
 import type { Reply } from "../protocol.ts";
 
 /** A diagnosis reports each `Progress`. */

@@ -1,8 +1,8 @@
 /** The page's side of evaluating a supervision tree. Each evaluation gets a worker, which fetches Elixir on first use. */
 
-import type { evaluateTree, ImportedTree } from "../../elixir/load-tree.ts";
-import type { ProjectFile } from "../../elixir/project/bundle.ts";
-import { err, type Result } from "../../beam/base/index.ts";
+import { err, type Result } from "#beam/base/index.ts";
+import type { evaluateTree, ImportedTree } from "#elixir/load-tree.ts";
+import type { ProjectFile } from "#elixir/project/bundle.ts";
 import { connectWorker } from "../connect-worker.ts";
 import { keepParts } from "../keep-offline.ts";
 

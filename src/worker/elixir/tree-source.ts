@@ -1,8 +1,8 @@
 /** Tells what a user has given as a supervision tree: JSON, Elixir code, or something that is refused. It needs no compiler. */
 
-import { filesOfBundle, type ProjectFile } from "../../elixir/project/bundle.ts";
-import { isErlangFile, PROJECT_LIMITS, type ProjectLimits } from "../../elixir/project/files.ts";
-import { err, normaliseText, ok, type Result } from "../../beam/base/index.ts";
+import { err, normaliseText, ok, type Result } from "#beam/base/index.ts";
+import { filesOfBundle, type ProjectFile } from "#elixir/project/bundle.ts";
+import { isErlangFile, PROJECT_LIMITS, type ProjectLimits } from "#elixir/project/files.ts";
 
 export const TREE_LIMITS: ProjectLimits = {
   files: 4 * PROJECT_LIMITS.files,

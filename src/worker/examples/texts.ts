@@ -1,6 +1,6 @@
 /** The texts behind `EXAMPLE_REFERENCES`: today's examples, and the former texts of those that have changed. Load it on demand. */
 
-import { fileNameOf } from "../../beam/world/attachments.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
 import { attach } from "../attachments/attach.ts";
 import { attachmentOf } from "../attachments/reference.ts";
 import { EXAMPLE_REFERENCES } from "./references.ts";

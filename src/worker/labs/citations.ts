@@ -1,6 +1,6 @@
 /** Finds the observations that a violation refers to. A check returns only a sentence, so they are found by what it names. */
 
-import type { Term } from "../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { LabAssigns, LabObservation } from "../assigns/lab.ts";
 
 /** An observation with the name and data of its record, or the `op` and value of its operation. */

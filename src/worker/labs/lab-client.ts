@@ -1,7 +1,7 @@
 /** Reads a lab file and checks a solution. Each request gets a new sandbox, so no solution can alter the next one's engine. */
 
 import type { Remote } from "comlink";
-import { err } from "../../beam/base/index.ts";
+import { err } from "#beam/base/index.ts";
 import { attach } from "../attachments/attach.ts";
 import { reasonOf } from "../load-code.ts";
 import type { Parameters, Reply } from "../protocol.ts";
@@ -9,9 +9,9 @@ import { connect, threadOf } from "../remote-worker.ts";
 import { approveCode } from "../sandbox/approval.ts";
 import { Sandbox } from "../sandbox/sandbox.ts";
 import { CODE_PARAMETER, type UserCode } from "../user-code.ts";
-import type { LabInfo, LabProgress, LabResult } from "./model/results.ts";
 import { LAB_PARAMETER } from "./lab-files.ts";
 import type { LabApi } from "./lab-protocol.ts";
+import type { LabInfo, LabProgress, LabResult } from "./model/results.ts";
 
 export interface LabFiles {
   readonly lab: UserCode;

@@ -1,20 +1,20 @@
 /** The history of a lab's run, with the observations that a violation refers to, and the solution's messages and prints. */
 
-import { listRecent } from "../../analysis/faults/fault.ts";
-import { eventsWhere } from "../../analysis/run/event-index.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { nodeName } from "../../beam/base/index.ts";
-import { isTagged, readTagRef, type Term } from "../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import { writePhrase } from "../../beam/world/faults/phrases.ts";
-import type { Flight } from "../../beam/world/flights.ts";
+import { listRecent } from "#analysis/faults/fault.ts";
+import { eventsWhere } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { isTagged, readTagRef, type Term } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import { writePhrase } from "#beam/world/faults/phrases.ts";
+import type { Flight } from "#beam/world/flights.ts";
 import type { LabAssigns, LabFault, LabLane, SolutionMessage } from "../assigns/lab.ts";
 import type { LiveView } from "../live-view.ts";
+import { cite, type Observed } from "./citations.ts";
 import { MESSAGE_KINDS } from "./model/aimer.ts";
 import { reportIn } from "./model/events.ts";
 import type { LabScenario } from "./model/lab.ts";
 import { printsOf } from "./model/prints.ts";
-import { cite, type Observed } from "./citations.ts";
 
 const FAULTS_MAX = 200;
 

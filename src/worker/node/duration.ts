@@ -1,6 +1,6 @@
 /** Virtual times as the command line and the API take them. */
 
-import { err, ok, type Result } from "../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 
 /** A virtual time from text: "60s", "1500ms", "20us", "2min"; a bare number is seconds. In µs. */
 export function parseDuration(text: string): Result<number> {

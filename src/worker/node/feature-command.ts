@@ -1,12 +1,12 @@
 /** The contract between the command line and the subcommands of a feature or scenario. */
 
-import type { JobOrder, JobOutcome } from "../../analysis/experiments/order.ts";
-import type { ExportFormat } from "../../analysis/exports/export-format.ts";
-import type { Outcome } from "../../analysis/run/input-outcomes.ts";
-import type { Run, RunOptions } from "../../analysis/run/run.ts";
-import type { Result } from "../../beam/base/index.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
+import type { JobOrder, JobOutcome } from "#analysis/experiments/order.ts";
+import type { ExportFormat } from "#analysis/exports/export-format.ts";
+import type { Outcome } from "#analysis/run/input-outcomes.ts";
+import type { Run, RunOptions } from "#analysis/run/run.ts";
+import type { Result } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import type { NatsServer } from "./nats-options.ts";
 import type { Configured, RunPlan } from "./run-options.ts";
 import type { OptionSpec, ParsedOptions, Subcommand } from "./subcommand.ts";

@@ -2,7 +2,7 @@
 
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
-import { NOT_TEXT } from "../../beam/base/index.ts";
+import { NOT_TEXT } from "#beam/base/index.ts";
 import { readLines } from "./files.ts";
 
 const LINES = ['{"a":"Größe"}', "", '{"b":2}'];

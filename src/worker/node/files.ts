@@ -13,7 +13,7 @@ import {
   unlinkSync,
 } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
-import { decodeFile, err, FileDecoder, ok, type Result, tooManyBytes } from "../../beam/base/index.ts";
+import { decodeFile, err, FileDecoder, ok, type Result, tooManyBytes } from "#beam/base/index.ts";
 import { claimInput, claimOutput } from "./file-claims.ts";
 import { messageOf } from "./subcommand.ts";
 

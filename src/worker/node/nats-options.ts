@@ -1,6 +1,6 @@
 /** The command-line options for a NATS server. Invariant: no message made here contains a password or token. */
 
-import { decodeFile, err, ok, type Result } from "../../beam/base/index.ts";
+import { decodeFile, err, ok, type Result } from "#beam/base/index.ts";
 import { readBytes } from "./files.ts";
 import type { ParsedOptions } from "./subcommand.ts";
 

@@ -5,8 +5,8 @@
 
 import { readFileSync } from "node:fs";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { contentHashOf, isReference, resourceNamesOf } from "../../beam/world/attachments.ts";
-import type { Parameters, Resources, Scenario } from "../../beam/world/scenario.ts";
+import { contentHashOf, isReference, resourceNamesOf } from "#beam/world/attachments.ts";
+import type { Parameters, Resources, Scenario } from "#beam/world/scenario.ts";
 import { attachmentOf } from "../attachments/reference.ts";
 import { installTableReader } from "../table-reader.ts";
 

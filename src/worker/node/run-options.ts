@@ -1,8 +1,8 @@
 /** The options that describe a run, and what they resolve to. Resolving needs the catalog, so `cli/run-plan.ts` does it. */
 
-import { err, INPUT_LIMITS, ok, type Result } from "../../beam/base/index.ts";
-import type { InputRecord } from "../../beam/world/input.ts";
-import type { Parameters, Scenario } from "../../beam/world/scenario.ts";
+import { err, INPUT_LIMITS, ok, type Result } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
 import { parseNumber } from "./subcommand.ts";
 
 /** A scenario with its features, and parameters that it has accepted. */

@@ -1,7 +1,7 @@
 /** The interface of a CLI subcommand, and option parsing. */
 
 import { parseArgs } from "node:util";
-import { describeError, err, nearestName, ok, type Result } from "../../beam/base/index.ts";
+import { describeError, err, nearestName, ok, type Result } from "#beam/base/index.ts";
 import { parseDuration } from "./duration.ts";
 
 export interface CommandBody {

@@ -1,9 +1,9 @@
 /** A table that a command was given: the options that say how to read its file, and the notes on how it was read. */
 
-import { err, findEncoding, ok, type Result } from "../../beam/base/index.ts";
-import { referencesIn } from "../../beam/world/attachments.ts";
-import type { Parameters } from "../../beam/world/scenario.ts";
-import type { TableLines } from "../../ml/tables/index.ts";
+import { err, findEncoding, ok, type Result } from "#beam/base/index.ts";
+import { referencesIn } from "#beam/world/attachments.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import type { TableLines } from "#ml/tables/index.ts";
 import type { TableRequest, TableText } from "../attachments/table-file.ts";
 import { CHOSEN_LINE_MAX, nameWithChoice, type ReadingChoice } from "../attachments/table-name.ts";
 import { attachText } from "./resources.ts";

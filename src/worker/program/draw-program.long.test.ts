@@ -1,11 +1,11 @@
 // The course's examples as the reader gets them: drawn below their output, and opened in the Playground.
 
 import { expect, test } from "vitest";
-import { openIexSession } from "../../testing/testkit/iex-session.ts";
-import { createSupervisionView } from "../../dashboard/pages/supervisors/view/supervision-view.ts";
-import { labelText } from "../../dashboard/parts/sequence-layout.ts";
-import { blocksOf } from "../../course/chapters/model/contents.ts";
-import { BUILT_IN } from "../../course/chapters/testkit/chapters.ts";
+import { blocksOf } from "#course/chapters/model/contents.ts";
+import { BUILT_IN } from "#course/chapters/testkit/chapters.ts";
+import { createSupervisionView } from "#dashboard/pages/supervisors/view/supervision-view.ts";
+import { labelText } from "#dashboard/parts/sequence-layout.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { runAndDraw } from "./run-program.ts";
 
 const PROGRAMS = BUILT_IN.flatMap((chapter) =>

@@ -1,6 +1,8 @@
 /** Runs a chapter's Elixir as the Playground does, and records its messages and its processes after each of them. */
 
-import { provideScenario } from "../../catalog/load-scenario.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
 import {
   CLUSTER_PARAMETERS,
   clusterScenario,
@@ -9,9 +11,7 @@ import {
   declaredApplication,
   loadElixir,
   sessionStart,
-} from "../../elixir/index.ts";
-import { ensure } from "../../beam/base/index.ts";
-import type { Scenario } from "../../beam/world/scenario.ts";
+} from "#elixir/index.ts";
 import type { Sequence } from "../assigns/sequence.ts";
 import type { SupervisionAssigns } from "../assigns/supervision.ts";
 import { createConsoleView } from "../console/console-view.ts";

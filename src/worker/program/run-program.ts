@@ -1,6 +1,6 @@
 /** Runs a chapter's Elixir as `mabeam elixir` runs a script. */
 
-import { CompileError, loadElixir, runScript } from "../../elixir/index.ts";
+import { CompileError, loadElixir, runScript } from "#elixir/index.ts";
 import { loadCode } from "../load-code.ts";
 import type { Reply } from "../protocol.ts";
 import type { ProgramDrawing } from "./draw-program.ts";

@@ -1,11 +1,7 @@
 /** The data shared by all parts of one render of the consensus view, including the reference log that lanes are compared with. */
 
-import type { Run } from "../../analysis/run/run.ts";
-import {
-  type QuorumStatus,
-  readLeader,
-  readQuorumStatus,
-} from "../../foundation/consensus/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { type QuorumStatus, readLeader, readQuorumStatus } from "#foundation/consensus/index.ts";
 import type { History } from "./history.ts";
 import type { ConfigurationReading, Lane } from "./reading.ts";
 

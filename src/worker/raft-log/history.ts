@@ -6,10 +6,10 @@
  * and nothing from another branch.
  */
 
-import { numberOf } from "../../analysis/narration/facts.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { Timeline } from "../../analysis/timeline/timeline.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import { numberOf } from "#analysis/narration/facts.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
 
 export interface Attempt {
   readonly term: number;

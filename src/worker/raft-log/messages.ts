@@ -1,6 +1,6 @@
 /** A Raft configuration: its voters, and its description in words. */
 
-import { listed, nodeName, pluralize } from "../../beam/base/index.ts";
+import { listed, nodeName, pluralize } from "#beam/base/index.ts";
 import type { ConfigurationReading } from "./reading.ts";
 
 const namesOrNobody = (names: readonly string[]): string => listed(names) || "nobody";

@@ -5,9 +5,9 @@
  * state can grow without changes to this file.
  */
 
-import { EVENT_KIND, type Node } from "../../beam/kernel/index.ts";
-import { serverStateOf } from "../../beam/otp/index.ts";
-import { readServer } from "../../foundation/consensus/index.ts";
+import { EVENT_KIND, type Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { readServer } from "#foundation/consensus/index.ts";
 import type { ConsensusMembership } from "../assigns/raft-log.ts";
 
 export interface EntryReading {

@@ -1,8 +1,8 @@
 /** The leader of each term, and the votes of one election. */
 
-import type { Run } from "../../analysis/run/run.ts";
-import { nodeName } from "../../beam/base/index.ts";
-import { EVENT_KIND } from "../../beam/kernel/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { EVENT_KIND } from "#beam/kernel/index.ts";
 import type {
   ConsensusBallot,
   ConsensusElection,

@@ -1,6 +1,6 @@
 /** What the page and a sandbox say to each other, besides the protocol of the worker's role. */
 
-import type { Resources } from "../../beam/world/scenario.ts";
+import type { Resources } from "#beam/world/scenario.ts";
 import type { Reply } from "../protocol.ts";
 
 export type SandboxRole = "simulation" | "compare" | "experiment" | "lab" | "diagnosis" | "program";

@@ -1,10 +1,10 @@
 /** A worker for a run with a user's code: the same interface as a `Worker`, but without network and storage. See README.md. */
 
 import { folder, names } from "virtual:python-files";
-import { isElixirFile } from "../../elixir/project/files.ts";
-import { describeError, ensure } from "../../beam/base/index.ts";
-import { fileNameOf } from "../../beam/world/attachments.ts";
-import type { Parameters, Resources } from "../../beam/world/scenario.ts";
+import { describeError, ensure } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import type { Parameters, Resources } from "#beam/world/scenario.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
 import { keepParts } from "../keep-offline.ts";
 import { loadBytes, loadCode } from "../load-code.ts";
 import type { Reply } from "../protocol.ts";

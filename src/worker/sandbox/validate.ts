@@ -4,10 +4,10 @@
  */
 
 import * as v from "valibot";
-import { ALL_FORMATS } from "../../catalog/export-formats.ts";
-import { LAB_INFO, LAB_PROGRESS, LAB_RESULT } from "../labs/lab-protocol.ts";
+import { ALL_FORMATS } from "#catalog/export-formats.ts";
 import { DIAGNOSIS, DIAGNOSIS_PROGRESS } from "../diagnosis/protocol.ts";
 import { applyPatch, type Patch } from "../diff.ts";
+import { LAB_INFO, LAB_PROGRESS, LAB_RESULT } from "../labs/lab-protocol.ts";
 import type { PortMessage } from "../protocol.ts";
 import { isProgress } from "../remote-worker.ts";
 import type { SandboxRole, SandboxStatus } from "./protocol.ts";

@@ -3,8 +3,8 @@
  * plain code gives the same bits.
  */
 
-import { accumulateIn } from "../../ml/boosting/index.ts";
-import { computeIn } from "../../ml/learning/index.ts";
+import { accumulateIn } from "#ml/boosting/index.ts";
+import { computeIn } from "#ml/learning/index.ts";
 import code from "./assembly/index.ts?assembled";
 import { simdAccumulator } from "./simd-accumulator.ts";
 import { type SimdCode, SimdWorkspace } from "./simd-workspace.ts";

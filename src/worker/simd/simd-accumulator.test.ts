@@ -1,8 +1,8 @@
 /** Boosting with its histograms summed in WebAssembly, beside the plain code. */
 
 import { afterEach, expect, it } from "vitest";
-import { mixedFrame, NO_ROWS, rowsFrom } from "../../testing/testkit/boosting/frames.ts";
-import { accumulateIn, DEFAULT_HYPERPARAMETERS, fitBoosting } from "../../ml/boosting/index.ts";
+import { accumulateIn, DEFAULT_HYPERPARAMETERS, fitBoosting } from "#ml/boosting/index.ts";
+import { mixedFrame, NO_ROWS, rowsFrom } from "#testing/testkit/boosting/frames.ts";
 import { instantiate } from "./compute-in-simd.ts";
 import { simdAccumulator } from "./simd-accumulator.ts";
 

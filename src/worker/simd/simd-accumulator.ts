@@ -4,12 +4,7 @@
  * Each binned frame gets an instance of its own, so its memory is sized once and is freed with the frame.
  */
 
-import {
-  type Accumulator,
-  type BinnedFrame,
-  CHUNK_ROWS,
-  maskWordsOf,
-} from "../../ml/boosting/index.ts";
+import { type Accumulator, type BinnedFrame, CHUNK_ROWS, maskWordsOf } from "#ml/boosting/index.ts";
 
 /** What `assembly/histogram.ts` exports. Addresses are in bytes. */
 interface HistogramCode {

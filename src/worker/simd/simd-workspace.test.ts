@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
-import { type Problem, plainTraceOf, traceOf } from "../../testing/testkit/learning/reference-workspace.ts";
+import { type Problem, plainTraceOf, traceOf } from "#testing/testkit/learning/reference-workspace.ts";
 import { instantiate } from "./compute-in-simd.ts";
 import { type SimdCode, SimdWorkspace } from "./simd-workspace.ts";
 

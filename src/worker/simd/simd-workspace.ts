@@ -14,7 +14,7 @@ import {
   sparseRowsOf,
   WEIGHT_MAX,
   type Workspace,
-} from "../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 
 /** What `assembly/index.ts` exports. Addresses and sizes in bytes. */
 export interface SimdCode {

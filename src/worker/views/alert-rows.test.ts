@@ -1,7 +1,7 @@
 // The alert rows that the page receives, and the thresholds shown beside their metrics.
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { Run } from "#analysis/run/run.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { createTelemetryView } from "./telemetry-view.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

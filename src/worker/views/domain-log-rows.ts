@@ -1,9 +1,9 @@
 /** The Events page as it opens: what was done to the run and the domain events that followed, newest first. */
 
-import type { Level } from "../../analysis/narration/level.ts";
-import { isRoutine } from "../../analysis/narration/narrate.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
+import type { Level } from "#analysis/narration/level.ts";
+import { isRoutine } from "#analysis/narration/narrate.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
 import type { EventRow } from "../assigns/events.ts";
 import { domainRow, inputRow } from "./domain-rows.ts";
 import { notableEvents } from "./why-subject.ts";

@@ -1,15 +1,15 @@
 /** Domain events and inputs as rows of sentences. */
 
-import { describeInput } from "../../analysis/narration/action-descriptions.ts";
-import type { Level } from "../../analysis/narration/level.ts";
-import { tellEvent } from "../../analysis/narration/narrate.ts";
-import { eventIdText } from "../../analysis/narration/why.ts";
-import { isScripted } from "../../analysis/run/input-note.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { type VariableNames, variableNames } from "../../analysis/narration/variable-wording.ts";
-import { nodeName } from "../../beam/base/index.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import type { Action } from "../../beam/world/input.ts";
+import { describeInput } from "#analysis/narration/action-descriptions.ts";
+import type { Level } from "#analysis/narration/level.ts";
+import { tellEvent } from "#analysis/narration/narrate.ts";
+import { type VariableNames, variableNames } from "#analysis/narration/variable-wording.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import { isScripted } from "#analysis/run/input-note.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { Action } from "#beam/world/input.ts";
 import type { EventRow } from "../assigns/events.ts";
 import { namesOf } from "./names.ts";
 

@@ -1,9 +1,9 @@
 /** Trace records as log rows. A row's text is formatted on first use and cached with the record. */
 
-import { describeRecord, KIND_NAMES } from "../../analysis/narration/describe-record.ts";
-import { eventIdText } from "../../analysis/narration/why.ts";
-import { nodeName } from "../../beam/base/index.ts";
-import { EVENT_KIND, INPUT_NODE, type Node, type TraceRecord } from "../../beam/kernel/index.ts";
+import { describeRecord, KIND_NAMES } from "#analysis/narration/describe-record.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { EVENT_KIND, INPUT_NODE, type Node, type TraceRecord } from "#beam/kernel/index.ts";
 import type { EventRow } from "../assigns/views.ts";
 import { findBySerial } from "./find-by-serial.ts";
 import { factsOf } from "./process-facts.ts";

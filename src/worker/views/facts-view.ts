@@ -1,9 +1,9 @@
 /** The whole narration, the charts' last values and the results. Each render reads every event, so only a paused run mounts this view. */
 
-import { narrate } from "../../analysis/narration/narrate.ts";
-import { readResults } from "../../analysis/run/results.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { RunFacts } from "../../analysis/run/run-facts.ts";
+import { narrate } from "#analysis/narration/narrate.ts";
+import { readResults } from "#analysis/run/results.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { RunFacts } from "#analysis/run/run-facts.ts";
 import type { LiveView } from "../live-view.ts";
 import { namesOf } from "./names.ts";
 

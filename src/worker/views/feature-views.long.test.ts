@@ -1,12 +1,12 @@
 /** Scenarios built on the platform share its processes, but each has its own samples and role state. */
 
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { featureOf } from "../../catalog/folders.ts";
-import { PLATFORM_FEATURE_FOLDERS } from "../../catalog/generated/folders.ts";
-import { FEATURE_VIEWS } from "../../catalog/generated/views.ts";
-import { SCENARIOS } from "../../catalog/scenarios.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
+import { Run } from "#analysis/run/run.ts";
+import { featureOf } from "#catalog/folders.ts";
+import { PLATFORM_FEATURE_FOLDERS } from "#catalog/generated/folders.ts";
+import { FEATURE_VIEWS } from "#catalog/generated/views.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { diff } from "../diff.ts";
 import { createView, loadView, loadViewExtensions } from "./index.ts";
 

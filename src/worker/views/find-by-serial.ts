@@ -1,6 +1,6 @@
 /** Finds a process by its serial number, quickly even among a million. */
 
-import type { Node, Process } from "../../beam/kernel/index.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
 import { createNodeReading } from "./moment.ts";
 
 /** Slots by serial, for the processes whose slot is not `serial - 1`. */

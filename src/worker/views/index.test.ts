@@ -1,7 +1,7 @@
 // A feature's addition to a view is fetched only once both the feature and the view are in use.
 
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { FEATURE_VIEWS } from "../../catalog/generated/views.ts";
+import { FEATURE_VIEWS } from "#catalog/generated/views.ts";
 
 const fetched = [];
 const network = { isUp: true };

@@ -3,8 +3,8 @@
  * feature may also add assigns to another's view, in the runs that it is part of.
  */
 
-import { listExtenders, type RunOutline } from "../../catalog/folders.ts";
-import { FEATURE_VIEWS } from "../../catalog/generated/views.ts";
+import { listExtenders, type RunOutline } from "#catalog/folders.ts";
+import { FEATURE_VIEWS } from "#catalog/generated/views.ts";
 import type { ViewName } from "../assigns/views.ts";
 import type { LiveView, ViewExtension, ViewLoaders } from "../live-view.ts";
 import { loadCode } from "../load-code.ts";

@@ -1,10 +1,10 @@
 /** The inspector's page of one event. */
 
-import { formatTime } from "../../analysis/figures/numbers.ts";
-import { eventIdText } from "../../analysis/narration/why.ts";
-import { isEventId, nodeName } from "../../beam/base/index.ts";
-import type { EventId } from "../../beam/kernel/index.ts";
-import { valueText } from "../../beam/world/messages.ts";
+import { formatTime } from "#analysis/figures/numbers.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import { isEventId, nodeName } from "#beam/base/index.ts";
+import type { EventId } from "#beam/kernel/index.ts";
+import { valueText } from "#beam/world/messages.ts";
 import type { InspectorAssigns } from "../assigns/views.ts";
 import { levelOf, namesOf } from "./names.ts";
 import { toldRow } from "./told-rows.ts";

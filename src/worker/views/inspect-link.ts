@@ -1,8 +1,8 @@
 /** The inspector's page of a link between two nodes. */
 
-import { formatDuration, formatNumber } from "../../analysis/figures/numbers.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { nodeName } from "../../beam/base/index.ts";
+import { formatDuration, formatNumber } from "#analysis/figures/numbers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
 import type { InspectorAssigns } from "../assigns/views.ts";
 
 export function inspectLink(run: Run, [a, b]: readonly [number, number]): InspectorAssigns {

@@ -1,10 +1,10 @@
 /** The inspector's page of a node. */
 
-import { formatDuration } from "../../analysis/figures/numbers.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { labelNode, nodeName, pluralize } from "../../beam/base/index.ts";
-import type { Node } from "../../beam/kernel/index.ts";
-import { readServer } from "../../foundation/consensus/index.ts";
+import { formatDuration } from "#analysis/figures/numbers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { labelNode, nodeName, pluralize } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { readServer } from "#foundation/consensus/index.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
 import { type ProcessFacts, processFacts, statusOf } from "./process-facts.ts";
 import { type WhyContext, whyOf } from "./why-rows.ts";

@@ -1,9 +1,9 @@
 /** The inspector's page of a process: what it runs, holds, waits for, and why it last did something. */
 
-import { formatCount, formatDuration, formatTime } from "../../analysis/figures/numbers.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { successorOf } from "../../analysis/run/successor.ts";
-import { listedUpTo, nodeName, pluralize } from "../../beam/base/index.ts";
+import { formatCount, formatDuration, formatTime } from "#analysis/figures/numbers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { successorOf } from "#analysis/run/successor.ts";
+import { listedUpTo, nodeName, pluralize } from "#beam/base/index.ts";
 import {
   formatElixir,
   formatTerm,
@@ -13,9 +13,9 @@ import {
   type TableContents,
   type Term,
   type TraceRecord,
-} from "../../beam/kernel/index.ts";
-import { callbackStateOf, entriesInRows, readSupervisor, serverStateOf } from "../../beam/otp/index.ts";
-import { parsePid } from "../../beam/world/input.ts";
+} from "#beam/kernel/index.ts";
+import { callbackStateOf, entriesInRows, readSupervisor, serverStateOf } from "#beam/otp/index.ts";
+import { parsePid } from "#beam/world/input.ts";
 import type { Sequence } from "../assigns/sequence.ts";
 import type { InspectorAction, InspectorAssigns, InspectorSection } from "../assigns/views.ts";
 import { findBySerial } from "./find-by-serial.ts";

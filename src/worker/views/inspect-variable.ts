@@ -1,11 +1,11 @@
 /** The inspector's pages of a variable and of a proposal. */
 
-import { formatDuration, formatTime, formatVariableValue } from "../../analysis/figures/numbers.ts";
-import { tellEvent } from "../../analysis/narration/narrate.ts";
-import { eventsOfNames } from "../../analysis/run/event-index.ts";
-import { isYourProposal } from "../../analysis/run/proposers.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { pluralize } from "../../beam/base/index.ts";
+import { formatDuration, formatTime, formatVariableValue } from "#analysis/figures/numbers.ts";
+import { tellEvent } from "#analysis/narration/narrate.ts";
+import { eventsOfNames } from "#analysis/run/event-index.ts";
+import { isYourProposal } from "#analysis/run/proposers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { pluralize } from "#beam/base/index.ts";
 import {
   type Change,
   changeOf,
@@ -17,7 +17,7 @@ import {
   type VariableMetric,
   variableOf,
   whyWithoutVote,
-} from "../../mabeam/variables/index.ts";
+} from "#mabeam/variables/index.ts";
 import type { InspectorAssigns, InspectorSection } from "../assigns/views.ts";
 import { type WhyContext, whyOf } from "./why-rows.ts";
 import { newsAbout } from "./why-subject.ts";

@@ -3,8 +3,8 @@
  * One function per kind of thing; the kind is told by the shape of the id.
  */
 
-import { parseEventId } from "../../analysis/narration/why.ts";
-import { nodeIndexOf, parseLink, parsePid } from "../../beam/world/input.ts";
+import { parseEventId } from "#analysis/narration/why.ts";
+import { nodeIndexOf, parseLink, parsePid } from "#beam/world/input.ts";
 import type { InspectorAssigns } from "../assigns/views.ts";
 import { type LiveView, textParam } from "../live-view.ts";
 import { inspectEvent } from "./inspect-event.ts";

@@ -1,8 +1,8 @@
 /** What a picture that is stepped through needs to know about the instant shown. */
 
-import { describeOpening } from "../../analysis/faults/outcome.ts";
-import { roleOf } from "../../analysis/run/action-role.ts";
-import type { Run } from "../../analysis/run/run.ts";
+import { describeOpening } from "#analysis/faults/outcome.ts";
+import { roleOf } from "#analysis/run/action-role.ts";
+import type { Run } from "#analysis/run/run.ts";
 
 /** The faults and cures of this instant, each as a sentence. */
 export function faultsNow(run: Run): readonly string[] {

@@ -1,7 +1,7 @@
 /** Caches for readings whose cost grows with the number of processes. They hold only while the run stands still. */
 
-import type { Run } from "../../analysis/run/run.ts";
-import type { Node } from "../../beam/kernel/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Node } from "#beam/kernel/index.ts";
 
 /** A node with fewer slots is read every time. */
 const SLOTS_SMALL = 4_000;

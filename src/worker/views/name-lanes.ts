@@ -1,20 +1,14 @@
 /** Turns the run's record of ownership into lanes: one for each name, with a cluster-wide name's nodes merged. */
 
-import { eventIdText } from "../../analysis/narration/why.ts";
-import { type Holding, isVoluntary, type Moment, type NameRecord } from "../../analysis/run/ownership-log.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { groupBy, nodeName } from "../../beam/base/index.ts";
-import {
-  formatElixir,
-  formatTerm,
-  type Node,
-  type Pid,
-  type ProcessName,
-} from "../../beam/kernel/index.ts";
-import { PARTITION_SUFFIX, termKey } from "../../beam/otp/index.ts";
-import type { World } from "../../beam/world/world.ts";
-import { backendsIn } from "../../foundation/registry/index.ts";
-import { AGENT_NAMES } from "../../mabeam/agents/core/index.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import { type Holding, isVoluntary, type Moment, type NameRecord } from "#analysis/run/ownership-log.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { groupBy, nodeName } from "#beam/base/index.ts";
+import { formatElixir, formatTerm, type Node, type Pid, type ProcessName } from "#beam/kernel/index.ts";
+import { PARTITION_SUFFIX, termKey } from "#beam/otp/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { backendsIn } from "#foundation/registry/index.ts";
+import { AGENT_NAMES } from "#mabeam/agents/core/index.ts";
 import type { NameLane, NamePeriod } from "../assigns/registry.ts";
 
 const LABEL_LENGTH_MAX = 120;

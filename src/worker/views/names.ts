@@ -1,10 +1,10 @@
 /** Display names of processes, and the narration level that a page asks for. */
 
-import { LEVELS, type Level } from "../../analysis/narration/level.ts";
-import { ProcessNames } from "../../analysis/narration/process-names.ts";
-import type { NameOf } from "../../analysis/narration/template.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { parsePid } from "../../beam/world/faults/targets.ts";
+import { LEVELS, type Level } from "#analysis/narration/level.ts";
+import { ProcessNames } from "#analysis/narration/process-names.ts";
+import type { NameOf } from "#analysis/narration/template.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { parsePid } from "#beam/world/faults/targets.ts";
 import { factsOf } from "./process-facts.ts";
 
 /** The level a page asks for; anything else is the operator's. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { OUTPUT_EVENT } from "../../elixir/index.ts";
+import { OUTPUT_EVENT } from "#elixir/index.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { createOutputView } from "./output-view.ts";
 
 function setUp() {

@@ -1,11 +1,11 @@
 /** What a run's Elixir code or a user's own agents have printed up to the moment shown, and how their service does. It needs no Elixir. */
 
-import { formatCount, formatNumber } from "../../analysis/figures/numbers.ts";
-import { eventsOfNames } from "../../analysis/run/event-index.ts";
-import { resultsIn } from "../../analysis/run/results.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { DomainEvent } from "../../beam/world/domain-log.ts";
-import { readPrinted } from "../../mabeam/platform/index.ts";
+import { formatCount, formatNumber } from "#analysis/figures/numbers.ts";
+import { eventsOfNames } from "#analysis/run/event-index.ts";
+import { resultsIn } from "#analysis/run/results.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import { readPrinted } from "#mabeam/platform/index.ts";
 import type { AssignsByView } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";
 

@@ -3,11 +3,11 @@
  * a million, so per-frame reads must not allocate per process.
  */
 
-import type { Node, Process } from "../../beam/kernel/index.ts";
-import { isSupervisor, serverModuleOf, serverStateOf } from "../../beam/otp/index.ts";
-import { processName } from "../../beam/world/process-name.ts";
-import { readTree, type TreeRow } from "../../beam/world/read-tree.ts";
-import type { AgentState } from "../../mabeam/platform/index.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import { isSupervisor, serverModuleOf, serverStateOf } from "#beam/otp/index.ts";
+import { processName } from "#beam/world/process-name.ts";
+import { readTree, type TreeRow } from "#beam/world/read-tree.ts";
+import type { AgentState } from "#mabeam/platform/index.ts";
 import type { ProcessStatus } from "../assigns/views.ts";
 import { createNodeReading } from "./moment.ts";
 

@@ -1,11 +1,11 @@
 /** The newest messages to and from a process that the traces still hold, as a sequence diagram. */
 
-import { unwrap, withSharedLifeline } from "../../analysis/console/sequence.ts";
-import { eventIdText } from "../../analysis/narration/why.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { nodeName } from "../../beam/base/index.ts";
-import { formatElixir, isTagged, type Term, type TraceRecord } from "../../beam/kernel/index.ts";
-import { valueText } from "../../beam/world/messages.ts";
+import { unwrap, withSharedLifeline } from "#analysis/console/sequence.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { formatElixir, isTagged, type Term, type TraceRecord } from "#beam/kernel/index.ts";
+import { valueText } from "#beam/world/messages.ts";
 import type { Sequence, SequenceArrow } from "../assigns/sequence.ts";
 import { findBySerial } from "./find-by-serial.ts";
 import { namesOf } from "./names.ts";

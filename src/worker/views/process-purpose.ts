@@ -1,11 +1,11 @@
 /** What a process does, in one sentence. A scenario or feature describes its own modules in `purposes`. */
 
-import { formatTerm, type Process } from "../../beam/kernel/index.ts";
-import { callbackStateOf, isSupervisor } from "../../beam/otp/index.ts";
-import type { World } from "../../beam/world/world.ts";
-import { isAboutOwnSystem } from "../../mabeam/platform/index.ts";
-import { FOUNDATION_PURPOSES } from "../../foundation/purposes.ts";
-import { AGENT_LAYER_PURPOSES } from "../../mabeam/purposes.ts";
+import { formatTerm, type Process } from "#beam/kernel/index.ts";
+import { callbackStateOf, isSupervisor } from "#beam/otp/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { FOUNDATION_PURPOSES } from "#foundation/purposes.ts";
+import { isAboutOwnSystem } from "#mabeam/platform/index.ts";
+import { AGENT_LAYER_PURPOSES } from "#mabeam/purposes.ts";
 
 /** The engine's own modules. */
 const PURPOSES: Readonly<Record<string, string>> = {

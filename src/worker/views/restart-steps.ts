@@ -1,7 +1,7 @@
 /** The exits of a crash and the starts that followed, in order, for the picture that numbers them. */
 
-import type { Exit } from "../../analysis/crash/crash.ts";
-import { eventIdText } from "../../analysis/narration/why.ts";
+import type { Exit } from "#analysis/crash/crash.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
 import type { Restart, RestartStep } from "../assigns/supervision.ts";
 
 /** An exit, with how the picture draws it. The exit of a supervisor that gave up gets the kind `gave_up`, whatever is given here. */

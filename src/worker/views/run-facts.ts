@@ -1,9 +1,9 @@
 /** Which run this is and where it stands. */
 
-import type { Run } from "../../analysis/run/run.ts";
-import { nodeName } from "../../beam/base/index.ts";
-import { tryReading } from "../../beam/world/console-errors.ts";
-import { readNamedLeader } from "../../foundation/consensus/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { tryReading } from "#beam/world/console-errors.ts";
+import { readNamedLeader } from "#foundation/consensus/index.ts";
 import type { RunAssigns } from "../assigns/views.ts";
 import type { Driving } from "../live-view.ts";
 

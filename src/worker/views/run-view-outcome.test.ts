@@ -1,8 +1,8 @@
 // Which inputs replace the scenario's description in the headline.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { createRunView } from "./run-view.ts";
 
 test("a scripted command leaves the description, and the user's own is confirmed without naming the leader", () => {

@@ -1,8 +1,8 @@
 // The ticker keeps its news for the whole run.
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { readVariableValues } from "../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { readVariableValues } from "#mabeam/platform/index.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { createNews } from "./run-view.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

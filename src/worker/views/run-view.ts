@@ -1,19 +1,19 @@
 /** The run as a whole: transport, narration, invariant lights, the invitation, and what the last intervention did. */
 
-import { listRecent } from "../../analysis/faults/fault.ts";
-import { describeOutcome, type OutcomeText } from "../../analysis/faults/outcome.ts";
-import { describeInput } from "../../analysis/narration/action-descriptions.ts";
-import type { Level } from "../../analysis/narration/level.ts";
-import { narrate } from "../../analysis/narration/narrate.ts";
-import { eventIdText } from "../../analysis/narration/why.ts";
-import { type InputNote, isScripted } from "../../analysis/run/input-note.ts";
-import { statusOf } from "../../analysis/run/input-outcomes.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { Violation } from "../../beam/world/checkers/checker.ts";
-import { describeExpectedFailure } from "../../beam/world/checks.ts";
-import { tryReading } from "../../beam/world/console-errors.ts";
-import { type DomainEvent, lastOfEachName } from "../../beam/world/domain-log.ts";
-import { describeAction } from "../../beam/world/input.ts";
+import { listRecent } from "#analysis/faults/fault.ts";
+import { describeOutcome, type OutcomeText } from "#analysis/faults/outcome.ts";
+import { describeInput } from "#analysis/narration/action-descriptions.ts";
+import type { Level } from "#analysis/narration/level.ts";
+import { narrate } from "#analysis/narration/narrate.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import { type InputNote, isScripted } from "#analysis/run/input-note.ts";
+import { statusOf } from "#analysis/run/input-outcomes.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Violation } from "#beam/world/checkers/checker.ts";
+import { describeExpectedFailure } from "#beam/world/checks.ts";
+import { tryReading } from "#beam/world/console-errors.ts";
+import { type DomainEvent, lastOfEachName } from "#beam/world/domain-log.ts";
+import { describeAction } from "#beam/world/input.ts";
 import type { InvariantLight, Invitation, NarrationLine, Outcome, RunAssigns } from "../assigns/views.ts";
 import type { Driving, LiveView } from "../live-view.ts";
 import { createAlertFilter } from "./domain-log-rows.ts";

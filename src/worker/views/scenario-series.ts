@@ -1,9 +1,9 @@
 /** A scenario's charts as time series, from the samples taken at every whole virtual second. */
 
-import type { Run } from "../../analysis/run/run.ts";
-import type { Sample } from "../../analysis/run/samples.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { labelOf } from "../../beam/world/messages.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { labelOf } from "#beam/world/messages.ts";
 import type { MetricSeries } from "../assigns/views.ts";
 
 /** Points of a curve; the samples are thinned evenly beyond that. */

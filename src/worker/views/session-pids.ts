@@ -1,8 +1,8 @@
 /** Writes the pids in a view's texts as the Playground's console does, so that a process has one name on all of its pages. */
 
-import type { Run } from "../../analysis/run/run.ts";
-import { consoleSessionOf } from "../../beam/world/console.ts";
-import { consolePid } from "../../beam/world/process-name.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { consoleSessionOf } from "#beam/world/console.ts";
+import { consolePid } from "#beam/world/process-name.ts";
 
 /** The fields that the page hands back, and does not show. */
 const IDS: ReadonlySet<string> = new Set(["id", "target", "action", "holder"]);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { createSupervisionView } from "../../dashboard/pages/supervisors/view/supervision-view.ts";
+import { createSupervisionView } from "#dashboard/pages/supervisors/view/supervision-view.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 
 test("a view that watched the tree start knows every child's incarnations", () => {
   const run = openRun("supervision-strategies", 42);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { Run } from "../../analysis/run/run.ts";
-import { compareForecasts } from "../../testing/testkit/sim/compare-forecasts.ts";
-import { optionsFor } from "../../testing/testkit/sim/open-run.ts";
-import { LANDING_RUN } from "../../dashboard/shell/state/session-address.ts";
+import { Run } from "#analysis/run/run.ts";
+import { LANDING_RUN } from "#dashboard/shell/state/session-address.ts";
+import { compareForecasts } from "#testing/testkit/sim/compare-forecasts.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 test("the forecast is the real kill, for every process of a platform node", { timeout: 600_000 }, () => {
   const parameters = { ...LANDING_RUN.parameters, nodes: 3, agentsPerNode: 1, taskEveryMs: 1_000 };

@@ -1,8 +1,8 @@
 /** What the Sweep page can vary in the open run. The sweep itself runs in pool workers. */
 
-import { readFactors } from "../../analysis/experiments/factors.ts";
-import { memoizeByObject } from "../../beam/base/index.ts";
-import type { World } from "../../beam/world/world.ts";
+import { readFactors } from "#analysis/experiments/factors.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import type { World } from "#beam/world/world.ts";
 import type { AssignsByView } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";
 

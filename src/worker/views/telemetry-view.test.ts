@@ -1,6 +1,6 @@
 // Which subsystems Telemetry shows, and what its sparklines hold.
 import { expect, test } from "vitest";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { createTelemetryView } from "./telemetry-view.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

@@ -5,20 +5,16 @@
  * Invariant: a subsystem is listed with all its metrics or not at all, so a card keeps its place in it.
  */
 
-import { eventIdText } from "../../analysis/narration/why.ts";
-import { eventsOfNames } from "../../analysis/run/event-index.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { Sample } from "../../analysis/run/samples.ts";
-import { metricDescription } from "../../analysis/trials/wording.ts";
-import { SECOND_US } from "../../beam/base/index.ts";
-import { labelOf } from "../../beam/world/messages.ts";
-import { shownMetrics } from "../../mabeam/platform/index.ts";
-import { type AlertsReading, readAlertServers } from "../../foundation/alerts/index.ts";
-import {
-  type MetricDefinition,
-  type MetricReading,
-  quantilesOf,
-} from "../../foundation/telemetry/index.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import { eventsOfNames } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { metricDescription } from "#analysis/trials/wording.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { labelOf } from "#beam/world/messages.ts";
+import { type AlertsReading, readAlertServers } from "#foundation/alerts/index.ts";
+import { type MetricDefinition, type MetricReading, quantilesOf } from "#foundation/telemetry/index.ts";
+import { shownMetrics } from "#mabeam/platform/index.ts";
 import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../assigns/alerts.ts";
 import type { MetricCard, MetricSeries, Subsystem, TelemetryAssigns } from "../assigns/views.ts";
 import { measurementBoard } from "../board/measurement-board.ts";

@@ -1,9 +1,9 @@
 /** The timeline view: branches, the events of the open branch, and the checkpoints kept for rewinding. */
 
-import { actionText } from "../../analysis/narration/action-descriptions.ts";
-import type { Branch } from "../../analysis/timeline/branch.ts";
-import type { Timeline } from "../../analysis/timeline/timeline.ts";
-import { ensure } from "../../beam/base/index.ts";
+import { actionText } from "#analysis/narration/action-descriptions.ts";
+import type { Branch } from "#analysis/timeline/branch.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
+import { ensure } from "#beam/base/index.ts";
 import type { BranchRecipe } from "../assigns/timeline.ts";
 import type { BranchAssigns, EventDensity, TimelineAssigns } from "../assigns/views.ts";
 import type { LiveView } from "../live-view.ts";

@@ -1,10 +1,10 @@
 /** Log rows as sentences at the requested narration level, cached with the record. */
 
-import type { Level } from "../../analysis/narration/level.ts";
-import { tellRecord } from "../../analysis/narration/tell-record.ts";
-import type { NameOf } from "../../analysis/narration/template.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { TraceRecord } from "../../beam/kernel/index.ts";
+import type { Level } from "#analysis/narration/level.ts";
+import { tellRecord } from "#analysis/narration/tell-record.ts";
+import type { NameOf } from "#analysis/narration/template.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { TraceRecord } from "#beam/kernel/index.ts";
 import type { EventRow } from "../assigns/views.ts";
 import { eventRow } from "./event-rows.ts";
 

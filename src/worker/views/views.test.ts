@@ -1,9 +1,9 @@
 // The data that the worker sends to the pages: the ids, counts and states that they rely on.
 
 import { describe, expect, test } from "vitest";
-import type { Run } from "../../analysis/run/run.ts";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../beam/world/give-input.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import type { AssignsByView, ViewName } from "../assigns/views.ts";
 import { createView, loadView, loadViewExtensions } from "./index.ts";
 

@@ -1,7 +1,7 @@
 // The causal chain as the page receives it: it grows frame by frame during replay, at the requested narration level.
 import { expect, test } from "vitest";
-import { Timeline } from "../../analysis/timeline/timeline.ts";
-import { openRun } from "../../testing/testkit/sim/open-run.ts";
+import { Timeline } from "#analysis/timeline/timeline.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import type { WhyAssigns } from "../assigns/views.ts";
 import { createView, loadView } from "./index.ts";
 

@@ -6,17 +6,17 @@
  * view asks for it.
  */
 
-import { type Explanation, explain } from "../../analysis/explanation/explain.ts";
-import { describeInput } from "../../analysis/narration/action-descriptions.ts";
-import { tellEnd, tellOrigin } from "../../analysis/narration/chain-ends.ts";
-import { foldChain, foldOf } from "../../analysis/narration/fold-chain.ts";
-import { eventIdText, type ReadRecord, whyChain } from "../../analysis/narration/why.ts";
-import { isScripted } from "../../analysis/run/input-note.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { CauseFinder, type FoundChain } from "../../analysis/timeline/cause-finder.ts";
-import type { Timeline } from "../../analysis/timeline/timeline.ts";
-import { withTitles } from "../../analysis/narration/variable-wording.ts";
-import type { EventId, TraceRecord } from "../../beam/kernel/index.ts";
+import { type Explanation, explain } from "#analysis/explanation/explain.ts";
+import { describeInput } from "#analysis/narration/action-descriptions.ts";
+import { tellEnd, tellOrigin } from "#analysis/narration/chain-ends.ts";
+import { foldChain, foldOf } from "#analysis/narration/fold-chain.ts";
+import { withTitles } from "#analysis/narration/variable-wording.ts";
+import { eventIdText, type ReadRecord, whyChain } from "#analysis/narration/why.ts";
+import { isScripted } from "#analysis/run/input-note.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { CauseFinder, type FoundChain } from "#analysis/timeline/cause-finder.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
+import type { EventId, TraceRecord } from "#beam/kernel/index.ts";
 import type { WhyStory } from "../assigns/events.ts";
 import type { EventRow, WhyAssigns } from "../assigns/views.ts";
 import type { Driving, ViewParams } from "../live-view.ts";

@@ -1,10 +1,10 @@
 /** Which event "Why?" is about when it is asked of a process, a node, a variable or a proposal. */
 
-import { textOf } from "../../analysis/narration/facts.ts";
-import { isNotable } from "../../analysis/narration/narrate.ts";
-import { eventsWhere } from "../../analysis/run/event-index.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import type { AnyEvent, DomainEvent, EventWith } from "../../beam/world/domain-log.ts";
+import { textOf } from "#analysis/narration/facts.ts";
+import { isNotable } from "#analysis/narration/narrate.ts";
+import { eventsWhere } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { AnyEvent, DomainEvent, EventWith } from "#beam/world/domain-log.ts";
 
 /** The kept events that are more than routine, oldest first. */
 export function notableEvents({ domain, world }: Run): DomainEvent[] {

@@ -1,21 +1,21 @@
 /** Why? for a proposal: what its trial measured, how each side voted on that, and what came of it. */
 
-import { formatNumber } from "../../analysis/figures/numbers.ts";
-import { answersTo } from "../../analysis/narration/request-tracking.ts";
-import { eventIdText } from "../../analysis/narration/why.ts";
-import { eventsOfNames } from "../../analysis/run/event-index.ts";
-import type { InputNote } from "../../analysis/run/input-note.ts";
-import type { Run } from "../../analysis/run/run.ts";
-import { variableNames } from "../../analysis/narration/variable-wording.ts";
+import { formatNumber } from "#analysis/figures/numbers.ts";
+import { answersTo } from "#analysis/narration/request-tracking.ts";
+import { variableNames } from "#analysis/narration/variable-wording.ts";
 import {
   ballotsText,
   decidingRule,
   isAccepted,
   isByInterest,
   tallyText,
-} from "../../analysis/narration/vote-wording.ts";
-import { listed, nodeName, pluralize } from "../../beam/base/index.ts";
-import type { World } from "../../beam/world/world.ts";
+} from "#analysis/narration/vote-wording.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import { eventsOfNames } from "#analysis/run/event-index.ts";
+import type { InputNote } from "#analysis/run/input-note.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { listed, nodeName, pluralize } from "#beam/base/index.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   NO_REASON,
   ownTeamOf,
@@ -25,8 +25,8 @@ import {
   readProposals,
   readTeam,
   readTuning,
-} from "../../mabeam/platform/index.ts";
-import type { Trial } from "../../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Trial } from "#mabeam/tuning/model/index.ts";
 
 /** The sentences that explain a vote's outcome. Empty until a vote has decided the proposal. */
 export function voteSteps(world: World, id: string): readonly string[] {

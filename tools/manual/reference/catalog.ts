@@ -1,6 +1,10 @@
 // The pages that are made from the catalog: parameters, actions, invariants, seeded bugs, labs and export formats.
 import { CONVERGENCE_CHECKS } from "../../../src/analysis/campaign/convergence.ts";
 import { orThrow } from "../../../src/api/options.ts";
+import { ensure } from "../../../src/beam/base/index.ts";
+import type { ActionSpec, FieldSpec } from "../../../src/beam/world/faults/action-spec.ts";
+import { CORE_ACTIONS } from "../../../src/beam/world/faults/core-actions.ts";
+import type { ParameterSpec, Scenario } from "../../../src/beam/world/scenario.ts";
 import { ALL_ACTIONS } from "../../../src/catalog/actions.ts";
 import { ALL_FORMATS } from "../../../src/catalog/export-formats.ts";
 import { featureOf } from "../../../src/catalog/folders.ts";
@@ -12,10 +16,6 @@ import { findScenario, withFeaturesOf } from "../../../src/catalog/scenarios.ts"
 import { SEEDED_BUGS } from "../../../src/catalog/seeded-bugs.ts";
 import { SUMMARIES } from "../../../src/catalog/summaries.ts";
 import { FEATURES, meaningOf } from "../../../src/cli/list-features.ts";
-import { ensure } from "../../../src/beam/base/index.ts";
-import type { ActionSpec, FieldSpec } from "../../../src/beam/world/faults/action-spec.ts";
-import { CORE_ACTIONS } from "../../../src/beam/world/faults/core-actions.ts";
-import type { ParameterSpec, Scenario } from "../../../src/beam/world/scenario.ts";
 import { WITH_PARAMETER } from "../../../src/mabeam/platform/index.ts";
 import { blocks, code, groupsOf, table } from "./markdown.ts";
 

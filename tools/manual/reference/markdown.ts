@@ -1,7 +1,7 @@
 // Markdown for the generated pages. Their links are written from the top of the repository, as in doc comments.
 import { posix } from "node:path";
-import { markdownRow } from "../../../src/testing/commands/measuring/table.ts";
 import { groupBy } from "../../../src/beam/base/index.ts";
+import { markdownRow } from "../../../src/testing/commands/measuring/table.ts";
 
 export const REFERENCE_FOLDER = "docs/reference";
 

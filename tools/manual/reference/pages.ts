@@ -1,5 +1,6 @@
 // Every page of docs/reference/, generated from the code. `npm run generate -- reference` writes them.
 import { join } from "node:path";
+import { ensure } from "../../../src/beam/base/index.ts";
 import { SEEDED_BUGS } from "../../../src/catalog/seeded-bugs.ts";
 import { SUMMARIES } from "../../../src/catalog/summaries.ts";
 import { pageText } from "../../../src/cli/campaign/page.ts";
@@ -7,7 +8,6 @@ import { asMarkdown } from "../../../src/cli/list.ts";
 import { ALL_GROUPS, SUBCOMMANDS } from "../../../src/cli/subcommands.ts";
 import { loadElixir } from "../../../src/elixir/index.ts";
 import { moduleText } from "../../../src/elixir/terms/kinds.ts";
-import { ensure } from "../../../src/beam/base/index.ts";
 import { root } from "../../project.mjs";
 import { apiPage } from "./api.ts";
 import {

@@ -13,7 +13,7 @@
  * known to be greater than the previous one, until an operation reveals it.
  */
 
-import type { Json } from "../../../beam/world/client-events.ts";
+import type { Json } from "#beam/world/client-events.ts";
 import { isCompleted, type Operation } from "../operation.ts";
 import { numberIn, type SequentialModel } from "../sequential-model.ts";
 

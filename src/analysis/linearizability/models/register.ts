@@ -8,7 +8,7 @@
  * | `cas` | `[expected, new]` | true, or false when another value was there |
  */
 
-import type { Json } from "../../../beam/world/client-events.ts";
+import type { Json } from "#beam/world/client-events.ts";
 import { canonical, isCompleted, type Operation, sameJson } from "../operation.ts";
 import type { SequentialModel } from "../sequential-model.ts";
 

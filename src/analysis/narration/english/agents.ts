@@ -1,6 +1,6 @@
 /** English sentences for the events of agents and their shared variables. */
 
-import type { DeclaredMessages } from "../../../beam/world/messages.ts";
+import type { DeclaredMessages } from "#beam/world/messages.ts";
 
 /** The platform supplies the state `by_rule` and the field `note`, which no event records. */
 export const PROPOSAL_DECIDED = {

@@ -1,6 +1,6 @@
 /** English sentences for the events of the cluster services: failure detection, membership, election, placement, locks and barriers. */
 
-import type { DeclaredMessages } from "../../../beam/world/messages.ts";
+import type { DeclaredMessages } from "#beam/world/messages.ts";
 import { numberOf } from "../facts.ts";
 
 export const CLUSTER_MESSAGES: DeclaredMessages = {

@@ -1,6 +1,6 @@
 /** English sentences for the events of Raft. */
 
-import type { DeclaredMessages } from "../../../beam/world/messages.ts";
+import type { DeclaredMessages } from "#beam/world/messages.ts";
 
 export const CONSENSUS_MESSAGES: DeclaredMessages = {
   "raft.pre_vote_started": {

@@ -1,6 +1,6 @@
 /** English sentences for the events of OTP and the platform. Those of a feature are in its own folder. */
 
-import type { EventMessages } from "../../../beam/world/messages.ts";
+import type { EventMessages } from "#beam/world/messages.ts";
 import { AGENTS_MESSAGES } from "./agents.ts";
 import { CLUSTER_MESSAGES } from "./cluster.ts";
 import { CONSENSUS_MESSAGES } from "./consensus.ts";

@@ -1,6 +1,6 @@
 /** English sentences for the events of OTP's supervisors and applications. */
 
-import type { DeclaredMessages } from "../../../beam/world/messages.ts";
+import type { DeclaredMessages } from "#beam/world/messages.ts";
 
 export const OTP_MESSAGES: DeclaredMessages = {
   "otp.child_started": {

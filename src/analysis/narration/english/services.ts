@@ -1,6 +1,6 @@
 /** English sentences for the events of the services of one node: registry, event store, telemetry, circuit breakers and alerts. */
 
-import type { DeclaredMessages } from "../../../beam/world/messages.ts";
+import type { DeclaredMessages } from "#beam/world/messages.ts";
 
 export const SERVICES_MESSAGES: DeclaredMessages = {
   "registry.registered": {

@@ -1,6 +1,6 @@
 /** What happens around a generated problem: its load and its faults. Both are over in time for the agents to settle. */
 
-import { nodeName } from "../../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import { type Draws, rounded } from "./draws.ts";
 import { itemAt } from "./item-at.ts";
 

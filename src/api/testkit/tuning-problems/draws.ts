@@ -1,7 +1,7 @@
 /** Seeded random draws for the generator of tuning problems. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { exp, ln } from "../../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { exp, ln } from "#beam/numeric/index.ts";
 import { itemAt } from "./item-at.ts";
 
 export interface Draws {

@@ -1,6 +1,6 @@
 /** A generated problem as a user would write it: one service on each node, with the public API and without `settleMs`. */
 
-import { SECOND_US } from "../../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import {
   type Context,
   defineFeature,

@@ -1,6 +1,6 @@
 /** Generates a problem with two or three interests from a seed. Each has its own best values, so that they conflict. */
 
-import { exp, sumBy } from "../../../beam/numeric/index.ts";
+import { exp, sumBy } from "#beam/numeric/index.ts";
 import { drawFault, drawLoad, levelAt, NODES, RUN_S } from "./conditions.ts";
 import { type Draws, drawsFor, rounded } from "./draws.ts";
 import { conditionsText, type Setup, settingText } from "./generate.ts";

@@ -1,6 +1,6 @@
 /** Generates a live tuning problem from a seed: a service whose best values are known, with its load and faults. */
 
-import { mistake } from "../../../beam/base/index.ts";
+import { mistake } from "#beam/base/index.ts";
 import { drawFault, drawLoad, type Fault, type Load, levelAt, RUN_S } from "./conditions.ts";
 import { type Draws, drawsFor, rounded } from "./draws.ts";
 import { itemAt } from "./item-at.ts";

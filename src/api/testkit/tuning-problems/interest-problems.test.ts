@@ -1,7 +1,7 @@
 /** The generator of problems with interests, and its score. How well the agents solve the problems is not tested here. */
 
 import { expect, it } from "vitest";
-import { PROTOCOLS } from "../../../mabeam/protocols/index.ts";
+import { PROTOCOLS } from "#mabeam/protocols/index.ts";
 import {
   describeInterestProblem,
   generateInterestProblem,

@@ -1,6 +1,6 @@
 /** Indexing that fails loudly, for indices that are valid by construction. */
 
-import { mistake } from "../../../beam/base/index.ts";
+import { mistake } from "#beam/base/index.ts";
 
 /** A negative index counts from the end. */
 export function itemAt<T>(items: readonly T[], index: number): T {

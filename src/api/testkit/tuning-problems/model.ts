@@ -1,6 +1,6 @@
 /** The model of a generated service. Its simulation and its true steady state both come from `behaviourIn`. */
 
-import { power, sumBy } from "../../../beam/numeric/index.ts";
+import { power, sumBy } from "#beam/numeric/index.ts";
 import { itemAt } from "./item-at.ts";
 import { countUpTo, type Noise, noiseQuantile } from "./noise.ts";
 import type { Values } from "./settings.ts";

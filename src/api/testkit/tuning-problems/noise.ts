@@ -3,7 +3,7 @@
  * statistic can be computed exactly.
  */
 
-import { exp, normalQuantile, sum } from "../../../beam/numeric/index.ts";
+import { exp, normalQuantile, sum } from "#beam/numeric/index.ts";
 import { type Draws, rounded } from "./draws.ts";
 import { itemAt } from "./item-at.ts";
 

@@ -1,9 +1,9 @@
 /** Runs a generated problem for two virtual minutes, and collects what its score needs. */
 
-import { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
-import { readVariableValues, summarizePlatform, type TrialRow } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { readVariableValues, summarizePlatform, type TrialRow } from "#mabeam/platform/index.ts";
 import { clusterOf } from "../../define-checker.ts";
 import { openScenario, settingsOf } from "../../options.ts";
 import { RUN_S } from "./conditions.ts";

@@ -1,6 +1,6 @@
 /** Scores the tuning of a problem with interests by the true steady states of the values that were tried and agreed. */
 
-import { SECOND_US } from "../../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import { levelAt, RUN_S } from "./conditions.ts";
 import {
   describeInterestProblem,

@@ -1,6 +1,6 @@
 /** The settings that a generated problem lets the agents tune: their ranges and scales. */
 
-import { exp, ln } from "../../../beam/numeric/index.ts";
+import { exp, ln } from "#beam/numeric/index.ts";
 import { type Draws, rounded } from "./draws.ts";
 import { itemAt } from "./item-at.ts";
 

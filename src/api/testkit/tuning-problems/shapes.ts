@@ -3,7 +3,7 @@
  * optimum as a share of its range. Up to the optimum a larger offset helps, and beyond it the shape's harm begins.
  */
 
-import { exp, ln, power, sum } from "../../../beam/numeric/index.ts";
+import { exp, ln, power, sum } from "#beam/numeric/index.ts";
 import { type Draws, rounded } from "./draws.ts";
 import { itemAt } from "./item-at.ts";
 import { type Noise, noiseQuantile } from "./noise.ts";

@@ -1,14 +1,14 @@
 /** The generator of tuning problems and its score. How well the agents solve the problems is not tested here. */
 
 import { describe, expect, it } from "vitest";
-import { SECOND_US } from "../../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import {
   EMPTY_HISTOGRAM,
   meanOfHistogram,
   quantileOfHistogram,
   subtractHistogram,
-} from "../../../beam/numeric/index.ts";
-import { mergeMetrics, readMetrics } from "../../../foundation/telemetry/index.ts";
+} from "#beam/numeric/index.ts";
+import { mergeMetrics, readMetrics } from "#foundation/telemetry/index.ts";
 import { CALM_FROM_S, FAULT_KINDS, LOAD_KINDS, levelAt, NODES } from "./conditions.ts";
 import { GOAL_METRIC, SERVICE_LEVEL } from "./feature.ts";
 import { describeProblem, generateProblem, type Problem } from "./generate.ts";

@@ -2,9 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { readConfig } from "../../../mabeam/platform/index.ts";
-import { readMessageCounts } from "../../../mabeam/agents/own/message-log.ts";
-import type { OwnAgentReading } from "../../../mabeam/agents/own/readings.ts";
+import { readMessageCounts } from "#mabeam/agents/own/message-log.ts";
+import type { OwnAgentReading } from "#mabeam/agents/own/readings.ts";
+import { readConfig } from "#mabeam/platform/index.ts";
 import { type PlayedTeam, playTeam } from "./testkit/play-team.ts";
 
 const play = (name: string, plan = ""): Promise<PlayedTeam> =>

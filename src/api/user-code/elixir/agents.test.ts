@@ -1,8 +1,8 @@
 /** Agents in Elixir: what their callbacks can do, and how each mistake is named. */
 
 import { describe, expect, it } from "vitest";
-import { createOutputView } from "../../../worker/views/output-view.ts";
-import { TEAM_RESULTS } from "../../../mabeam/agents/own/results.ts";
+import { TEAM_RESULTS } from "#mabeam/agents/own/results.ts";
+import { createOutputView } from "#worker/views/output-view.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 import { playTeam } from "./testkit/play-team.ts";
 

@@ -1,7 +1,9 @@
 /** The scenario in which each node runs a user's Elixir application. */
 
-import { recordCluster } from "../../../analysis/cluster/connection-history.ts";
-import { defineScenario } from "../../define-scenario.ts";
+import { recordCluster } from "#analysis/cluster/connection-history.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { readEventTotals } from "#beam/world/telemetry-totals.ts";
 import {
   type Application,
   applicationOf,
@@ -14,11 +16,9 @@ import {
   isStartUnderWay,
   NAME_TABLES,
   NODES_MAX,
-} from "../../../elixir/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import { readEventTotals } from "../../../beam/world/telemetry-totals.ts";
-import { ELIXIR_APPLICATION, isExampleProject } from "../../../worker/user-code.ts";
+} from "#elixir/index.ts";
+import { ELIXIR_APPLICATION, isExampleProject } from "#worker/user-code.ts";
+import { defineScenario } from "../../define-scenario.ts";
 import { CodeError, NOTHING_TO_RUN } from "../code-error.ts";
 import { messagesOf, summaryOf, TELEMETRY_CHARTS } from "./application-views.ts";
 import { codeReadOf } from "./code-read.ts";

@@ -1,5 +1,13 @@
 /** How an Elixir application shows in the event log, the charts and the summary. */
 
+import { formatElixir, formatTerm, isTagged, type Node, type Term } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { callbackStateOf } from "#beam/otp/index.ts";
+import { CONSOLE_EVENT, type ConsoleFact } from "#beam/world/console.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { DeclaredMessages, Messages } from "#beam/world/messages.ts";
+import { readTree, type TreeRow } from "#beam/world/read-tree.ts";
+import type { ScenarioChart } from "#beam/world/scenario.ts";
 import {
   type CompiledProject,
   NODEDOWN_EVENT,
@@ -9,15 +17,7 @@ import {
   printValue,
   TELEMETRY_EVENT,
   telemetryOn,
-} from "../../../elixir/index.ts";
-import { formatElixir, formatTerm, isTagged, type Node, type Term } from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { callbackStateOf } from "../../../beam/otp/index.ts";
-import { CONSOLE_EVENT, type ConsoleFact } from "../../../beam/world/console.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import type { DeclaredMessages, Messages } from "../../../beam/world/messages.ts";
-import { readTree, type TreeRow } from "../../../beam/world/read-tree.ts";
-import type { ScenarioChart } from "../../../beam/world/scenario.ts";
+} from "#elixir/index.ts";
 
 const LINES_MAX = 8;
 const STATE_LENGTH_MAX = 200;

@@ -1,11 +1,11 @@
 // What books do at the prompt: nodes and group leaders, `.iex.exs`, debugging options and `:ets.fun2ms`.
 // The right values are those of Elixir 1.19.5, on two real nodes where there are nodes.
 import { expect, test } from "vitest";
-import { type IexSession, openIexSession } from "../../../testing/testkit/iex-session.ts";
-import { bundleOf, type ProjectFile } from "../../../elixir/project/bundle.ts";
-import { readCheckout } from "../../../elixir/project/read-checkout.ts";
-import { createConsoleView } from "../../../worker/console/console-view.ts";
-import { createSupervisionView } from "../../../dashboard/pages/supervisors/view/supervision-view.ts";
+import { createSupervisionView } from "#dashboard/pages/supervisors/view/supervision-view.ts";
+import { bundleOf, type ProjectFile } from "#elixir/project/bundle.ts";
+import { readCheckout } from "#elixir/project/read-checkout.ts";
+import { type IexSession, openIexSession } from "#testing/testkit/iex-session.ts";
+import { createConsoleView } from "#worker/console/console-view.ts";
 
 const SEQUENCE = `defmodule Sequence do
   use GenServer

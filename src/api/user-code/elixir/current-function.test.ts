@@ -1,9 +1,9 @@
 /** `Process.info(pid, :current_function)` outside scripts. `programs/processes/current-function.exs` has the values of real Elixir. */
 
 import { expect, it } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { openIexSession } from "../../../testing/testkit/iex-session.ts";
-import { loadElixir, OUTPUT_EVENT, outputTextOf } from "../../../elixir/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { loadElixir, OUTPUT_EVENT, outputTextOf } from "#elixir/index.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 import { compileTests } from "./test-scenario.ts";
 

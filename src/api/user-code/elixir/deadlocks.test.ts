@@ -1,9 +1,9 @@
 /** A script, the Playground and a test name the same deadlocks, and none where a reply can still come. */
 
 import { describe, expect, it } from "vitest";
-import { openIexSession } from "../../../testing/testkit/iex-session.ts";
-import { loadElixir, runScript } from "../../../elixir/index.ts";
-import { createSupervisionView } from "../../../dashboard/pages/supervisors/view/supervision-view.ts";
+import { createSupervisionView } from "#dashboard/pages/supervisors/view/supervision-view.ts";
+import { loadElixir, runScript } from "#elixir/index.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { compileTests } from "./test-scenario.ts";
 
 const MODULES = `defmodule Room do

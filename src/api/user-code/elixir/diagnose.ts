@@ -1,6 +1,8 @@
 /** Compiles a project for a diagnosis: once as an application, and once with its tests. */
 
-import type { Diagnosis, Moment, Progress } from "../../../elixir/diagnosis/report.ts";
+import type { Code, Node } from "#beam/kernel/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import type { Diagnosis, Moment, Progress } from "#elixir/diagnosis/report.ts";
 import {
   applicationOf,
   type CompiledProject,
@@ -9,12 +11,10 @@ import {
   type Examination,
   Lines,
   SourceFacts,
-} from "../../../elixir/index.ts";
-import type { ProjectFile } from "../../../elixir/project/bundle.ts";
-import { manifestOf } from "../../../elixir/project/checkout.ts";
-import { inPathOrder, isSource, isTestBundle, isTestFile, TESTS_MARK } from "../../../elixir/project/files.ts";
-import type { Code, Node } from "../../../beam/kernel/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+} from "#elixir/index.ts";
+import type { ProjectFile } from "#elixir/project/bundle.ts";
+import { manifestOf } from "#elixir/project/checkout.ts";
+import { inPathOrder, isSource, isTestBundle, isTestFile, TESTS_MARK } from "#elixir/project/files.ts";
 import { applicationScenario } from "./application-scenario.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 

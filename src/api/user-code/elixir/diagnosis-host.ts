@@ -1,9 +1,9 @@
 /** Diagnoses a project for the page: its progress, and then its result or what went wrong. */
 
-import type { Progress } from "../../../elixir/diagnosis/report.ts";
-import { describeError, err, ok } from "../../../beam/base/index.ts";
-import type { DiagnosisApi } from "../../../worker/diagnosis/protocol.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
+import { describeError, err, ok } from "#beam/base/index.ts";
+import type { Progress } from "#elixir/diagnosis/report.ts";
+import type { DiagnosisApi } from "#worker/diagnosis/protocol.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { diagnoseProject } from "./diagnose.ts";
 import { withElixir } from "./load-elixir.ts";
 

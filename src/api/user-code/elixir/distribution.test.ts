@@ -2,13 +2,13 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { runSeed } from "../../../analysis/campaign/seed-run.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
-import { OUTPUT_EVENT, outputTextOf } from "../../../elixir/index.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readTraffic } from "../../../beam/world/traffic.ts";
-import { World } from "../../../beam/world/world.ts";
+import { runSeed } from "#analysis/campaign/seed-run.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { readTraffic } from "#beam/world/traffic.ts";
+import { World } from "#beam/world/world.ts";
+import { OUTPUT_EVENT, outputTextOf } from "#elixir/index.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const UNTIL_US = 15_000_000;

@@ -1,8 +1,8 @@
 /** The inspector on a user's Elixir. */
 
 import { expect, it } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { inspectProcess } from "../../../worker/views/inspect-process.ts";
+import { Run } from "#analysis/run/run.ts";
+import { inspectProcess } from "#worker/views/inspect-process.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const text = `defmodule Archive do

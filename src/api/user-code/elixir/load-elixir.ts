@@ -16,13 +16,14 @@
  * @reference api Voting policy in Elixir
  */
 
+import type { Scenario } from "#beam/world/scenario.ts";
 import {
   type Ballot,
   type Call,
   ELIXIR,
   type Outcome,
   policyScenario,
-} from "../../../catalog/builders/user-function.ts";
+} from "#catalog/builders/user-function.ts";
 import {
   applicationOf,
   type CompiledProject,
@@ -37,9 +38,9 @@ import {
   refuseUnsupported,
   sessionStart,
   solutionOf,
-} from "../../../elixir/index.ts";
-import { compileForPlatform, teamCode, teamOf } from "../../../elixir/platform/index.ts";
-import { filesOfBundle, type ProjectFile } from "../../../elixir/project/bundle.ts";
+} from "#elixir/index.ts";
+import { compileForPlatform, teamCode, teamOf } from "#elixir/platform/index.ts";
+import { filesOfBundle, type ProjectFile } from "#elixir/project/bundle.ts";
 import {
   definesAgents,
   isElixirFile,
@@ -48,23 +49,22 @@ import {
   runsOnPlatform,
   TESTS_MARK,
   whyTooMuch,
-} from "../../../elixir/project/files.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import { describeLeftOutFiles } from "../../../worker/attachments/left-out-files.ts";
-import { loadConsole } from "../../../worker/load-console.ts";
+} from "#elixir/project/files.ts";
+import { adaptScenario, MAX_LEARNING_RATE } from "#mabeam/platform/index.ts";
+import { TRAINING_VARIABLES } from "#mabeam/tuning/model/index.ts";
+import { describeLeftOutFiles } from "#worker/attachments/left-out-files.ts";
+import type { Solver } from "#worker/labs/model/lab.ts";
+import { loadConsole } from "#worker/load-console.ts";
 import {
   isSessionFile,
   NOTEBOOK_HEADING,
   notebookFileName,
   sessionFileName,
   sourceFileName,
-} from "../../../worker/session-file.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
-import { adaptScenario, MAX_LEARNING_RATE } from "../../../mabeam/platform/index.ts";
-import { TRAINING_VARIABLES } from "../../../mabeam/tuning/model/index.ts";
-import type { AgentSolver } from "../labs/agent-session.ts";
-import type { Solver } from "../../../worker/labs/model/lab.ts";
+} from "#worker/session-file.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { CodeError, needsItsLab } from "../code-error.ts";
+import type { AgentSolver } from "../labs/agent-session.ts";
 import { reportingFailures } from "../report-failures.ts";
 import { applicationIn, applicationScenario } from "./application-scenario.ts";
 import { messagesOf } from "./application-views.ts";

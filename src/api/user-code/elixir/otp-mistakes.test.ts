@@ -2,8 +2,8 @@
 // recordings as scripts.
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { openIexSession } from "../../../testing/testkit/iex-session.ts";
-import { loadElixir, TestSuite } from "../../../elixir/index.ts";
+import { loadElixir, TestSuite } from "#elixir/index.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 
 const read = (name: string): string => readFileSync(`src/elixir/programs/otp/${name}`, "utf8");
 

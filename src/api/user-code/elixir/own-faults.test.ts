@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { runSeed } from "../../../analysis/campaign/seed-run.ts";
-import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
+import { runSeed } from "#analysis/campaign/seed-run.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 import { playTeam } from "./testkit/play-team.ts";
 

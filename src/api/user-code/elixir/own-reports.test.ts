@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { EXPORTS, exportRun } from "../../../analysis/exports/exports.ts";
-import { formatNumber } from "../../../analysis/figures/numbers.ts";
-import { Run } from "../../../analysis/run/run.ts";
+import { EXPORTS, exportRun } from "#analysis/exports/exports.ts";
+import { formatNumber } from "#analysis/figures/numbers.ts";
+import { Run } from "#analysis/run/run.ts";
+import { briefLines, detailLines } from "#cli/summary-brief.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 import { settingsOf } from "../../options.ts";
-import { briefLines, detailLines } from "../../../cli/summary-brief.ts";
-import { runCommand } from "../../../testing/testkit/released.ts";
 import { loadCode } from "../load.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 

@@ -1,9 +1,9 @@
 /** The platform's Elixir API in a user's file, and a user's own modules of the same names. */
 
 import { expect, it } from "vitest";
+import { OUTPUT_EVENT, outputTextOf } from "#elixir/index.ts";
+import { playFeatures } from "#testing/testkit/sim/run-with-features.ts";
 import { runScenario } from "../../run-scenario.ts";
-import { playFeatures } from "../../../testing/testkit/sim/run-with-features.ts";
-import { OUTPUT_EVENT, outputTextOf } from "../../../elixir/index.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const town = (workload: string): string => `defmodule Town do

@@ -24,14 +24,10 @@
  * @format Elixir simulation module
  */
 
-import { createApplicationSystem } from "../../../analysis/application/application-system.ts";
-import { defineFeature, type Feature } from "../../define-feature.ts";
-import { definePlatform } from "../../define-platform.ts";
-import { recordMetric, recordOutcome } from "../../events.ts";
-import type { MetricOption, Scalar, Service } from "../../feature-options.ts";
-import { msPerUnit } from "../../features/requests.ts";
-import { settingSpecs } from "../../features/values.ts";
-import { receiveWithin } from "../../otp.ts";
+import { createApplicationSystem } from "#analysis/application/application-system.ts";
+import { become, type Context, type Module, REX, type Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, started } from "#beam/otp/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import {
   type Application,
   type CompiledProject,
@@ -40,18 +36,17 @@ import {
   hasStartedIn,
   STATE_READER,
   serveRequest,
-} from "../../../elixir/index.ts";
-import { PLATFORM_MODULES } from "../../../elixir/platform/index.ts";
-import { become, type Context, type Module, REX, type Term } from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineServer, started } from "../../../beam/otp/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import { adaptScenario, isExtraNode } from "../../../mabeam/platform/index.ts";
-import {
-  keepOnNode,
-  keptOnNode,
-  readKeptOnNode,
-  type Settings,
-} from "../../../foundation/service/index.ts";
+} from "#elixir/index.ts";
+import { PLATFORM_MODULES } from "#elixir/platform/index.ts";
+import { keepOnNode, keptOnNode, readKeptOnNode, type Settings } from "#foundation/service/index.ts";
+import { adaptScenario, isExtraNode } from "#mabeam/platform/index.ts";
+import { defineFeature, type Feature } from "../../define-feature.ts";
+import { definePlatform } from "../../define-platform.ts";
+import { recordMetric, recordOutcome } from "../../events.ts";
+import type { MetricOption, Scalar, Service } from "../../feature-options.ts";
+import { msPerUnit } from "../../features/requests.ts";
+import { settingSpecs } from "../../features/values.ts";
+import { receiveWithin } from "../../otp.ts";
 import { messagesOf } from "./application-views.ts";
 import { reportSpanEnd } from "./clients/gateway.ts";
 import { GATEWAY } from "./clients/protocol.ts";

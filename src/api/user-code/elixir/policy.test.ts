@@ -2,9 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { playFeatures } from "../../../testing/testkit/sim/run-with-features.ts";
-import { loadElixir, policyOf } from "../../../elixir/index.ts";
-import { readAgentStates, readTeam } from "../../../mabeam/platform/index.ts";
+import { loadElixir, policyOf } from "#elixir/index.ts";
+import { readAgentStates, readTeam } from "#mabeam/platform/index.ts";
+import { playFeatures } from "#testing/testkit/sim/run-with-features.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const elixir = await loadElixir();

@@ -1,11 +1,11 @@
 /** How a fault plan names the processes of Elixir code, and what it is told when a name is not registered. */
 
-import type { CompiledProject } from "../../../elixir/index.ts";
-import { editDistance, nearestName, nodeName } from "../../../beam/base/index.ts";
-import type { Node, Process } from "../../../beam/kernel/index.ts";
-import { callbackStateOf } from "../../../beam/otp/index.ts";
-import { readTree } from "../../../beam/world/read-tree.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { editDistance, nearestName, nodeName } from "#beam/base/index.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import { callbackStateOf } from "#beam/otp/index.ts";
+import { readTree } from "#beam/world/read-tree.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import type { CompiledProject } from "#elixir/index.ts";
 
 const PIDS_SHOWN = 3;
 /** Edits within which a word of the source is taken to be what was meant. */

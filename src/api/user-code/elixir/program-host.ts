@@ -1,9 +1,9 @@
 /** The sandbox's role "program": runs a block of Elixir from a teacher's chapter. */
 
-import { loadElixir } from "../../../elixir/index.ts";
-import { ok } from "../../../beam/base/index.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
-import { type ProgramApi, type ProgramResult, runAndDraw } from "../../../worker/program/run-program.ts";
+import { ok } from "#beam/base/index.ts";
+import { loadElixir } from "#elixir/index.ts";
+import { type ProgramApi, type ProgramResult, runAndDraw } from "#worker/program/run-program.ts";
+import type { UserCode } from "#worker/user-code.ts";
 
 /** It resolves once Elixir has started, so that the start does not count against the program's time. */
 export async function createProgramHost(

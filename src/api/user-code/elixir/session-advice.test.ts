@@ -1,7 +1,7 @@
 /** What a session tells about the user's mistakes. */
 
 import { expect, it } from "vitest";
-import { openIexSession } from "../../../testing/testkit/iex-session.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 
 const PURSE = `defmodule Purse do
   def add(coins, n) do

@@ -1,8 +1,8 @@
 // The run that does what `iex -S mix` does, through the page's loader, driver and console view.
 import { expect, test } from "vitest";
-import { tellEvent } from "../../../analysis/narration/narrate.ts";
-import { openIexSession } from "../../../testing/testkit/iex-session.ts";
-import { bundleOf } from "../../../elixir/project/bundle.ts";
+import { tellEvent } from "#analysis/narration/narrate.ts";
+import { bundleOf } from "#elixir/project/bundle.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 
 const TALLY = `defmodule My.Tally do
   use GenServer

@@ -1,10 +1,10 @@
 /** A beginner's mistakes get Elixir's wording. */
 
 import { expect, it } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { openIexSession } from "../../../testing/testkit/iex-session.ts";
-import { OUTPUT_EVENT, outputTextOf } from "../../../elixir/index.ts";
-import { describeElixirCrash } from "../../../beam/kernel/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { describeElixirCrash } from "#beam/kernel/index.ts";
+import { OUTPUT_EVENT, outputTextOf } from "#elixir/index.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const START = "Supervisor.start_link([{Agent, fn -> 1 end}, {Agent, fn -> 2 end}], strategy: :one_for_one)";

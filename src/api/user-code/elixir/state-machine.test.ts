@@ -1,9 +1,9 @@
 /** Observers treat an Elixir `:gen_statem` as any server. */
 
 import { expect, it } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
+import { Run } from "#analysis/run/run.ts";
+import { inspectProcess } from "#worker/views/inspect-process.ts";
 import { runScenario } from "../../run-scenario.ts";
-import { inspectProcess } from "../../../worker/views/inspect-process.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const text = `defmodule Light do

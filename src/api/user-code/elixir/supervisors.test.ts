@@ -1,16 +1,16 @@
 // What the Supervisors page forecasts, tells and draws for Elixir programs.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { Timeline } from "../../../analysis/timeline/timeline.ts";
-import { compareForecasts } from "../../../testing/testkit/sim/compare-forecasts.ts";
-import { prepareInputs } from "../../../worker/load-console.ts";
-import { createRegistryView } from "../../../dashboard/pages/registry/view/registry-view.ts";
-import { restartToDraw } from "../../../dashboard/pages/supervisors/ui/last-restart.tsx";
-import { createProcessesView } from "../../../dashboard/pages/supervisors/view/processes/processes-view.ts";
-import { createSupervisionView } from "../../../dashboard/pages/supervisors/view/supervision-view.ts";
-import { foldTree } from "../../../dashboard/parts/picture/supervision/tree-fold.ts";
-import { layOutTree } from "../../../dashboard/parts/picture/supervision/tree-layout.ts";
+import { Run } from "#analysis/run/run.ts";
+import { Timeline } from "#analysis/timeline/timeline.ts";
+import { createRegistryView } from "#dashboard/pages/registry/view/registry-view.ts";
+import { restartToDraw } from "#dashboard/pages/supervisors/ui/last-restart.tsx";
+import { createProcessesView } from "#dashboard/pages/supervisors/view/processes/processes-view.ts";
+import { createSupervisionView } from "#dashboard/pages/supervisors/view/supervision-view.ts";
+import { foldTree } from "#dashboard/parts/picture/supervision/tree-fold.ts";
+import { layOutTree } from "#dashboard/parts/picture/supervision/tree-layout.ts";
+import { compareForecasts } from "#testing/testkit/sim/compare-forecasts.ts";
+import { prepareInputs } from "#worker/load-console.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const CHAT = `defmodule Chat.Room do

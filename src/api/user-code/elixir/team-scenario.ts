@@ -3,23 +3,15 @@
  * feature, which is that of the application if the file has one.
  */
 
-import { listAgents, propose, readMetric, sendToAgent } from "../../agents.ts";
-import { readParameter } from "../../configuration.ts";
-import { buildChecker, type Checker, type Cluster } from "../../define-checker.ts";
-import { defineFeature } from "../../define-feature.ts";
-import { definePlatform } from "../../define-platform.ts";
-import type { AgentFacts, AgentOptions, ResultFacts, Scalar } from "../../feature-options.ts";
-import { AgentMistake, checkSize, nameElixirCallback } from "../../features/agent-callback.ts";
-import { startOwnTimer } from "../../features/agent-hooks.ts";
-import { wantedAgents } from "../../features/checker-gate.ts";
-import { RUN_PARAMETERS } from "../../features/values.ts";
-import { readVariable } from "../../read-variable.ts";
+import type { Context, Node, Term } from "#beam/kernel/index.ts";
+import type { Violation } from "#beam/world/checkers/checker.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import {
   type Application,
   type CompiledProject,
   type FeatureOptions,
   NO_FEATURE_OPTIONS,
-} from "../../../elixir/index.ts";
+} from "#elixir/index.ts";
 import {
   type AgentHost,
   type AgentInvariant,
@@ -40,10 +32,7 @@ import {
   type Team,
   teamCode,
   voteOf,
-} from "../../../elixir/platform/index.ts";
-import type { Context, Node, Term } from "../../../beam/kernel/index.ts";
-import type { Violation } from "../../../beam/world/checkers/checker.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+} from "#elixir/platform/index.ts";
 import {
   adaptScenario,
   agentName,
@@ -55,7 +44,18 @@ import {
   PrintedValue,
   RUN_METRICS,
   sizeOf,
-} from "../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import { listAgents, propose, readMetric, sendToAgent } from "../../agents.ts";
+import { readParameter } from "../../configuration.ts";
+import { buildChecker, type Checker, type Cluster } from "../../define-checker.ts";
+import { defineFeature } from "../../define-feature.ts";
+import { definePlatform } from "../../define-platform.ts";
+import type { AgentFacts, AgentOptions, ResultFacts, Scalar } from "../../feature-options.ts";
+import { AgentMistake, checkSize, nameElixirCallback } from "../../features/agent-callback.ts";
+import { startOwnTimer } from "../../features/agent-hooks.ts";
+import { wantedAgents } from "../../features/checker-gate.ts";
+import { RUN_PARAMETERS } from "../../features/values.ts";
+import { readVariable } from "../../read-variable.ts";
 import { besideElixir, inElixirSpelling, platformScenario } from "./platform-scenario.ts";
 
 const FEATURE = "agents";

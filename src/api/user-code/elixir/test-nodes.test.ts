@@ -2,10 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
-import { DEADLOCK, loadElixir, TEST_EVENTS } from "../../../elixir/index.ts";
-import { World } from "../../../beam/world/world.ts";
+import { Run } from "#analysis/run/run.ts";
+import { World } from "#beam/world/world.ts";
+import { DEADLOCK, loadElixir, TEST_EVENTS } from "#elixir/index.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
 import { compileTests, testScenario } from "./test-scenario.ts";
 
 const elixir = await loadElixir();

@@ -1,7 +1,12 @@
 /** The scenario in which the first node runs a user's ExUnit tests under the schedule of the run's seed. */
 
-import { recordCluster } from "../../../analysis/cluster/connection-history.ts";
-import { defineScenario } from "../../define-scenario.ts";
+import { recordCluster } from "#analysis/cluster/connection-history.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import type { EventMessages } from "#beam/world/messages.ts";
+import type { ParameterSpec, Parameters, Scenario } from "#beam/world/scenario.ts";
 import {
   DEADLOCK,
   describeUnsupported,
@@ -17,15 +22,10 @@ import {
   TestSuite,
   testCluster,
   UNSUPPORTED_EVENT,
-} from "../../../elixir/index.ts";
-import type { ProjectFile } from "../../../elixir/project/bundle.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { watch } from "../../../beam/world/checkers/watch.ts";
-import type { EventMessages } from "../../../beam/world/messages.ts";
-import type { ParameterSpec, Parameters, Scenario } from "../../../beam/world/scenario.ts";
-import { TESTS_SCENARIO } from "../../../worker/user-code.ts";
+} from "#elixir/index.ts";
+import type { ProjectFile } from "#elixir/project/bundle.ts";
+import { TESTS_SCENARIO } from "#worker/user-code.ts";
+import { defineScenario } from "../../define-scenario.ts";
 import { CodeError } from "../code-error.ts";
 import { CONNECTION_MESSAGES } from "./application-views.ts";
 import { codeReadOf } from "./code-read.ts";

@@ -1,8 +1,8 @@
 /** Finds the mistakes in the short options that only a run can show: a span that is never emitted, and a setting that is never read. */
 
-import { type FeatureOptions, requestFailureOn } from "../../../elixir/index.ts";
-import { nearestName, SECOND_US } from "../../../beam/base/index.ts";
-import { type Context, type Node, type ObservationLog, readObservations } from "../../../beam/kernel/index.ts";
+import { nearestName, SECOND_US } from "#beam/base/index.ts";
+import { type Context, type Node, type ObservationLog, readObservations } from "#beam/kernel/index.ts";
+import { type FeatureOptions, requestFailureOn } from "#elixir/index.ts";
 
 /** A setting is `app.key`, or `app.*` for a whole environment. `early` is one that was read while the application started. */
 type Use = "event" | "duration" | "setting" | "early" | "returned";

@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { runSeed, type SeedOutcome } from "../../../analysis/campaign/seed-run.ts";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
+import { runSeed, type SeedOutcome } from "#analysis/campaign/seed-run.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
 const FIXTURES = "src/api/user-code/elixir/fixtures";

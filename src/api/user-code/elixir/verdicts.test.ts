@@ -2,12 +2,13 @@
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { replaySeed } from "../../../analysis/campaign/seed-run.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
+import { replaySeed } from "#analysis/campaign/seed-run.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
 import { scenarioOfElixir } from "./load-elixir.ts";
 
-const fixture = (name: string): string => readFileSync(`src/api/user-code/elixir/fixtures/${name}.ex`, "utf8");
+const fixture = (name: string): string =>
+  readFileSync(`src/api/user-code/elixir/fixtures/${name}.ex`, "utf8");
 
 async function optionsOf(text: string) {
   const scenario = await scenarioOfElixir({ fileName: "app.ex", text });

@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, it } from "vitest";
-import { labIdIn } from "../../../worker/labs/lab-files.ts";
-import { runSeed } from "../../../worker/labs/model/check.ts";
+import { labIdIn } from "#worker/labs/lab-files.ts";
+import { runSeed } from "#worker/labs/model/check.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { failedCheck } from "./testkit/small-lab.ts";
 import { labFileOf, mistakesOf, referencesOf, startersOf, TESTED_LABS } from "./testkit/solutions.ts";

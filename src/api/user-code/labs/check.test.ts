@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import type { UserCode } from "../../../worker/user-code.ts";
-import { checkSteps, runDrawn, runSeed } from "../../../worker/labs/model/check.ts";
+import { checkSteps, runDrawn, runSeed } from "#worker/labs/model/check.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { openFailure, replayOf } from "./testkit/replay.ts";
 import { check, echoLab, edited, elixirEcho, typescriptEcho, verdictOf } from "./testkit/small-lab.ts";

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createContext, runInContext } from "node:vm";
 import { transform } from "sucrase";
 import { describe, expect, it } from "vitest";
-import { Pid } from "../../../beam/kernel/index.ts";
+import { Pid } from "#beam/kernel/index.ts";
 import { joinSourceFiles } from "../source-files.ts";
 import { evaluateLabCode } from "./load-lab.ts";
 

@@ -1,7 +1,7 @@
 /** Puts the callbacks of a lab's definition behind the guard. Anything malformed is left for `defineLab` to report. */
 
+import { isBlocking } from "#beam/kernel/index.ts";
 import type { LabDefinition } from "../../lab-definition.ts";
-import { isBlocking } from "../../../beam/kernel/index.ts";
 import type { Guard } from "../guard.ts";
 
 function mapList<T>(items: readonly T[], change: (item: T) => T): readonly T[] {

@@ -1,12 +1,12 @@
 /** The history page of a failing run singles out what the violation's sentence refers to. */
 
 import { expect, it, onTestFinished, vi } from "vitest";
-import { LABS } from "../../../catalog/labs.ts";
-import { ensure } from "../../../beam/base/index.ts";
-import { cite } from "../../../worker/labs/citations.ts";
-import { createLabView } from "../../../worker/labs/lab-view.ts";
-import { serviceTagsOf } from "../../../course/labs/ui/history/entries.ts";
-import { isIn, labelsOf, rangeOf, scaleOf } from "../../../course/labs/ui/history/layout.ts";
+import { ensure } from "#beam/base/index.ts";
+import { LABS } from "#catalog/labs.ts";
+import { serviceTagsOf } from "#course/labs/ui/history/entries.ts";
+import { isIn, labelsOf, rangeOf, scaleOf } from "#course/labs/ui/history/layout.ts";
+import { cite } from "#worker/labs/citations.ts";
+import { createLabView } from "#worker/labs/lab-view.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { openFailure } from "./testkit/replay.ts";
 import { checkSolution } from "./testkit/small-lab.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { labIdIn } from "#worker/labs/lab-files.ts";
 import { scenarioOfElixir } from "../elixir/load-elixir.ts";
 import { loadCode } from "../load.ts";
-import { labIdIn } from "../../../worker/labs/lab-files.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { echoLab, edited, elixirEcho, typescriptEcho, verdictOf } from "./testkit/small-lab.ts";
 

@@ -4,28 +4,23 @@
  * Both run with the rights of the calling thread. In the page, only the sandbox may import this module.
  */
 
+import type { Term } from "#beam/kernel/index.ts";
+import type { ProjectFile } from "#elixir/project/bundle.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { ownTeamOf, recordPrinted } from "#mabeam/platform/index.ts";
+import type { Lab, LabSession, Solver } from "#worker/labs/model/lab.ts";
+import { notePrint } from "#worker/labs/model/prints.ts";
+import type { LabInfo } from "#worker/labs/model/results.ts";
+import { sessionOf } from "#worker/labs/model/session.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import type { Solution } from "../../define-lab.ts";
-import type { ProjectFile } from "../../../elixir/project/bundle.ts";
-import { isElixirFile } from "../../../elixir/project/files.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
-import { ownTeamOf, recordPrinted } from "../../../mabeam/platform/index.ts";
 import { CodeError } from "../code-error.ts";
 import { globalsFor } from "../globals.ts";
 import { Guard, type Source } from "../guard.ts";
-import {
-  explainLanguageError,
-  labGlobals,
-  newerSyntax,
-  undefinedNames,
-} from "../lab-language.ts";
+import { explainLanguageError, labGlobals, newerSyntax, undefinedNames } from "../lab-language.ts";
 import { runScript, sealTopLevels, type TopLevel } from "../load.ts";
 import { requireFor } from "../modules.ts";
 import { isRelative, resolveImport, splitSourceFiles } from "../source-files.ts";
-import type { Lab, LabSession, Solver } from "../../../worker/labs/model/lab.ts";
-import { notePrint } from "../../../worker/labs/model/prints.ts";
-import type { LabInfo } from "../../../worker/labs/model/results.ts";
-import { sessionOf } from "../../../worker/labs/model/session.ts";
 import { type AgentSolver, createAgentSession } from "./agent-session.ts";
 import { Membrane } from "./membrane.ts";
 import { format, TYPESCRIPT_CONVERSIONS, typescriptSolver } from "./typescript-solver.ts";

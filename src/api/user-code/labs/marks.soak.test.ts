@@ -1,7 +1,7 @@
 /** In the labs whose bugs need the most exact timing, a grade does not depend on the grader's seeds. `LAB=<id>` chooses one. */
 
 import { describe, expect, it } from "vitest";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { checkSolution, failedCheck } from "./testkit/small-lab.ts";
 import { labFileOf, mistakesOf, referencesOf, TESTED_LABS } from "./testkit/solutions.ts";

@@ -13,7 +13,7 @@ import {
   Raise,
   Ref,
   type Request,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import { isContext } from "../guard.ts";
 import { PORTABLE_MATH } from "../math.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, it } from "vitest";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { checkSolution, failedCheck } from "./testkit/small-lab.ts";
 import { idleSolutionsOf, labFileOf, referencesOf, startersOf, TESTED_LABS } from "./testkit/solutions.ts";

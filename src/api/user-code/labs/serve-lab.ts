@@ -1,12 +1,12 @@
 /** The sandbox's role "lab": describes a lab file, or checks a solution against it. */
 
 import { expose } from "comlink";
-import { ensure, ok } from "../../../beam/base/index.ts";
-import { progressReporter } from "../../../worker/remote-worker.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
-import { isLabFile } from "../../../worker/user-code.ts";
-import type { LabApi } from "../../../worker/labs/lab-protocol.ts";
-import { checkSteps } from "../../../worker/labs/model/check.ts";
+import { ensure, ok } from "#beam/base/index.ts";
+import type { LabApi } from "#worker/labs/lab-protocol.ts";
+import { checkSteps } from "#worker/labs/model/check.ts";
+import { progressReporter } from "#worker/remote-worker.ts";
+import type { UserCode } from "#worker/user-code.ts";
+import { isLabFile } from "#worker/user-code.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 
 /** `code` is the solution, or the lab file itself if there is none. Returns the lab's id once the files have loaded. */

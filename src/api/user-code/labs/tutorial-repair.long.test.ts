@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { LABS } from "../../../catalog/labs.ts";
+import { LABS } from "#catalog/labs.ts";
 import { loadLab, loadSolution } from "./load-lab.ts";
 import { failedCheck } from "./testkit/small-lab.ts";
 import { labFileOf } from "./testkit/solutions.ts";

@@ -1,6 +1,5 @@
 /** A solution in TypeScript, as a lab runs it. */
 
-import type { Solution } from "../../define-lab.ts";
 import {
   type Blocking,
   type Context,
@@ -9,12 +8,13 @@ import {
   Pid,
   Ref,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { OTP_MODULES } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { OTP_MODULES } from "#beam/otp/index.ts";
+import { type Conversions, RUNS, type Solver } from "#worker/labs/model/lab.ts";
+import { fail } from "#worker/labs/model/lab-process.ts";
+import type { Solution } from "../../define-lab.ts";
 import { CodeError } from "../code-error.ts";
 import { mapCallbacks } from "../modules.ts";
-import { type Conversions, RUNS, type Solver } from "../../../worker/labs/model/lab.ts";
-import { fail } from "../../../worker/labs/model/lab-process.ts";
 
 /** The same limits as for Elixir's terms. */
 const DEPTH_MAX = 32;

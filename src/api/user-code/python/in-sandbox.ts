@@ -1,7 +1,7 @@
 /** Starts Python in a sandbox, which can fetch nothing: the page has sent Pyodide's files as bytes. */
 
-import { ensure } from "../../../beam/base/index.ts";
-import type { Resources } from "../../../beam/world/scenario.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { Resources } from "#beam/world/scenario.ts";
 import { startInterpreter } from "./interpreter.ts";
 import type { Interpreter } from "./protocol.ts";
 

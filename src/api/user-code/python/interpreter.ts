@@ -5,7 +5,7 @@
  * So no global, module, cache or address can differ between a call and its replay, and a call can be abandoned at any point.
  */
 
-import { createPrng, type Prng } from "../../../beam/base/index.ts";
+import { createPrng, type Prng } from "#beam/base/index.ts";
 import bridge from "./bridge.py?raw";
 import type { Interpreter, Reply } from "./protocol.ts";
 

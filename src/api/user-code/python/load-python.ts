@@ -29,7 +29,8 @@
  * @reference api Python
  */
 
-import { defineObjective, type ObjectiveScenario } from "../../define-objective.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import {
   type Call,
   type Failure,
@@ -39,11 +40,10 @@ import {
   policyScenario,
   type UserFunction,
   withFileName,
-} from "../../../catalog/builders/user-function.ts";
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
-import type { Point } from "../../../ml/samplers/index.ts";
+} from "#catalog/builders/user-function.ts";
+import type { Point } from "#ml/samplers/index.ts";
+import type { UserCode } from "#worker/user-code.ts";
+import { defineObjective, type ObjectiveScenario } from "../../define-objective.ts";
 import { CodeError, FatalCodeError } from "../code-error.ts";
 import { reportingFailures } from "../report-failures.ts";
 import type { Interpreter } from "./protocol.ts";

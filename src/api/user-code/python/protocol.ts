@@ -1,6 +1,6 @@
 /** What the loader asks of a Python interpreter, wherever that runs, and what bridge.py answers. */
 
-import type { Call, Outcome } from "../../../catalog/builders/user-function.ts";
+import type { Call, Outcome } from "#catalog/builders/user-function.ts";
 
 /** `output` is what the code printed. */
 export type Reply = Outcome & { readonly output: string };

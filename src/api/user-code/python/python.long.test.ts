@@ -1,10 +1,10 @@
 // Starting Pyodide takes seconds, so all tests here share one interpreter.
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it, type MockInstance, vi } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { sharedInterpreter } from "../../../testing/testkit/python.ts";
-import { resolveParameters } from "../../../beam/world/scenario.ts";
-import { readResources } from "../../../worker/node/resources.ts";
+import { Run } from "#analysis/run/run.ts";
+import { resolveParameters } from "#beam/world/scenario.ts";
+import { sharedInterpreter } from "#testing/testkit/python.ts";
+import { readResources } from "#worker/node/resources.ts";
 import { loadPython } from "./load-python.ts";
 import type { Interpreter } from "./protocol.ts";
 

@@ -1,10 +1,10 @@
 /** Runs a file of agents in either language, and reads what the summary and a sweep would get. */
 
-import { readResults } from "../../../analysis/run/results.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../../../beam/world/scenario.ts";
-import type { TeamSummary } from "../../../mabeam/platform/index.ts";
+import { readResults } from "#analysis/run/results.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { type Parameters, resolveParameters, type Scenario } from "#beam/world/scenario.ts";
+import type { TeamSummary } from "#mabeam/platform/index.ts";
 import { scenarioOfElixir } from "../elixir/load-elixir.ts";
 import { loadCode } from "../load.ts";
 

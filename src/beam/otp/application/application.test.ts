@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { otpWorld, workerSpec } from "../../../testing/testkit/otp-world.ts";
+import { otpWorld, workerSpec } from "#testing/testkit/otp-world.ts";
 import type { Pid, Term } from "../../kernel/index.ts";
 import { application, defineSupervisor, type RestartType, stopServer } from "../index.ts";
 

@@ -1,7 +1,7 @@
 /** Plain callbacks whose side effects are followed by a wait: restoring a checkpoint during that wait repeats no effect. */
 
 import { expect, it } from "vitest";
-import { nodeLanes } from "../../../testing/testkit/node-lanes.ts";
+import { nodeLanes } from "#testing/testkit/node-lanes.ts";
 import { lanesToHex } from "../../base/index.ts";
 import { armFault } from "../../kernel/fault-points.ts";
 import {

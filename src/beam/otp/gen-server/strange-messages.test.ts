@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { withActor } from "../../../testing/testkit/manual/actor.ts";
-import { type Pranks, pranks, withMonkey } from "../../../testing/testkit/manual/monkey.ts";
-import { pause, takeAll, tell } from "../../../testing/testkit/manual/play.ts";
-import { nodeLanes } from "../../../testing/testkit/node-lanes.ts";
+import { withActor } from "#testing/testkit/manual/actor.ts";
+import { type Pranks, pranks, withMonkey } from "#testing/testkit/manual/monkey.ts";
+import { pause, takeAll, tell } from "#testing/testkit/manual/play.ts";
+import { nodeLanes } from "#testing/testkit/node-lanes.ts";
 import {
   type Context,
   EVENT_KIND,

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { nodeLanes } from "../../../testing/testkit/node-lanes.ts";
-import { ZERO_CONVERSATIONS } from "../../../testing/testkit/statem/due-at-once.ts";
-import { END_CONVERSATIONS } from "../../../testing/testkit/statem/ends.ts";
-import { ENTER_CONVERSATIONS } from "../../../testing/testkit/statem/enter-calls.ts";
-import { EVENT_CONVERSATIONS } from "../../../testing/testkit/statem/events.ts";
-import { type Conversation, conversationModules } from "../../../testing/testkit/statem/statem-script.ts";
-import { TIMEOUT_CONVERSATIONS } from "../../../testing/testkit/statem/timeouts.ts";
+import { nodeLanes } from "#testing/testkit/node-lanes.ts";
+import { ZERO_CONVERSATIONS } from "#testing/testkit/statem/due-at-once.ts";
+import { END_CONVERSATIONS } from "#testing/testkit/statem/ends.ts";
+import { ENTER_CONVERSATIONS } from "#testing/testkit/statem/enter-calls.ts";
+import { EVENT_CONVERSATIONS } from "#testing/testkit/statem/events.ts";
+import { type Conversation, conversationModules } from "#testing/testkit/statem/statem-script.ts";
+import { TIMEOUT_CONVERSATIONS } from "#testing/testkit/statem/timeouts.ts";
 import { lanesToHex } from "../../base/index.ts";
 import { createCode, Node, restoreSnapshot, type Term, takeSnapshot } from "../../kernel/index.ts";
 import { OTP_MODULES } from "../index.ts";

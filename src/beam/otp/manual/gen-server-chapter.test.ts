@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { actor, withActor } from "../../../testing/testkit/manual/actor.ts";
-import { family, isLinked } from "../../../testing/testkit/manual/family.ts";
-import { pause, play, tell } from "../../../testing/testkit/manual/play.ts";
+import { actor, withActor } from "#testing/testkit/manual/actor.ts";
+import { family, isLinked } from "#testing/testkit/manual/family.ts";
+import { pause, play, tell } from "#testing/testkit/manual/play.ts";
 import { type Context, exit, type Pid, receive, type Term } from "../../kernel/index.ts";
 import {
   call,

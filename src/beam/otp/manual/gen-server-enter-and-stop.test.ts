@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { actor, endOf, withActor } from "../../../testing/testkit/manual/actor.ts";
-import { pause, play, role, tell } from "../../../testing/testkit/manual/play.ts";
+import { actor, endOf, withActor } from "#testing/testkit/manual/actor.ts";
+import { pause, play, role, tell } from "#testing/testkit/manual/play.ts";
 import { type Context, exit, type Pid, receive, type Term } from "../../kernel/index.ts";
 import { call, enterServer, start, startLink, stopServer, sys, tryCall } from "../index.ts";
 

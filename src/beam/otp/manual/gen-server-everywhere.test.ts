@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { actor } from "../../../testing/testkit/manual/actor.ts";
-import { multiNode } from "../../../testing/testkit/manual/multi-node-fixture.ts";
-import { pause, takeAll, tell } from "../../../testing/testkit/manual/play.ts";
+import { actor } from "#testing/testkit/manual/actor.ts";
+import { multiNode } from "#testing/testkit/manual/multi-node-fixture.ts";
+import { pause, takeAll, tell } from "#testing/testkit/manual/play.ts";
 import { type Context, isTagged, receive, type Term } from "../../kernel/index.ts";
 import { abcast, multiCall, start } from "../index.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { actor, endOf, withActor } from "../../../testing/testkit/manual/actor.ts";
-import { named, trapsExits } from "../../../testing/testkit/manual/family.ts";
-import { multiNode } from "../../../testing/testkit/manual/multi-node-fixture.ts";
-import { pause, play, raisedBy, role, takeAll, tell } from "../../../testing/testkit/manual/play.ts";
+import { actor, endOf, withActor } from "#testing/testkit/manual/actor.ts";
+import { named, trapsExits } from "#testing/testkit/manual/family.ts";
+import { multiNode } from "#testing/testkit/manual/multi-node-fixture.ts";
+import { pause, play, raisedBy, role, takeAll, tell } from "#testing/testkit/manual/play.ts";
 import { type Context, exit, type Pid, type Ref, receive, type Term } from "../../kernel/index.ts";
 import {
   call,

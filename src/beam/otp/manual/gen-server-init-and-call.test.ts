@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { actor, withActor } from "../../../testing/testkit/manual/actor.ts";
-import { pause, play, tell } from "../../../testing/testkit/manual/play.ts";
+import { actor, withActor } from "#testing/testkit/manual/actor.ts";
+import { pause, play, tell } from "#testing/testkit/manual/play.ts";
 import { exit, receive, type Term } from "../../kernel/index.ts";
 import { call, defineServer, replyTo, started, startLink, tryCall } from "../index.ts";
 

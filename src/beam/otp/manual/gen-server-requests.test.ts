@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { actor, withActor } from "../../../testing/testkit/manual/actor.ts";
-import { pause, play, raisedBy, takeAll, tell } from "../../../testing/testkit/manual/play.ts";
+import { actor, withActor } from "#testing/testkit/manual/actor.ts";
+import { pause, play, raisedBy, takeAll, tell } from "#testing/testkit/manual/play.ts";
 import { type Context, type Pid, type Ref, receive, type Term } from "../../kernel/index.ts";
 import {
   checkAnyResponse,

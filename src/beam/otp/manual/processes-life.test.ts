@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { pause, play, raisedBy, role, takeAll, tell } from "../../../testing/testkit/manual/play.ts";
+import { pause, play, raisedBy, role, takeAll, tell } from "#testing/testkit/manual/play.ts";
 import {
   type Context,
   error,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { pause, play, role, takeAll, tell } from "../../../testing/testkit/manual/play.ts";
+import { pause, play, role, takeAll, tell } from "#testing/testkit/manual/play.ts";
 import { type Context, exit, type Pid, receive, type Term } from "../../kernel/index.ts";
 
 const idle = function* () {

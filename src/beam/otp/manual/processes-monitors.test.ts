@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { multiNode } from "../../../testing/testkit/manual/multi-node-fixture.ts";
-import { pause, play, role, takeAll, tell } from "../../../testing/testkit/manual/play.ts";
+import { multiNode } from "#testing/testkit/manual/multi-node-fixture.ts";
+import { pause, play, role, takeAll, tell } from "#testing/testkit/manual/play.ts";
 import { type Context, exit, isTagged, type Pid, type Ref, receive, type Term } from "../../kernel/index.ts";
 
 const idle = function* () {

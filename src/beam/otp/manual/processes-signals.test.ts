@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { labelled, watchersOf } from "../../../testing/testkit/manual/family.ts";
-import { multiNode } from "../../../testing/testkit/manual/multi-node-fixture.ts";
-import { pause, play, raisedBy, role, takeAll, tell } from "../../../testing/testkit/manual/play.ts";
+import { labelled, watchersOf } from "#testing/testkit/manual/family.ts";
+import { multiNode } from "#testing/testkit/manual/multi-node-fixture.ts";
+import { pause, play, raisedBy, role, takeAll, tell } from "#testing/testkit/manual/play.ts";
 import { type Context, exit, type Pid, type Ref, receive, type Term, work } from "../../kernel/index.ts";
 
 const idle = function* () {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { family, familyOf, workers } from "../../../testing/testkit/manual/family.ts";
-import { workerSpec } from "../../../testing/testkit/otp-world.ts";
+import { family, familyOf, workers } from "#testing/testkit/manual/family.ts";
+import { workerSpec } from "#testing/testkit/otp-world.ts";
 import type { Term } from "../../kernel/index.ts";
 import { type AutoShutdown, application, type ChildSpec, defineSupervisor, supervisor } from "../index.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { family, familyOf, isLinked, labelled, workers } from "../../../testing/testkit/manual/family.ts";
-import { workerSpec } from "../../../testing/testkit/otp-world.ts";
+import { family, familyOf, isLinked, labelled, workers } from "#testing/testkit/manual/family.ts";
+import { workerSpec } from "#testing/testkit/otp-world.ts";
 import type { Context, Module, Term } from "../../kernel/index.ts";
 import { error, exit, receive } from "../../kernel/index.ts";
 import { type ChildSpec, defineSupervisor, supervisor } from "../index.ts";

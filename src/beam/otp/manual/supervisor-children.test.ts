@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { type Family, family, workers } from "../../../testing/testkit/manual/family.ts";
-import { pause } from "../../../testing/testkit/manual/play.ts";
-import { workerSpec } from "../../../testing/testkit/otp-world.ts";
+import { type Family, family, workers } from "#testing/testkit/manual/family.ts";
+import { pause } from "#testing/testkit/manual/play.ts";
+import { workerSpec } from "#testing/testkit/otp-world.ts";
 import { type Context, type Module, type Pid, receive, type Term } from "../../kernel/index.ts";
 import {
   type ChildSpec,

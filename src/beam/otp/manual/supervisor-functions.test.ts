@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { type Family, family, familyOf, workers } from "../../../testing/testkit/manual/family.ts";
-import { odd, oddSpec, simple, startIn } from "../../../testing/testkit/manual/odd-child.ts";
-import { workerSpec } from "../../../testing/testkit/otp-world.ts";
+import { type Family, family, familyOf, workers } from "#testing/testkit/manual/family.ts";
+import { odd, oddSpec, simple, startIn } from "#testing/testkit/manual/odd-child.ts";
+import { workerSpec } from "#testing/testkit/otp-world.ts";
 import { type Context, type Module, receive, type Term } from "../../kernel/index.ts";
 import { type ChildSpec, defineSupervisor, supervisor } from "../index.ts";
 

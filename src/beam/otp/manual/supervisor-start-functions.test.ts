@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { type Family, family, isLinked, workers } from "../../../testing/testkit/manual/family.ts";
-import { multiNode } from "../../../testing/testkit/manual/multi-node-fixture.ts";
-import { odd, oddFamily, oddSpec, simple, startIn } from "../../../testing/testkit/manual/odd-child.ts";
-import { workerSpec } from "../../../testing/testkit/otp-world.ts";
+import { type Family, family, isLinked, workers } from "#testing/testkit/manual/family.ts";
+import { multiNode } from "#testing/testkit/manual/multi-node-fixture.ts";
+import { odd, oddFamily, oddSpec, simple, startIn } from "#testing/testkit/manual/odd-child.ts";
+import { workerSpec } from "#testing/testkit/otp-world.ts";
 import { type Context, error, type Module, type Pid, receive, type Term } from "../../kernel/index.ts";
 import { defineSupervisor, startRegistry, supervisor } from "../index.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { type Family, family, workers } from "../../../testing/testkit/manual/family.ts";
-import { workerSpec } from "../../../testing/testkit/otp-world.ts";
+import { type Family, family, workers } from "#testing/testkit/manual/family.ts";
+import { workerSpec } from "#testing/testkit/otp-world.ts";
 import { SECOND_US } from "../../base/index.ts";
 import { defineSupervisor } from "../index.ts";
 

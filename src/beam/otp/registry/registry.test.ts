@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { otpWorld } from "../../../testing/testkit/otp-world.ts";
+import { otpWorld } from "#testing/testkit/otp-world.ts";
 import {
   type Context,
   type Pid,

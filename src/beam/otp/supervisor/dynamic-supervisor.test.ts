@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { otpWorld, workerSpec } from "../../../testing/testkit/otp-world.ts";
+import { otpWorld, workerSpec } from "#testing/testkit/otp-world.ts";
 import type { Context, Pid } from "../../kernel/index.ts";
 import {
   type DynamicOptions,

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { nodeLanes } from "../../../testing/testkit/node-lanes.ts";
-import { type OtpWorld, otpWorld, workerSpec } from "../../../testing/testkit/otp-world.ts";
+import { nodeLanes } from "#testing/testkit/node-lanes.ts";
+import { type OtpWorld, otpWorld, workerSpec } from "#testing/testkit/otp-world.ts";
 import { lanesToHex } from "../../base/index.ts";
 import { Pid, restoreSnapshot, type Term, takeSnapshot } from "../../kernel/index.ts";
 import {

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { type OtpWorld, otpWorld, workerSpec } from "../../../testing/testkit/otp-world.ts";
+import { type OtpWorld, otpWorld, workerSpec } from "#testing/testkit/otp-world.ts";
 import { type ChildSpec, defineSupervisor, readSupervisor, type Strategy, supervisor } from "../index.ts";
 
 const IDS = ["a", "b", "c", "d"];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type OtpWorld, otpWorld, workerSpec } from "../../../testing/testkit/otp-world.ts";
+import { type OtpWorld, otpWorld, workerSpec } from "#testing/testkit/otp-world.ts";
 import type { Context, Module, Pid, Process, Term } from "../../kernel/index.ts";
 import {
   type ChildSpec,

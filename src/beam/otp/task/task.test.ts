@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { pause, play, role } from "../../../testing/testkit/manual/play.ts";
-import { otpWorld } from "../../../testing/testkit/otp-world.ts";
+import { pause, play, role } from "#testing/testkit/manual/play.ts";
+import { otpWorld } from "#testing/testkit/otp-world.ts";
 import {
   type Blocking,
   type Context,

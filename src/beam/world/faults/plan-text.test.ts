@@ -2,8 +2,8 @@
 
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { actionOf } from "../../../testing/testkit/sim/any-action.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { actionOf } from "#testing/testkit/sim/any-action.ts";
 import { NO_LIMITS } from "../../base/index.ts";
 import { describeAction } from "./describe-action.ts";
 import { readPlan, writePlan } from "./plan-text.ts";

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { actionOf } from "../../../testing/testkit/sim/any-action.ts";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { actionOf } from "#testing/testkit/sim/any-action.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { NO_LIMITS, SECOND_US } from "../../base/index.ts";
 import { giveInput } from "../give-input.ts";
 import type { ActionSpec } from "./action-spec.ts";

@@ -1,7 +1,7 @@
 /** Lists the journals of all releases, each with the commands that its story file records. */
 
 import { readdirSync } from "node:fs";
-import { RELEASES, readReleased, releasedPath } from "../../../testing/testkit/released.ts";
+import { RELEASES, readReleased, releasedPath } from "#testing/testkit/released.ts";
 
 interface Story {
   readonly exitCode: number;

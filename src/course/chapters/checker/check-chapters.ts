@@ -1,8 +1,8 @@
 /** Checks a teacher's chapters: their names against the catalog, and their claims and programs against their runs. */
 
-import { CHAPTERS } from "../../../catalog/chapters.ts";
-import { GLOSSARY } from "../../../catalog/glossary.ts";
-import { pluralize } from "../../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
+import { GLOSSARY } from "#catalog/glossary.ts";
 import type { Chapter } from "../model/chapter.ts";
 import { claimsOf, figuresOf } from "../model/contents.ts";
 import { createReport, readChapter } from "../model/read-chapter.ts";

@@ -1,20 +1,25 @@
 /** A figure without a browser or a worker: its outcome, action and steps at any time, on the same driver and views as in the page. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { RunFacts } from "../../../analysis/run/run-facts.ts";
-import { ensure } from "../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import { Driver } from "../../../worker/driver.ts";
-import { inputFacts } from "../../../worker/input-facts.ts";
-import { readResource } from "../../../worker/node/resources.ts";
-import { openSpec } from "../../../worker/open-spec.ts";
-import { codeIn } from "../../../worker/user-code.ts";
-import { createView, loadView } from "../../../worker/views/index.ts";
-import { accepted } from "../../../dashboard/parts/figures/connection.ts";
-import { applyEffects, commandsTo, type Effect, type EffectTarget } from "../../../dashboard/parts/figures/effects.ts";
-import { type FigureOptions, type FigureSpec, figureSpec } from "../../../dashboard/parts/figures/spec.ts";
-import { loadTopic } from "../../../dashboard/shell/navigation/use-page.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { RunFacts } from "#analysis/run/run-facts.ts";
+import { ensure } from "#beam/base/index.ts";
+import { accepted } from "#dashboard/parts/figures/connection.ts";
+import {
+  applyEffects,
+  commandsTo,
+  type Effect,
+  type EffectTarget,
+} from "#dashboard/parts/figures/effects.ts";
+import { type FigureOptions, type FigureSpec, figureSpec } from "#dashboard/parts/figures/spec.ts";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { loadTopic } from "#dashboard/shell/navigation/use-page.tsx";
+import type { RunAssigns } from "#worker/assigns/views.ts";
+import { Driver } from "#worker/driver.ts";
+import { inputFacts } from "#worker/input-facts.ts";
+import { readResource } from "#worker/node/resources.ts";
+import { openSpec } from "#worker/open-spec.ts";
+import { codeIn } from "#worker/user-code.ts";
+import { createView, loadView } from "#worker/views/index.ts";
 
 export interface FigureReading extends TopicParts {
   readonly steps: NonNullable<TopicParts["steps"]>;

@@ -1,21 +1,21 @@
 /** Does for a figure of a user's code what the page's sandboxes do: loads its scenario, and diagnoses a project for the page that shows that. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { provideScenario } from "../../../catalog/load-scenario.ts";
-import { isElixirFile } from "../../../elixir/project/files.ts";
-import { ensure } from "../../../beam/base/index.ts";
-import { storedBytes } from "../../../worker/attachments/store.ts";
-import { answerOf, diagnosisOf } from "../../../worker/diagnosis/client.ts";
-import { projectIn } from "../../../worker/diagnosis/projects.ts";
-import { readResource } from "../../../worker/node/resources.ts";
-import { openSpec } from "../../../worker/open-spec.ts";
-import { isProjectScenario } from "../../../worker/user-code.ts";
-import { checkCode } from "../../../api/user-code/check.ts";
-import { createDiagnosisHost } from "../../../api/user-code/elixir/diagnosis-host.ts";
-import { scenarioOfElixir } from "../../../api/user-code/elixir/load-elixir.ts";
-import { installScenario } from "../../../api/user-code/install.ts";
-import { accepted } from "../../../dashboard/parts/figures/connection.ts";
-import type { FigureSpec } from "../../../dashboard/parts/figures/spec.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { checkCode } from "#api/user-code/check.ts";
+import { createDiagnosisHost } from "#api/user-code/elixir/diagnosis-host.ts";
+import { scenarioOfElixir } from "#api/user-code/elixir/load-elixir.ts";
+import { installScenario } from "#api/user-code/install.ts";
+import { ensure } from "#beam/base/index.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import { accepted } from "#dashboard/parts/figures/connection.ts";
+import type { FigureSpec } from "#dashboard/parts/figures/spec.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
+import { answerOf, diagnosisOf } from "#worker/diagnosis/client.ts";
+import { projectIn } from "#worker/diagnosis/projects.ts";
+import { readResource } from "#worker/node/resources.ts";
+import { openSpec } from "#worker/open-spec.ts";
+import { isProjectScenario } from "#worker/user-code.ts";
 
 export async function openProject(spec: FigureSpec): Promise<Run> {
   const project = ensure(projectIn(spec.parameters), "the figure's code is attached");

@@ -1,6 +1,6 @@
 /** What can be told about a chapter without running anything. */
 
-import { LABS } from "../../../catalog/labs.ts";
+import { LABS } from "#catalog/labs.ts";
 import type { Chapter } from "../model/chapter.ts";
 import { blocksOf, figuresOf, idsOf, partsOf } from "../model/contents.ts";
 import { createReport } from "../model/read-chapter.ts";

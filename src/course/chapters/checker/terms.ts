@@ -1,7 +1,7 @@
 /** Finds the glossary terms that the course uses before it has explained them. A term is explained where it is bold. */
 
-import { createFinder } from "../../../analysis/glossary/find-terms.ts";
-import type { GlossaryTerm } from "../../../analysis/glossary/term.ts";
+import { createFinder } from "#analysis/glossary/find-terms.ts";
+import type { GlossaryTerm } from "#analysis/glossary/term.ts";
 import type { Chapter, Inline } from "../model/chapter.ts";
 import { blocksOf, passagesOf } from "../model/contents.ts";
 

@@ -2,16 +2,16 @@
 
 import { runInNewContext } from "node:vm";
 import { renderToStaticMarkup } from "react-dom/server";
-import { isElixirFile } from "../../../elixir/project/files.ts";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
-import { describeAction } from "../../../beam/world/input.ts";
-import { retiredParametersNote } from "../../../beam/world/migration.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../../../beam/world/scenario.ts";
-import { codeIn } from "../../../worker/user-code.ts";
-import { readOutput } from "../../../worker/views/output-view.ts";
-import { figureSpec } from "../../../dashboard/parts/figures/spec.ts";
-import { PictureWidth } from "../../../dashboard/parts/picture/picture.tsx";
-import { runProgram } from "../../../worker/program/run-program.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { describeAction } from "#beam/world/input.ts";
+import { retiredParametersNote } from "#beam/world/migration.ts";
+import { type Parameters, resolveParameters, type Scenario } from "#beam/world/scenario.ts";
+import { figureSpec } from "#dashboard/parts/figures/spec.ts";
+import { PictureWidth } from "#dashboard/parts/picture/picture.tsx";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { runProgram } from "#worker/program/run-program.ts";
+import { codeIn } from "#worker/user-code.ts";
+import { readOutput } from "#worker/views/output-view.ts";
 import type { Chapter, Claim, FigureBlock, Goal, Program, Report } from "../model/chapter.ts";
 import { blocksOf, claimsOf, figuresOf } from "../model/contents.ts";
 import { type Facts, factsOf } from "../model/facts.ts";

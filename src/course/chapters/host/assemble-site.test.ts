@@ -1,7 +1,7 @@
 // What a published site has, and above all what it lacks.
 import { expect, test } from "vitest";
-import { decodeBytes, ok } from "../../../beam/base/index.ts";
-import { attachmentOf } from "../../../worker/attachments/reference.ts";
+import { decodeBytes, ok } from "#beam/base/index.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
 import { listFigureMistakes } from "../ui/figure-options.ts";
 import { assembleSite } from "./assemble-site.ts";
 import { collectCourse } from "./collect-course.ts";

@@ -1,8 +1,8 @@
 /** Makes the files of a published site from a course and the built app. The command line and the page both use it. */
 
 import { escapeUTF8 } from "entities/escape";
-import { decodeBytes } from "../../../beam/base/index.ts";
-import { hashBytes, hashText } from "../../../worker/attachments/reference.ts";
+import { decodeBytes } from "#beam/base/index.ts";
+import { hashBytes, hashText } from "#worker/attachments/reference.ts";
 import { figuresOf } from "../model/contents.ts";
 import { findLinkedCodeHash, joinFile } from "../model/figure-code.ts";
 import { addressOf } from "../model/hosted-files.ts";

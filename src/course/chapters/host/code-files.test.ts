@@ -1,6 +1,6 @@
 // Figures that name a file of code, and that file's way inside the chapter's text.
 import { expect, test } from "vitest";
-import { err, ok } from "../../../beam/base/index.ts";
+import { err, ok } from "#beam/base/index.ts";
 import { detachCode } from "../model/attached-code.ts";
 import { figuresOf } from "../model/contents.ts";
 import { joinFile, whyNoModel } from "../model/figure-code.ts";

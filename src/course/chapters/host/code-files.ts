@@ -1,8 +1,8 @@
 /** Reads the code files that a chapter's figures name, wherever the chapter comes from. */
 
-import { normaliseText, type Result } from "../../../beam/base/index.ts";
+import type { ChapterFile } from "#analysis/chapter-file.ts";
+import { normaliseText, type Result } from "#beam/base/index.ts";
 import { attachCode, detachCode } from "../model/attached-code.ts";
-import type { ChapterFile } from "../../../analysis/chapter-file.ts";
 import { codeFilesOf } from "../model/contents.ts";
 import { hostedPath, whyNotFound } from "../model/hosted-files.ts";
 import { createReport, readDraft, whyUnreadable } from "../model/read-chapter.ts";

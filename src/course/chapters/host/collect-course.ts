@@ -4,10 +4,10 @@
  * Invariant: it reads only the files that the public text of a chapter names, and every Markdown file loses its comments.
  */
 
-import { CHAPTERS } from "../../../catalog/chapters.ts";
-import { decodeText, err, ok, type Result } from "../../../beam/base/index.ts";
+import { CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
+import { decodeText, err, ok, type Result } from "#beam/base/index.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
 import type { Chapter } from "../model/chapter.ts";
-import { CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "../../../analysis/chapter-file.ts";
 import { partsOf } from "../model/contents.ts";
 import { hostedPath, isRelative, whyNotFound } from "../model/hosted-files.ts";
 import { filesInList, readCourseList, readOwnChapter, writeCourseList } from "../model/own-course.ts";

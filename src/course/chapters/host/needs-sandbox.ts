@@ -1,6 +1,6 @@
 /** Whether a chapter needs the sandbox and Elixir, which are large: a published site then has them, and its slides cache them. */
 
-import { CODE_PARAMETER, isExampleProject } from "../../../worker/user-code.ts";
+import { CODE_PARAMETER, isExampleProject } from "#worker/user-code.ts";
 import type { Block, Chapter, FigureBlock } from "../model/chapter.ts";
 import { blocksOf, figuresOf } from "../model/contents.ts";
 import { CODE_ENDING, findLinkedCodeHash } from "../model/figure-code.ts";

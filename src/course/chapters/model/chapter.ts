@@ -15,7 +15,7 @@
  * @format Chapter
  */
 
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import type { Question } from "../../questions/model/question.ts";
 import type { Check } from "./check.ts";
 

@@ -1,7 +1,7 @@
 /** The language of claims, such as `at 2 s, shows: back after # ms`, and the numbers in a claim's words. */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import { parseTime } from "../../../beam/world/faults/quantities.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { parseTime } from "#beam/world/faults/quantities.ts";
 
 const KINDS = ["outcome", "shows", "story", "count", "chart", "result", "invariants"] as const;
 

@@ -1,7 +1,7 @@
 /** Reads the fenced blocks of a chapter that are more than code: figures, predictions, Elixir, labs and exercises. */
 
-import { migratePageId } from "../../../analysis/retired-pages.ts";
-import { editDistance, nearestName } from "../../../beam/base/index.ts";
+import { migratePageId } from "#analysis/retired-pages.ts";
+import { editDistance, nearestName } from "#beam/base/index.ts";
 import type { Question } from "../../questions/model/question.ts";
 import type { Block, Claim, FigureBlock, FigureCode, LabBlock, Program, Report } from "./chapter.ts";
 import { readCheck } from "./check.ts";

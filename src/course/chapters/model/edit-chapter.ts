@@ -1,6 +1,6 @@
 /** Changes a chapter's text, and leaves all else in it as it is, including the comments and the attached code. */
 
-import { normaliseText } from "../../../beam/base/index.ts";
+import { normaliseText } from "#beam/base/index.ts";
 import { attachCode, detachCode } from "./attached-code.ts";
 import { splitHeader } from "./header.ts";
 import { blockTokensOf, type Located } from "./markdown.ts";

@@ -1,6 +1,6 @@
 /** What a figure says and shows at one moment. The command line and the page judge the same facts. */
 
-import type { RunFacts } from "../../../analysis/run/run-facts.ts";
+import type { RunFacts } from "#analysis/run/run-facts.ts";
 
 export interface Facts extends RunFacts {
   readonly outcome: string;

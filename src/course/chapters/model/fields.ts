@@ -1,8 +1,8 @@
 /** The `key: value` lines of a chapter's header and of its directives. */
 
-import { nearestName } from "../../../beam/base/index.ts";
-import { parseNumber, parseTime } from "../../../beam/world/faults/quantities.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { nearestName } from "#beam/base/index.ts";
+import { parseNumber, parseTime } from "#beam/world/faults/quantities.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import type { Inline, Report } from "./chapter.ts";
 import { readInline } from "./prose.ts";
 

@@ -1,6 +1,6 @@
 /** A model whose code is written in the chapter: the file that a figure runs, and the figure of a block that has none. */
 
-import { definesAgents, runsOnPlatform } from "../../../elixir/project/files.ts";
+import { definesAgents, runsOnPlatform } from "#elixir/project/files.ts";
 import type { FigureBlock, FigureCode } from "./chapter.ts";
 
 /** Agents and services, in either language, run as this scenario. */

@@ -1,6 +1,6 @@
 /** Reads the controls and the goal of a figure, and gives the figure for the values that a reader has chosen. */
 
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import type { Condition, Control, FigureBlock, Report } from "./chapter.ts";
 import { NUMBER, readCheck } from "./check.ts";
 import { type Field, type Fields, parametersOf, parameterValue } from "./fields.ts";

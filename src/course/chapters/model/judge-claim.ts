@@ -1,6 +1,6 @@
 /** Whether what a figure says and shows bears out a claim. */
 
-import { findResult } from "../../../beam/world/run-result.ts";
+import { findResult } from "#beam/world/run-result.ts";
 import {
   type Check,
   NUMBER,

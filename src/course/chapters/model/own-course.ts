@@ -1,8 +1,8 @@
 /** A teacher's own chapters, and the list that makes a course of them and of built-in ones. */
 
-import { nearestName, normaliseText, type Result } from "../../../beam/base/index.ts";
+import { CHAPTER_ENDING, type ChapterFile } from "#analysis/chapter-file.ts";
+import { nearestName, normaliseText, type Result } from "#beam/base/index.ts";
 import type { Chapter, ChapterOutline } from "./chapter.ts";
-import { CHAPTER_ENDING, type ChapterFile } from "../../../analysis/chapter-file.ts";
 import { entryOf } from "./contents.ts";
 import { readChapter } from "./read-chapter.ts";
 import { slugOf } from "./section-ids.ts";

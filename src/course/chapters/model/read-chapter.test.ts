@@ -1,6 +1,6 @@
 // Reading a chapter: what it makes of a good file, and what it says about a bad one.
 import { describe, expect, test } from "vitest";
-import { GLOSSARY } from "../../../catalog/glossary.ts";
+import { GLOSSARY } from "#catalog/glossary.ts";
 import { earlyUses } from "../checker/terms.ts";
 import { chapterOf, reviewChapter } from "../testkit/chapters.ts";
 import { claimsOf, entryOf, figureNumber, partsOf, withholdAnswers } from "./contents.ts";

@@ -1,9 +1,9 @@
 /** Reads a chapter's Markdown file. Every mistake is reported, each as `FILE:LINE: cause`. */
 
-import { err, nearestName, normaliseText, ok, type Result } from "../../../beam/base/index.ts";
+import { CHAPTER_ENDING } from "#analysis/chapter-file.ts";
+import { err, nearestName, normaliseText, ok, type Result } from "#beam/base/index.ts";
 import { attachCode, detachCode } from "./attached-code.ts";
 import type { Block, Chapter, Footnote, Heading, Report, Section, Warning } from "./chapter.ts";
-import { CHAPTER_ENDING } from "../../../analysis/chapter-file.ts";
 import { withoutCommentDependents } from "./comment-dependents.ts";
 import { mayHaveComments, withoutComments } from "./comments.ts";
 import { blocksOf, claimsOf, codeFilesOf, figuresOf, partsOf, withNested } from "./contents.ts";

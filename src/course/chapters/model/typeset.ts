@@ -1,7 +1,7 @@
 /** Typesets formulas with KaTeX. The library is large, so the page imports this module only on first use. */
 
 import katex, { type KatexOptions } from "katex";
-import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import type { PlacedFormula } from "./contents.ts";
 import { withoutTexComments } from "./maths.ts";
 

@@ -1,7 +1,7 @@
 /** The course's chapters for tests, and what a chapter must contain. */
 
-import { CHAPTERS } from "../../../catalog/chapters.ts";
-import { GLOSSARY } from "../../../catalog/glossary.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
+import { GLOSSARY } from "#catalog/glossary.ts";
 import { missingParts, unknownNames } from "../checker/review-chapter.ts";
 import { earlyUses } from "../checker/terms.ts";
 import type { Chapter } from "../model/chapter.ts";

@@ -2,9 +2,9 @@
 
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import type { HeadlessFigure } from "../../../testing/testkit/figure-run.ts";
-import { IsOffScreen } from "../../../dashboard/parts/picture/motion.ts";
-import { PictureWidth } from "../../../dashboard/parts/picture/picture.tsx";
+import { IsOffScreen } from "#dashboard/parts/picture/motion.ts";
+import { PictureWidth } from "#dashboard/parts/picture/picture.tsx";
+import type { HeadlessFigure } from "#testing/testkit/figure-run.ts";
 import type { FigureBlock } from "../model/chapter.ts";
 import { runKeyOf, type Still } from "../model/still.ts";
 

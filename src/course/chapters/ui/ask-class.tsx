@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import { useStore } from "zustand";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import {
   asked,
   PREDICTION_RULES,

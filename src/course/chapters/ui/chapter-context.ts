@@ -1,8 +1,8 @@
 /** React context of the open chapter. */
 
 import { createContext, use, useMemo } from "react";
-import { ensure } from "../../../beam/base/index.ts";
-import type { FigureHandle } from "../../../dashboard/parts/figures/handle.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { FigureHandle } from "#dashboard/parts/figures/handle.ts";
 import type { Chapter } from "../model/chapter.ts";
 import type { Still } from "../model/still.ts";
 

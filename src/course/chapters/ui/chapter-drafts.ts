@@ -5,11 +5,11 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { askBeforeLeaving } from "../../../dashboard/shell/saved/tab.ts";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { openCourse } from "../../../dashboard/shell/state/open-course.ts";
-import { addNotice } from "../../../dashboard/shell/state/ui-store.ts";
-import type { ChapterFile } from "../../../analysis/chapter-file.ts";
+import type { ChapterFile } from "#analysis/chapter-file.ts";
+import { askBeforeLeaving } from "#dashboard/shell/saved/tab.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
 import { mergeEdits } from "../model/edit-chapter.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
 import { findAddedChapter, setAddedChapter } from "./chapter-library.ts";

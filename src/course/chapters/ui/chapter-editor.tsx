@@ -1,10 +1,10 @@
 /** Edits an added chapter: the order of its figures, and its Markdown. */
 
 import { type ReactNode, useDeferredValue, useEffect, useMemo, useRef, useState } from "react";
-import { saveFile } from "../../../dashboard/shell/save-file.ts";
-import { openCourse } from "../../../dashboard/shell/state/open-course.ts";
-import { Button, IconButton } from "../../../dashboard/parts/widgets/button.tsx";
-import { Icon } from "../../../dashboard/parts/widgets/icon.tsx";
+import { Button, IconButton } from "#dashboard/parts/widgets/button.tsx";
+import { Icon } from "#dashboard/parts/widgets/icon.tsx";
+import { saveFile } from "#dashboard/shell/save-file.ts";
+import { openCourse } from "#dashboard/shell/state/open-course.ts";
 import { listFigurePassages, removeFigure, swapFigures } from "../model/edit-chapter.ts";
 import { whyUnreadable } from "../model/read-chapter.ts";
 import { type ChapterDraft, discardDraft, saveDraft, setDraft } from "./chapter-drafts.ts";

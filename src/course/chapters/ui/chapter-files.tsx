@@ -1,17 +1,17 @@
 /** A chapter as a file: opening one, downloading one, and removing one that was added. */
 
 import { type ReactNode, useMemo, useRef } from "react";
-import { CHAPTERS } from "../../../catalog/chapters.ts";
-import { decodeText, err, normaliseText, ok, pluralize, type Result } from "../../../beam/base/index.ts";
-import { saveFile } from "../../../dashboard/shell/save-file.ts";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { openCourse } from "../../../dashboard/shell/state/open-course.ts";
-import { addNotice } from "../../../dashboard/shell/state/ui-store.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
+import { decodeText, err, normaliseText, ok, pluralize, type Result } from "#beam/base/index.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { saveFile } from "#dashboard/shell/save-file.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
 import { listCodeFiles, withCodeFiles } from "../host/code-files.ts";
 import { detachCode } from "../model/attached-code.ts";
 import type { Warning } from "../model/chapter.ts";
-import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "../../../analysis/chapter-file.ts";
 import { CODE_ENDING } from "../model/figure-code.ts";
 import { findByName } from "../model/hosted-files.ts";
 import { chapterIdOf, readOwnChapter, withUnusedId } from "../model/own-course.ts";

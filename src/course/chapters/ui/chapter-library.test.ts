@@ -2,7 +2,7 @@
 // The course that a site's list and the user's files make, and a chapter in a link.
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
-import { CHAPTERS } from "../../../catalog/chapters.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
 import { figuresOf } from "../model/contents.ts";
 import { readOwnChapter } from "../model/own-course.ts";
 import { takeChapterFiles, takeCodeOfChapters } from "./chapter-files.tsx";

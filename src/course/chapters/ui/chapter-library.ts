@@ -1,11 +1,11 @@
 /** Makes the course of the built-in chapters, the site's list, and the chapters that the user has added to this browser. */
 
-import { CHAPTERS } from "../../../catalog/chapters.ts";
-import { ensure, err, ok, type Result } from "../../../beam/base/index.ts";
-import { noteDeliberateSave } from "../../../dashboard/shell/storage/persistence.ts";
-import { storedRecord, validItems } from "../../../dashboard/shell/storage/stored-record.ts";
+import { type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
+import { ensure, err, ok, type Result } from "#beam/base/index.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
+import { noteDeliberateSave } from "#dashboard/shell/storage/persistence.ts";
+import { storedRecord, validItems } from "#dashboard/shell/storage/stored-record.ts";
 import { detachCode } from "../model/attached-code.ts";
-import { type ChapterFile, LIST_FILE } from "../../../analysis/chapter-file.ts";
 import { entryOf } from "../model/contents.ts";
 import { splitHeader } from "../model/header.ts";
 import {

@@ -1,11 +1,11 @@
 /** A teacher's chapter in a link: its file's name and text as JSON, deflated, in base64url. */
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
-import { fromBase64Url, toBase64Url } from "../../../dashboard/shell/state/base64url.ts";
-import { type CoursePlace, staticAddressOf, writeCoursePlace } from "../../../dashboard/shell/state/course-place.ts";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { fieldsOf, isText } from "../../../dashboard/shell/storage/stored-record.ts";
-import { CHAPTER_BYTES_MAX, type ChapterFile, LIST_FILE } from "../../../analysis/chapter-file.ts";
+import { CHAPTER_BYTES_MAX, type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
+import { fromBase64Url, toBase64Url } from "#dashboard/shell/state/base64url.ts";
+import { type CoursePlace, staticAddressOf, writeCoursePlace } from "#dashboard/shell/state/course-place.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { fieldsOf, isText } from "#dashboard/shell/storage/stored-record.ts";
 import { readChapterView, writeEmbedSection } from "../model/chapter-views.ts";
 import { entryOf } from "../model/contents.ts";
 import { readOwnChapter } from "../model/own-course.ts";

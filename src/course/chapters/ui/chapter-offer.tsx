@@ -1,10 +1,10 @@
 /** A chapter that has come in a link, until the user adds it; or the mistakes of one that cannot be read. */
 
 import { type ReactNode, useEffect, useMemo, useRef } from "react";
-import type { CoursePlace } from "../../../dashboard/shell/state/course-place.ts";
-import { openCourse } from "../../../dashboard/shell/state/open-course.ts";
-import { useLinkRefusal } from "../../../dashboard/shell/state/use-link-refusal.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import type { CoursePlace } from "#dashboard/shell/state/course-place.ts";
+import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import { useLinkRefusal } from "#dashboard/shell/state/use-link-refusal.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
 import { publicText } from "../model/read-chapter.ts";
 import { addChapter, OpenChapterButton } from "./chapter-files.tsx";

@@ -2,16 +2,16 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
-import { pluralize } from "../../../beam/base/index.ts";
-import { lazyComponent } from "../../../dashboard/shell/loading/lazy-component.tsx";
-import { LoadFailure } from "../../../dashboard/shell/loading/load-failure.tsx";
-import { useCode } from "../../../dashboard/shell/loading/use-code.ts";
-import { type CoursePlace, writeCoursePlace } from "../../../dashboard/shell/state/course-place.ts";
-import type { LessonLink } from "../../../dashboard/shell/state/lesson-link.ts";
-import { openCourse } from "../../../dashboard/shell/state/open-course.ts";
-import { useLinkRefusal } from "../../../dashboard/shell/state/use-link-refusal.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import { pluralize } from "#beam/base/index.ts";
+import type { ChapterEntry } from "#catalog/chapter-entry.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { lazyComponent } from "#dashboard/shell/loading/lazy-component.tsx";
+import { LoadFailure } from "#dashboard/shell/loading/load-failure.tsx";
+import { useCode } from "#dashboard/shell/loading/use-code.ts";
+import { type CoursePlace, writeCoursePlace } from "#dashboard/shell/state/course-place.ts";
+import type { LessonLink } from "#dashboard/shell/state/lesson-link.ts";
+import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import { useLinkRefusal } from "#dashboard/shell/state/use-link-refusal.ts";
 import { readGuess } from "../../questions/model/guess.ts";
 import { describeAnswer } from "../../questions/model/question.ts";
 import type { Chapter, Section } from "../model/chapter.ts";

@@ -1,8 +1,8 @@
 /** A chapter's prediction as a quiz: its question on the run of its figure. */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import { dashboardLink } from "../../../dashboard/parts/figures/links.ts";
-import { figureSpec } from "../../../dashboard/parts/figures/spec.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { dashboardLink } from "#dashboard/parts/figures/links.ts";
+import { figureSpec } from "#dashboard/parts/figures/spec.ts";
 import type { DraftQuestion } from "../../class/ui/teach/bench-store.ts";
 import { draftOfPrediction } from "../../class/ui/teach/draft.ts";
 import { canBeQuiz, passagesOf } from "../model/contents.ts";

@@ -3,15 +3,15 @@
 import { type CSSProperties, type ReactNode, use, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { tryLoadCode } from "../../../worker/load-code.ts";
-import { publishedVersion } from "../../../worker/published.ts";
-import { Presses, useCue } from "../../../dashboard/parts/figures/clicker.ts";
-import { lazyComponent } from "../../../dashboard/shell/loading/lazy-component.tsx";
-import { ErrorBoundary } from "../../../dashboard/shell/error-boundary.tsx";
-import { openPlayground } from "../../../dashboard/shell/open-playground.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
-import { runInWorker } from "../../../worker/program/program-client.ts";
-import type { ProgramResult } from "../../../worker/program/run-program.ts";
+import { Presses, useCue } from "#dashboard/parts/figures/clicker.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { ErrorBoundary } from "#dashboard/shell/error-boundary.tsx";
+import { lazyComponent } from "#dashboard/shell/loading/lazy-component.tsx";
+import { openPlayground } from "#dashboard/shell/open-playground.ts";
+import { tryLoadCode } from "#worker/load-code.ts";
+import { runInWorker } from "#worker/program/program-client.ts";
+import type { ProgramResult } from "#worker/program/run-program.ts";
+import { publishedVersion } from "#worker/published.ts";
 import type { FigureBlock } from "../model/chapter.ts";
 import { hasAgents, joinFile } from "../model/figure-code.ts";
 import { useChapter } from "./chapter-context.ts";
@@ -87,7 +87,7 @@ export function useNeedsApproval(): boolean {
 }
 
 async function runOwnCode(code: string, signal: AbortSignal): Promise<ProgramResult> {
-  const sandbox = await tryLoadCode(() => import("../../../worker/program/program-sandbox.ts"));
+  const sandbox = await tryLoadCode(() => import("#worker/program/program-sandbox.ts"));
   return sandbox.ok ? sandbox.value.runInSandbox(code, signal) : { output: sandbox.error, isOk: false };
 }
 

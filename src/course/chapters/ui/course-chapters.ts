@@ -2,9 +2,9 @@
 
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
-import { CHAPTERS } from "../../../catalog/chapters.ts";
-import type { ChapterFile } from "../../../analysis/chapter-file.ts";
+import type { ChapterFile } from "#analysis/chapter-file.ts";
+import type { ChapterEntry } from "#catalog/chapter-entry.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
 import { decodeAddress } from "../model/hosted-files.ts";
 
 export interface CourseChapter extends ChapterEntry {

@@ -2,16 +2,16 @@
 
 import { type ReactNode, useMemo, useRef } from "react";
 import { useStore } from "zustand";
-import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
-import { CHAPTERS } from "../../../catalog/chapters.ts";
-import { GALLERY } from "../../../catalog/gallery.ts";
-import { LABS } from "../../../catalog/labs.ts";
-import { publishedVersion } from "../../../worker/published.ts";
-import { PersistenceText } from "../../../dashboard/shell/saved/persistence-text.tsx";
-import { type CoursePlace, writeCoursePlace } from "../../../dashboard/shell/state/course-place.ts";
-import { writeLabPlace } from "../../../dashboard/shell/state/lab-place.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
-import { keptStore, progressOf } from "../../../dashboard/shell/saved/lab-storage.ts";
+import type { ChapterEntry } from "#catalog/chapter-entry.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
+import { GALLERY } from "#catalog/gallery.ts";
+import { LABS } from "#catalog/labs.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { keptStore, progressOf } from "#dashboard/shell/saved/lab-storage.ts";
+import { PersistenceText } from "#dashboard/shell/saved/persistence-text.tsx";
+import { type CoursePlace, writeCoursePlace } from "#dashboard/shell/state/course-place.ts";
+import { writeLabPlace } from "#dashboard/shell/state/lab-place.ts";
+import { publishedVersion } from "#worker/published.ts";
 import { OpenChapterButton } from "./chapter-files.tsx";
 import { swapAddedChapters } from "./chapter-library.ts";
 import { Mistakes } from "./chapter-offer.tsx";

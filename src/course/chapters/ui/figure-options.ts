@@ -1,25 +1,25 @@
 /** Turns a chapter's figure into the options of a `Figure`. */
 
-import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
-import { runsOnPlatform } from "../../../elixir/project/files.ts";
-import { err, nearestName, ok, type Result } from "../../../beam/base/index.ts";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { AssignsByView } from "../../../worker/assigns/views.ts";
-import { EXAMPLE_REFERENCES } from "../../../worker/examples/references.ts";
-import type { CustomAction } from "../../../worker/input-facts.ts";
-import { loadCode } from "../../../worker/load-code.ts";
-import { loadFaults } from "../../../worker/load-faults.ts";
-import { approveCode } from "../../../worker/sandbox/approval.ts";
+import { err, nearestName, ok, type Result } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import type { FigureOptions } from "#dashboard/parts/figures/spec.ts";
+import { firstPageOf, PAGE_IDS, type PageId } from "#dashboard/shell/navigation/index.ts";
+import { runsOnPlatform } from "#elixir/project/files.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
+import { EXAMPLE_REFERENCES } from "#worker/examples/references.ts";
+import type { CustomAction } from "#worker/input-facts.ts";
+import { loadCode } from "#worker/load-code.ts";
+import { loadFaults } from "#worker/load-faults.ts";
+import { approveCode } from "#worker/sandbox/approval.ts";
 import {
   CODE_PARAMETER,
   codeIn,
   ELIXIR_APPLICATION,
   EXAMPLE_PROJECTS,
   isExampleProject,
-} from "../../../worker/user-code.ts";
-import type { FigureOptions } from "../../../dashboard/parts/figures/spec.ts";
-import { firstPageOf, PAGE_IDS, type PageId } from "../../../dashboard/shell/navigation/index.ts";
+} from "#worker/user-code.ts";
 import type { Chapter, FigureBlock, FigureCode } from "../model/chapter.ts";
 import { figuresOf } from "../model/contents.ts";
 import { hasAgents, joinFile, PLAY_LABEL, whyNoModel } from "../model/figure-code.ts";
@@ -82,7 +82,7 @@ function defaultPageOf(code: FigureCode, text: string): PageId {
 /** The code is not approved here. */
 async function codeOptions(block: FigureBlock, code: FigureCode): Promise<Partial<FigureOptions>> {
   const { fileName, text } = joinFile(block.id, code);
-  const { attach } = await loadCode(() => import("../../../worker/attachments/attach.ts"));
+  const { attach } = await loadCode(() => import("#worker/attachments/attach.ts"));
   const page = PAGE_IDS.find((id) => id === block.page) ?? defaultPageOf(code, text);
   // Elixir in a file, or with a fault function, is about its own processes, which the Overview draws unless it is asked for the trials.
   const isOwnSystem =
@@ -144,12 +144,12 @@ export async function figureOptions(
   if (AGENT_EXAMPLES.includes(scenario)) {
     // The first text stays, so that a chapter's claims still hold when the example changes.
     const code = EXAMPLE_REFERENCES.find((reference) => fileNameOf(reference) === scenario) ?? "";
-    (await loadCode(() => import("../../../worker/examples/texts.ts"))).attachExample(code);
+    (await loadCode(() => import("#worker/examples/texts.ts"))).attachExample(code);
     const ofCode = { ...parameters, [CODE_PARAMETER]: code };
     return ok({ ...options, scenario: "platform", preset: {}, parameters: ofCode, page: page ?? "team" });
   }
   if (!isExampleProject(scenario)) return ok(options);
-  const example = (await loadCode(() => import("../../../worker/diagnosis/examples.ts"))).exampleRun(scenario);
+  const example = (await loadCode(() => import("#worker/diagnosis/examples.ts"))).exampleRun(scenario);
   const own = {
     // An example's nodes have always been `:n1`, also in a stored chapter whose retired parameters imply host names.
     parameters: { hostNames: false, ...example.parameters, ...parameters },

@@ -2,15 +2,15 @@
 
 import { type ReactNode, use, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { loadRenderer } from "../../../dashboard/tools/figure-export/renderer-loader.ts";
-import { Presses, useCue } from "../../../dashboard/parts/figures/clicker.ts";
-import type { Player } from "../../../dashboard/parts/figures/player.ts";
-import { type FigureSpec, figureSpec } from "../../../dashboard/parts/figures/spec.ts";
-import { ChallengeStatus, type Status } from "../../../dashboard/parts/challenge-status.tsx";
-import { type StoryCard, StoryCards } from "../../../dashboard/parts/story-cards.tsx";
-import { TradeOffSlider } from "../../../dashboard/parts/trade-off-slider.tsx";
-import type { VariableAxis } from "../../../dashboard/parts/picture/search/scales.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { ChallengeStatus, type Status } from "#dashboard/parts/challenge-status.tsx";
+import { Presses, useCue } from "#dashboard/parts/figures/clicker.ts";
+import type { Player } from "#dashboard/parts/figures/player.ts";
+import { type FigureSpec, figureSpec } from "#dashboard/parts/figures/spec.ts";
+import type { VariableAxis } from "#dashboard/parts/picture/search/scales.ts";
+import { type StoryCard, StoryCards } from "#dashboard/parts/story-cards.tsx";
+import { TradeOffSlider } from "#dashboard/parts/trade-off-slider.tsx";
+import { loadRenderer } from "#dashboard/tools/figure-export/renderer-loader.ts";
 import type { Condition, Control, FigureBlock, Goal } from "../model/chapter.ts";
 import { figuresOf } from "../model/contents.ts";
 import { type Facts, factsOf } from "../model/facts.ts";

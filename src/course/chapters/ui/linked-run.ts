@@ -1,16 +1,16 @@
 /** The run of a figure with `link:`. */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import { referencesIn } from "../../../beam/world/attachments.ts";
-import { storedBytes } from "../../../worker/attachments/store.ts";
-import { loadCode } from "../../../worker/load-code.ts";
-import { isSessionRun } from "../../../worker/session-file.ts";
-import { codeIn, isExampleProject, programsIn } from "../../../worker/user-code.ts";
-import type { FigureOptions } from "../../../dashboard/parts/figures/spec.ts";
-import { withoutLesson } from "../../../dashboard/shell/state/lesson-link.ts";
-import { readLinkFile } from "../../../dashboard/shell/state/link-files.ts";
-import { CATALOG_IDS, resolveLink } from "../../../dashboard/shell/state/session-address.ts";
-import type { Address } from "../../../dashboard/shell/state/url-state.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { referencesIn } from "#beam/world/attachments.ts";
+import type { FigureOptions } from "#dashboard/parts/figures/spec.ts";
+import { withoutLesson } from "#dashboard/shell/state/lesson-link.ts";
+import { readLinkFile } from "#dashboard/shell/state/link-files.ts";
+import { CATALOG_IDS, resolveLink } from "#dashboard/shell/state/session-address.ts";
+import type { Address } from "#dashboard/shell/state/url-state.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
+import { loadCode } from "#worker/load-code.ts";
+import { isSessionRun } from "#worker/session-file.ts";
+import { codeIn, isExampleProject, programsIn } from "#worker/user-code.ts";
 import type { FigureBlock } from "../model/chapter.ts";
 import { PLAY_LABEL } from "../model/figure-code.ts";
 
@@ -25,15 +25,15 @@ export interface LinkedRun {
 async function attachFiles({ files = [], parameters }: Address): Promise<void> {
   const references = referencesIn(parameters);
   if (references.length === 0) return;
-  const { attach } = await loadCode(() => import("../../../worker/attachments/attach.ts"));
-  const { attachExample } = await loadCode(() => import("../../../worker/examples/texts.ts"));
+  const { attach } = await loadCode(() => import("#worker/attachments/attach.ts"));
+  const { attachExample } = await loadCode(() => import("#worker/examples/texts.ts"));
   for (const packed of files) attach("file", readLinkFile(packed) ?? "");
   for (const reference of references) attachExample(reference);
 }
 
 async function withExampleProject(address: Address): Promise<Address> {
   if (codeIn(address.parameters) !== undefined || !isExampleProject(address.scenario)) return address;
-  const { exampleRun } = await loadCode(() => import("../../../worker/diagnosis/examples.ts"));
+  const { exampleRun } = await loadCode(() => import("#worker/diagnosis/examples.ts"));
   return { ...address, ...exampleRun(address.scenario) };
 }
 

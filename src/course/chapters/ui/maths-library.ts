@@ -1,7 +1,7 @@
 /** KaTeX with its style sheet and fonts, as one optional part of the page. */
 
 import "katex/dist/katex.min.css";
-import { keepParts } from "../../../worker/keep-offline.ts";
+import { keepParts } from "#worker/keep-offline.ts";
 import type { Chapter } from "../model/chapter.ts";
 import { formulasOf } from "../model/contents.ts";
 import { createTypesetter, type Typesetter } from "../model/typeset.ts";

@@ -7,17 +7,17 @@
  * - The stored talk is deleted only once all of it is stored as chapters.
  */
 
-import { pluralize } from "../../../beam/base/index.ts";
-import { describeOtherVersion } from "../../../beam/world/engine.ts";
-import { hashText } from "../../../worker/attachments/reference.ts";
-import { publishedVersion } from "../../../worker/published.ts";
-import type { CoursePlace } from "../../../dashboard/shell/state/course-place.ts";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { withoutLesson } from "../../../dashboard/shell/state/lesson-link.ts";
-import { CATALOG_IDS, resolveLink } from "../../../dashboard/shell/state/session-address.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { describeOtherVersion } from "#beam/world/engine.ts";
+import type { CoursePlace } from "#dashboard/shell/state/course-place.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { withoutLesson } from "#dashboard/shell/state/lesson-link.ts";
+import { CATALOG_IDS, resolveLink } from "#dashboard/shell/state/session-address.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { unsavedStore } from "#dashboard/shell/storage/stored-text.ts";
+import { hashText } from "#worker/attachments/reference.ts";
+import { publishedVersion } from "#worker/published.ts";
 import { readDeck, type Slide } from "../../class/results/deck.ts";
-import { addNotice } from "../../../dashboard/shell/state/ui-store.ts";
-import { unsavedStore } from "../../../dashboard/shell/storage/stored-text.ts";
 import { benchStore } from "../../class/ui/teach/bench-store.ts";
 import { writeSlideSection } from "../model/chapter-views.ts";
 import { appendFigure } from "../model/edit-chapter.ts";

@@ -2,12 +2,12 @@
 // Chapters that are written in the browser, and the talks of earlier releases that become such chapters.
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test, vi } from "vitest";
-import { migratePageId } from "../../../analysis/retired-pages.ts";
-import { codeIn } from "../../../worker/user-code.ts";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { CATALOG_IDS, resolveLink } from "../../../dashboard/shell/state/session-address.ts";
-import { writeAddress } from "../../../dashboard/shell/state/url-state.ts";
-import { retryUnsaved, unsavedStore } from "../../../dashboard/shell/storage/stored-text.ts";
+import { migratePageId } from "#analysis/retired-pages.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { CATALOG_IDS, resolveLink } from "#dashboard/shell/state/session-address.ts";
+import { writeAddress } from "#dashboard/shell/state/url-state.ts";
+import { retryUnsaved, unsavedStore } from "#dashboard/shell/storage/stored-text.ts";
+import { codeIn } from "#worker/user-code.ts";
 import { benchStore } from "../../class/ui/teach/bench-store.ts";
 import { verifyChapter } from "../checker/verify-chapter.tsx";
 import { needsSandbox } from "../host/needs-sandbox.ts";

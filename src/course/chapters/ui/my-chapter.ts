@@ -1,17 +1,17 @@
 /** The chapters that the user writes in this browser: which one gets the next figure, and adding that figure. */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { findCatalogId } from "../../../catalog/folders.ts";
-import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
-import { SPAN_US } from "../../../dashboard/parts/figures/spec.ts";
-import { randomId } from "../../../dashboard/shell/saved/tab.ts";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { withoutLesson } from "../../../dashboard/shell/state/lesson-link.ts";
-import { openCourse } from "../../../dashboard/shell/state/open-course.ts";
-import { CATALOG_IDS, resolveLink } from "../../../dashboard/shell/state/session-address.ts";
-import { addNotice } from "../../../dashboard/shell/state/ui-store.ts";
-import { followOtherTabs, readText, writeText } from "../../../dashboard/shell/storage/stored-text.ts";
-import type { ChapterFile } from "../../../analysis/chapter-file.ts";
+import type { ChapterFile } from "#analysis/chapter-file.ts";
+import { findCatalogId } from "#catalog/folders.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import { SPAN_US } from "#dashboard/parts/figures/spec.ts";
+import { randomId } from "#dashboard/shell/saved/tab.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { withoutLesson } from "#dashboard/shell/state/lesson-link.ts";
+import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import { CATALOG_IDS, resolveLink } from "#dashboard/shell/state/session-address.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { followOtherTabs, readText, writeText } from "#dashboard/shell/storage/stored-text.ts";
 import { figuresOf } from "../model/contents.ts";
 import { appendFigure, type LinkedFigure } from "../model/edit-chapter.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";

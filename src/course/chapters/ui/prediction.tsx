@@ -1,7 +1,7 @@
 /** A prediction: the question, then the figure that answers it, then the verdict. */
 
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { readGuess } from "../../questions/model/guess.ts";
 import { type Answer, describeRightAnswer } from "../../questions/model/question.ts";
 import { QuestionField } from "../../questions/ui/question-field.tsx";

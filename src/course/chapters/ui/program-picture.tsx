@@ -1,10 +1,10 @@
 /** The processes and the messages of a program that has run. A press on a message shows the processes at that moment. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
-import { SequenceDiagram } from "../../../dashboard/parts/sequence-diagram.tsx";
-import { ProcessTree } from "../../../dashboard/parts/picture/supervision/process-tree.tsx";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
-import type { ProgramDrawing } from "../../../worker/program/draw-program.ts";
+import { ProcessTree } from "#dashboard/parts/picture/supervision/process-tree.tsx";
+import { SequenceDiagram } from "#dashboard/parts/sequence-diagram.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import type { ProgramDrawing } from "#worker/program/draw-program.ts";
 import "./program-picture.css";
 
 export function ProgramPicture({ drawing }: { readonly drawing: ProgramDrawing }): ReactNode {

@@ -2,17 +2,17 @@
 // Where the code of a teacher's chapter may run. e2e/own-course.spec.ts has the real sandbox.
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { openPlayground } from "../../../dashboard/shell/open-playground.ts";
+import { openPlayground } from "#dashboard/shell/open-playground.ts";
 import { ChapterContext } from "./chapter-context.ts";
 import { Exercise } from "./program.tsx";
 
-vi.mock("../../../worker/program/program-client.ts", () => ({
+vi.mock("#worker/program/program-client.ts", () => ({
   runInWorker: async (code) => ({ output: `worker: ${code}` }),
 }));
-vi.mock("../../../worker/program/program-sandbox.ts", () => ({
+vi.mock("#worker/program/program-sandbox.ts", () => ({
   runInSandbox: async (code) => ({ output: `sandbox: ${code}` }),
 }));
-vi.mock("../../../dashboard/shell/open-playground.ts", () => ({ openPlayground: vi.fn() }));
+vi.mock("#dashboard/shell/open-playground.ts", () => ({ openPlayground: vi.fn() }));
 vi.mock("./chapter-figure.tsx", () => ({
   LiveFigure: ({ block }) => <p>{`figure of ${block.code.text}`}</p>,
 }));

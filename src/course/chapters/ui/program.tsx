@@ -2,9 +2,9 @@
 
 import { type ComponentProps, type ReactNode, use, useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { Presses } from "../../../dashboard/parts/figures/clicker.ts";
-import { Icon } from "../../../dashboard/parts/widgets/icon.tsx";
-import type { ProgramResult } from "../../../worker/program/run-program.ts";
+import { Presses } from "#dashboard/parts/figures/clicker.ts";
+import { Icon } from "#dashboard/parts/widgets/icon.tsx";
+import type { ProgramResult } from "#worker/program/run-program.ts";
 import type { ExerciseBlock, Program } from "../model/chapter.ts";
 import { figureOfAgents } from "../model/figure-code.ts";
 import { isSameOutput } from "../model/output.ts";

@@ -1,14 +1,14 @@
 /** Saves the progress record as a file, merges one in, or starts again. */
 
 import { type ReactNode, useRef } from "react";
-import { decodeFile } from "../../../beam/base/index.ts";
-import { saveFile } from "../../../dashboard/shell/save-file.ts";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { addNotice } from "../../../dashboard/shell/state/ui-store.ts";
-import { noteDeliberateSave } from "../../../dashboard/shell/storage/persistence.ts";
-import { unsavedStore } from "../../../dashboard/shell/storage/stored-text.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
-import { hasUnsavedLabWork } from "../../../dashboard/shell/saved/lab-storage.ts";
+import { decodeFile } from "#beam/base/index.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { saveFile } from "#dashboard/shell/save-file.ts";
+import { hasUnsavedLabWork } from "#dashboard/shell/saved/lab-storage.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { noteDeliberateSave } from "#dashboard/shell/storage/persistence.ts";
+import { unsavedStore } from "#dashboard/shell/storage/stored-text.ts";
 import { NOT_BEGUN } from "../model/progress.ts";
 import { courseStore, keepChapters } from "./chapter-progress.ts";
 import { lessonStore } from "./lesson-record.ts";

@@ -4,9 +4,16 @@ import { readFileSync } from "node:fs";
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { createElement } from "react";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
+import {
+  keep,
+  keepResult,
+  keptStore,
+  namesOf,
+  readStorage,
+  recordOf,
+} from "#dashboard/shell/saved/lab-storage.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
 import { SpareDrafts } from "../../labs/ui/solution-editor.tsx";
-import { keep, keepResult, keptStore, namesOf, readStorage, recordOf } from "../../../dashboard/shell/saved/lab-storage.ts";
 import { NOT_BEGUN, standingIn } from "../model/progress.ts";
 import { changeChapter, courseStore, keepChapters, mark } from "./chapter-progress.ts";
 import { lessonStore, salvageLessons } from "./lesson-record.ts";

@@ -9,8 +9,7 @@
  */
 
 import * as v from "valibot";
-import { err, ok, parseJson, type Result } from "../../../beam/base/index.ts";
-import { fieldsOf } from "../../../dashboard/shell/storage/stored-record.ts";
+import { err, ok, parseJson, type Result } from "#beam/base/index.ts";
 import {
   type Checked,
   keep,
@@ -19,7 +18,8 @@ import {
   type Records,
   readRecord,
   recordOf,
-} from "../../../dashboard/shell/saved/lab-storage.ts";
+} from "#dashboard/shell/saved/lab-storage.ts";
+import { fieldsOf } from "#dashboard/shell/storage/stored-record.ts";
 import { mergeChapter } from "../model/progress.ts";
 import { courseStore, keepChapters, progressIn } from "./chapter-progress.ts";
 import { lessonStore, mergeLessons, salvageLessons } from "./lesson-record.ts";

@@ -2,11 +2,11 @@
 
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the parts of one text have no other identity
 import { type ReactNode, use, useState } from "react";
-import { publishedVersion } from "../../../worker/published.ts";
-import { Presses } from "../../../dashboard/parts/figures/clicker.ts";
-import { PlainTable } from "../../../dashboard/parts/plain-table.tsx";
-import { writeCoursePlace } from "../../../dashboard/shell/state/course-place.ts";
-import { openCourse } from "../../../dashboard/shell/state/open-course.ts";
+import { Presses } from "#dashboard/parts/figures/clicker.ts";
+import { PlainTable } from "#dashboard/parts/plain-table.tsx";
+import { writeCoursePlace } from "#dashboard/shell/state/course-place.ts";
+import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import { publishedVersion } from "#worker/published.ts";
 import type { Block, Inline, Prose } from "../model/chapter.ts";
 import { figureNumber, passagesOf } from "../model/contents.ts";
 import { hostedPath, isRelative } from "../model/hosted-files.ts";

@@ -1,10 +1,10 @@
 /** The button that publishes added chapters. It asks for the images and files that they name, which the browser does not have. */
 
 import { type ReactNode, useMemo, useRef, useState } from "react";
-import { publishedVersion } from "../../../worker/published.ts";
-import { withCode } from "../../../dashboard/shell/loading/retry.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
-import type { ChapterFile } from "../../../analysis/chapter-file.ts";
+import type { ChapterFile } from "#analysis/chapter-file.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { withCode } from "#dashboard/shell/loading/retry.ts";
+import { publishedVersion } from "#worker/published.ts";
 import { publicText } from "../model/read-chapter.ts";
 
 interface PublishProps {

@@ -1,12 +1,12 @@
 /** Downloads the chapters that were added to this browser as a published site in a zip file. */
 
 import { zipSync } from "fflate";
-import { ok, type Result } from "../../../beam/base/index.ts";
-import { loadBytes } from "../../../worker/load-code.ts";
-import { saveFile } from "../../../dashboard/shell/save-file.ts";
+import { type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
+import { ok, type Result } from "#beam/base/index.ts";
+import { saveFile } from "#dashboard/shell/save-file.ts";
+import { loadBytes } from "#worker/load-code.ts";
 import { assembleSite } from "../host/assemble-site.ts";
 import { collectCourse } from "../host/collect-course.ts";
-import { type ChapterFile, LIST_FILE } from "../../../analysis/chapter-file.ts";
 import { CODE_ENDING } from "../model/figure-code.ts";
 import { addressOf, findByName } from "../model/hosted-files.ts";
 import { chapterIdOf, writeCourseList } from "../model/own-course.ts";

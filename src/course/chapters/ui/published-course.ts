@@ -1,9 +1,9 @@
 /** What is different on a published site: where the author's files lie, which chapters are trusted, and how it updates. */
 
-import { hashText } from "../../../worker/attachments/reference.ts";
-import { isPublishedHash, publishedVersion } from "../../../worker/published.ts";
-import { updateOnce } from "../../../dashboard/shell/app/update.ts";
-import { fieldsOf, isText } from "../../../dashboard/shell/storage/stored-record.ts";
+import { updateOnce } from "#dashboard/shell/app/update.ts";
+import { fieldsOf, isText } from "#dashboard/shell/storage/stored-record.ts";
+import { hashText } from "#worker/attachments/reference.ts";
+import { isPublishedHash, publishedVersion } from "#worker/published.ts";
 import { addressOf } from "../model/hosted-files.ts";
 import { COURSE_FOLDER, SITE_RECORD_FILE } from "../model/published-site.ts";
 

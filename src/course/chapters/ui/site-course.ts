@@ -1,12 +1,12 @@
 /** Fetches the site's `course.txt` and the chapters that it names, and keeps a copy for when the site cannot be reached. */
 
-import { decodeBytes, decodeText, ok } from "../../../beam/base/index.ts";
-import { publishedVersion } from "../../../worker/published.ts";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { addNotice } from "../../../dashboard/shell/state/ui-store.ts";
-import { isText, storedRecord, validEntries } from "../../../dashboard/shell/storage/stored-record.ts";
+import { LIST_FILE } from "#analysis/chapter-file.ts";
+import { decodeBytes, decodeText, ok } from "#beam/base/index.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { isText, storedRecord, validEntries } from "#dashboard/shell/storage/stored-record.ts";
+import { publishedVersion } from "#worker/published.ts";
 import { withCodeFiles } from "../host/code-files.ts";
-import { LIST_FILE } from "../../../analysis/chapter-file.ts";
 import { filesInList } from "../model/own-course.ts";
 import { STORAGE_KEYS } from "./course-chapters.ts";
 import { addressInCourse } from "./published-course.ts";

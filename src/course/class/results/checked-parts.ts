@@ -7,9 +7,9 @@
  * - Every intact text is recovered, even if others are damaged.
  */
 
-import { createLanes, mixString } from "../../../beam/base/index.ts";
-import type { Parsed } from "../../../dashboard/shell/state/input-codec.ts";
-import { decodeFully, decodeOnce, ENCODED_BLANKS } from "../../../dashboard/shell/state/link-repair.ts";
+import { createLanes, mixString } from "#beam/base/index.ts";
+import type { Parsed } from "#dashboard/shell/state/input-codec.ts";
+import { decodeFully, decodeOnce, ENCODED_BLANKS } from "#dashboard/shell/state/link-repair.ts";
 import { toLetters } from "./letters.ts";
 
 const CHECK_LETTERS = 2;

@@ -24,10 +24,10 @@
  * @format Quiz codes
  */
 
-import { normaliseText } from "../../../beam/base/index.ts";
+import { normaliseText } from "#beam/base/index.ts";
+import type { Parsed } from "#dashboard/shell/state/input-codec.ts";
 import { isRightAnswer } from "../../questions/model/grade.ts";
 import type { Answer, ChoiceQuestion } from "../../questions/model/question.ts";
-import type { Parsed } from "../../../dashboard/shell/state/input-codec.ts";
 import { GROUP_LENGTH, meantLetters } from "./letters.ts";
 import { codeBeginning, groupsOf, readCode } from "./result-code.ts";
 import { type Sheet, type SheetQuestion, valuesOf } from "./sheet.ts";

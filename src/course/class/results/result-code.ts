@@ -9,8 +9,8 @@
  * - A wrong letter, a transposition or a misplaced group is detected, and the group is identified.
  */
 
+import type { Parsed } from "#dashboard/shell/state/input-codec.ts";
 import type { Answer } from "../../questions/model/question.ts";
-import type { Parsed } from "../../../dashboard/shell/state/input-codec.ts";
 import {
   fromLetters,
   GROUP_DATA,

@@ -1,7 +1,7 @@
 /** Tells whether a lab file needs no approval, because it is or was built in, or the user has added it to the list. */
 
-import { contentHashOf, fileNameOf } from "../../../beam/world/attachments.ts";
-import { attachmentOf } from "../../../worker/attachments/reference.ts";
+import { contentHashOf, fileNameOf } from "#beam/world/attachments.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
 import { labFileOf } from "./lab-library.ts";
 
 /** The hashes of the built-in labs of earlier releases that have changed since. A link to a run contains its lab's file. */

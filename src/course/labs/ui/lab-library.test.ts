@@ -2,11 +2,11 @@
 import { expect, it, vi } from "vitest";
 import { addLab, labFileOf, listBuiltInLabs, openLab } from "./lab-library.ts";
 
-vi.mock("../../../catalog/labs.ts", () => {
+vi.mock("#catalog/labs.ts", () => {
   const starters = { elixir: async () => "built in", typescript: async () => "built in" };
   return { LABS: ["raft-store", "later"].map((id) => ({ id, lab: async () => "built in", starters })) };
 });
-vi.mock("../../../worker/labs/lab-client.ts", () => ({
+vi.mock("#worker/labs/lab-client.ts", () => ({
   describeLab: async ({ text }) => ({
     ok: true,
     value: { id: text, title: "Mine", summary: "", starters: {} },

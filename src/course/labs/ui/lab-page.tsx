@@ -2,22 +2,27 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { pluralize, type Result } from "../../../beam/base/index.ts";
-import { isLoadFailure } from "../../../worker/load-code.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
-import { LoadFailure } from "../../../dashboard/shell/loading/load-failure.tsx";
-import { saveFile } from "../../../dashboard/shell/save-file.ts";
-import { useSession } from "../../../dashboard/shell/session-context.tsx";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { openCourse } from "../../../dashboard/shell/state/open-course.ts";
-import type { Session } from "../../../dashboard/shell/state/session.ts";
-import { defaultAddress } from "../../../dashboard/shell/state/session-address.ts";
-import { useLinkRefusal } from "../../../dashboard/shell/state/use-link-refusal.ts";
-import { noteDeliberateSave } from "../../../dashboard/shell/storage/persistence.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
-import { useChapterOfLab } from "../../chapters/ui/stored-course.ts";
-import { approvedParameters, checkInSandbox, type LabFiles } from "../../../worker/labs/lab-client.ts";
-import { LAB_PARAMETER } from "../../../worker/labs/lab-files.ts";
+import { pluralize, type Result } from "#beam/base/index.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { LoadFailure } from "#dashboard/shell/loading/load-failure.tsx";
+import { saveFile } from "#dashboard/shell/save-file.ts";
+import {
+  changeProgress,
+  keepResult,
+  keptStore,
+  noteOwnSolution,
+  progressOf,
+  recordOf,
+} from "#dashboard/shell/saved/lab-storage.ts";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import type { Session } from "#dashboard/shell/state/session.ts";
+import { defaultAddress } from "#dashboard/shell/state/session-address.ts";
+import { useLinkRefusal } from "#dashboard/shell/state/use-link-refusal.ts";
+import { noteDeliberateSave } from "#dashboard/shell/storage/persistence.ts";
+import { approvedParameters, checkInSandbox, type LabFiles } from "#worker/labs/lab-client.ts";
+import { LAB_PARAMETER } from "#worker/labs/lab-files.ts";
 import type {
   LabFailure,
   LabInfo,
@@ -26,14 +31,16 @@ import type {
   LabResult,
   StageInfo,
   StageResult,
-} from "../../../worker/labs/model/results.ts";
+} from "#worker/labs/model/results.ts";
+import { isLoadFailure } from "#worker/load-code.ts";
+import type { UserCode } from "#worker/user-code.ts";
+import { useChapterOfLab } from "../../chapters/ui/stored-course.ts";
 import { closeLabs } from "./close-labs.ts";
 import { mergeLinkFaults } from "./fault-lines.ts";
 import { hashOf, labIdOf } from "./known-labs.ts";
 import { type OpenLab, openLab, solutionName } from "./lab-library.ts";
 import { languagesOf, SolutionEditor } from "./solution-editor.tsx";
 import { StageTable } from "./stage-table.tsx";
-import { changeProgress, keepResult, keptStore, noteOwnSolution, progressOf, recordOf } from "../../../dashboard/shell/saved/lab-storage.ts";
 import { TaskText } from "./task-text.tsx";
 
 const HINTS_ID = "lab-hints";

@@ -1,21 +1,21 @@
 /** Takes the headline's place above a lab's run: the violation, the faults that led to it, and the way back to the code. */
 
 import { type ReactNode, useMemo, useState } from "react";
-import { decodeBytes } from "../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import { storedBytes } from "../../../worker/attachments/store.ts";
-import { useSession } from "../../../dashboard/shell/session-context.tsx";
-import { useRunState } from "../../../dashboard/shell/state/hooks.ts";
-import { placeOfLabFile } from "../../../dashboard/shell/state/lab-file.ts";
-import { openLabs } from "../../../dashboard/shell/state/open-labs.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
-import { formatTime } from "../../../dashboard/parts/widgets/format.ts";
-import { Icon } from "../../../dashboard/parts/widgets/icon.tsx";
-import { LAB_PARAMETER } from "../../../worker/labs/lab-files.ts";
+import { decodeBytes } from "#beam/base/index.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { formatTime } from "#dashboard/parts/widgets/format.ts";
+import { Icon } from "#dashboard/parts/widgets/icon.tsx";
+import { changeProgress, findOwnSolution } from "#dashboard/shell/saved/lab-storage.ts";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { useRunState } from "#dashboard/shell/state/hooks.ts";
+import { placeOfLabFile } from "#dashboard/shell/state/lab-file.ts";
+import { openLabs } from "#dashboard/shell/state/open-labs.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
+import { LAB_PARAMETER } from "#worker/labs/lab-files.ts";
 import { mergeLinkFaults } from "./fault-lines.ts";
 import { labIdOf } from "./known-labs.ts";
 import { labFileOf } from "./lab-library.ts";
-import { changeProgress, findOwnSolution } from "../../../dashboard/shell/saved/lab-storage.ts";
 import "./lab-run-bar.css";
 
 interface Violation {

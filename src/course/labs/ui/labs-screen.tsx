@@ -2,39 +2,10 @@
 
 import { type DragEvent, type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { attach } from "../../../worker/attachments/attach.ts";
-import { keepParts } from "../../../worker/keep-offline.ts";
-import { isApproved } from "../../../worker/sandbox/approval.ts";
-import { CodeView, type Place } from "../../../dashboard/tools/editor/code-view.tsx";
-import { errorLinesOf } from "../../../dashboard/tools/editor/error-places.ts";
-import { ErrorText } from "../../../dashboard/tools/editor/error-text.tsx";
-import { HIGHLIGHTING } from "../../../dashboard/tools/editor/use-language.ts";
-import { PersistenceText } from "../../../dashboard/shell/saved/persistence-text.tsx";
-import { onFileDrag } from "../../../dashboard/shell/file-drop.ts";
-import { saveFile } from "../../../dashboard/shell/save-file.ts";
-import { useSession } from "../../../dashboard/shell/session-context.tsx";
-import { usePausedRun } from "../../../dashboard/shell/use-paused-run.ts";
-import { useTabTitle } from "../../../dashboard/shell/use-tab-title.ts";
-import { uiStore, useUi } from "../../../dashboard/shell/state/hooks.ts";
-import { placeOfLabFile } from "../../../dashboard/shell/state/lab-file.ts";
-import { LAB_LIST, type LabPlace, writeLabPlace } from "../../../dashboard/shell/state/lab-place.ts";
-import { withEndCheck } from "../../../dashboard/shell/state/link-fields.ts";
-import { readLinkFile } from "../../../dashboard/shell/state/link-files.ts";
-import { loopbackNote } from "../../../dashboard/shell/state/loopback.ts";
-import { openCourse } from "../../../dashboard/shell/state/open-course.ts";
-import { openLabs } from "../../../dashboard/shell/state/open-labs.ts";
-import { addNotice } from "../../../dashboard/shell/state/ui-store.ts";
-import { useLinkRefusal } from "../../../dashboard/shell/state/use-link-refusal.ts";
-import { unsavedStore } from "../../../dashboard/shell/storage/stored-text.ts";
-import { Button, IconButton } from "../../../dashboard/parts/widgets/button.tsx";
-import { Icon } from "../../../dashboard/parts/widgets/icon.tsx";
-import { ProgressFileButtons } from "../../chapters/ui/progress-actions.tsx";
-import { useChapterOfLab } from "../../chapters/ui/stored-course.ts";
-import { labFileName } from "../../../worker/labs/lab-files.ts";
-import { closeLabs } from "./close-labs.ts";
-import { addLab, listBuiltInLabs } from "./lab-library.ts";
-import { LabPage } from "./lab-page.tsx";
-import { OpenFileButton } from "./open-file.tsx";
+import { Button, IconButton } from "#dashboard/parts/widgets/button.tsx";
+import { Icon } from "#dashboard/parts/widgets/icon.tsx";
+import { onFileDrag } from "#dashboard/shell/file-drop.ts";
+import { saveFile } from "#dashboard/shell/save-file.ts";
 import {
   type AddedLab,
   forget,
@@ -45,8 +16,37 @@ import {
   namesOf,
   progressOf,
   recordOf,
-} from "../../../dashboard/shell/saved/lab-storage.ts";
-import "../../../dashboard/tools/editor/editor.css";
+} from "#dashboard/shell/saved/lab-storage.ts";
+import { PersistenceText } from "#dashboard/shell/saved/persistence-text.tsx";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { uiStore, useUi } from "#dashboard/shell/state/hooks.ts";
+import { placeOfLabFile } from "#dashboard/shell/state/lab-file.ts";
+import { LAB_LIST, type LabPlace, writeLabPlace } from "#dashboard/shell/state/lab-place.ts";
+import { withEndCheck } from "#dashboard/shell/state/link-fields.ts";
+import { readLinkFile } from "#dashboard/shell/state/link-files.ts";
+import { loopbackNote } from "#dashboard/shell/state/loopback.ts";
+import { openCourse } from "#dashboard/shell/state/open-course.ts";
+import { openLabs } from "#dashboard/shell/state/open-labs.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { useLinkRefusal } from "#dashboard/shell/state/use-link-refusal.ts";
+import { unsavedStore } from "#dashboard/shell/storage/stored-text.ts";
+import { usePausedRun } from "#dashboard/shell/use-paused-run.ts";
+import { useTabTitle } from "#dashboard/shell/use-tab-title.ts";
+import { CodeView, type Place } from "#dashboard/tools/editor/code-view.tsx";
+import { errorLinesOf } from "#dashboard/tools/editor/error-places.ts";
+import { ErrorText } from "#dashboard/tools/editor/error-text.tsx";
+import { HIGHLIGHTING } from "#dashboard/tools/editor/use-language.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import { keepParts } from "#worker/keep-offline.ts";
+import { labFileName } from "#worker/labs/lab-files.ts";
+import { isApproved } from "#worker/sandbox/approval.ts";
+import { ProgressFileButtons } from "../../chapters/ui/progress-actions.tsx";
+import { useChapterOfLab } from "../../chapters/ui/stored-course.ts";
+import { closeLabs } from "./close-labs.ts";
+import { addLab, listBuiltInLabs } from "./lab-library.ts";
+import { LabPage } from "./lab-page.tsx";
+import { OpenFileButton } from "./open-file.tsx";
+import "#dashboard/tools/editor/editor.css";
 import "./labs.css";
 import "./lab-page.css";
 

@@ -1,19 +1,19 @@
 /** Takes a chosen or dropped file: a lab file goes to its approval, a solution replaces its lab's draft, and progress is merged. */
 
 import { type ReactNode, useRef } from "react";
-import { isElixirFile } from "../../../elixir/project/files.ts";
-import { decodeFile } from "../../../beam/base/index.ts";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { definesLab, placeOfLabFile } from "../../../dashboard/shell/state/lab-file.ts";
-import { FILE_BYTES_MAX } from "../../../dashboard/shell/state/link-files.ts";
-import { openLabs } from "../../../dashboard/shell/state/open-labs.ts";
-import { addNotice } from "../../../dashboard/shell/state/ui-store.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import { decodeFile } from "#beam/base/index.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { keep, keepDraft, keptStore, recordOf } from "#dashboard/shell/saved/lab-storage.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { definesLab, placeOfLabFile } from "#dashboard/shell/state/lab-file.ts";
+import { FILE_BYTES_MAX } from "#dashboard/shell/state/link-files.ts";
+import { openLabs } from "#dashboard/shell/state/open-labs.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { labIdIn } from "#worker/labs/lab-files.ts";
+import type { LabInfo, LabLanguage } from "#worker/labs/model/results.ts";
 import { loadProgress } from "../../chapters/ui/progress-actions.tsx";
-import { labIdIn } from "../../../worker/labs/lab-files.ts";
-import type { LabInfo, LabLanguage } from "../../../worker/labs/model/results.ts";
 import { LANGUAGES, openLab, solutionName } from "./lab-library.ts";
-import { keep, keepDraft, keptStore, recordOf } from "../../../dashboard/shell/saved/lab-storage.ts";
 
 const EXTENSIONS = [".ts", ".mts", ".js", ".mjs", ".ex", ".exs"];
 

@@ -2,18 +2,26 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { pluralize } from "../../../beam/base/index.ts";
-import { CodeView, type Place } from "../../../dashboard/tools/editor/code-view.tsx";
-import { errorLinesOf } from "../../../dashboard/tools/editor/error-places.ts";
-import { ErrorText } from "../../../dashboard/tools/editor/error-text.tsx";
-import { useLanguage } from "../../../dashboard/tools/editor/use-language.ts";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { addNotice } from "../../../dashboard/shell/state/ui-store.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
-import type { LabInfo, LabLanguage } from "../../../worker/labs/model/results.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import {
+  changeProgress,
+  forget,
+  keep,
+  keepDraft,
+  keptStore,
+  namesOf,
+  recordOf,
+} from "#dashboard/shell/saved/lab-storage.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { CodeView, type Place } from "#dashboard/tools/editor/code-view.tsx";
+import { errorLinesOf } from "#dashboard/tools/editor/error-places.ts";
+import { ErrorText } from "#dashboard/tools/editor/error-text.tsx";
+import { useLanguage } from "#dashboard/tools/editor/use-language.ts";
+import type { LabInfo, LabLanguage } from "#worker/labs/model/results.ts";
 import { LANGUAGES, solutionName } from "./lab-library.ts";
 import { OpenFileButton, replaceDraft } from "./open-file.tsx";
-import { changeProgress, forget, keep, keepDraft, keptStore, namesOf, recordOf } from "../../../dashboard/shell/saved/lab-storage.ts";
 
 interface SolutionProps {
   readonly info: LabInfo;

@@ -1,18 +1,18 @@
 /** A notebook's cell: its editor, its button, and the console's answer to it. */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
-import type { ConsoleFigure, FigureProcess } from "../../../beam/world/console.ts";
-import type { SupervisionAssigns, SupervisionRow } from "../../../worker/assigns/supervision.ts";
-import { CodeView } from "../../../dashboard/tools/editor/code-view.tsx";
-import { ELIXIR_LANGUAGE } from "../../../dashboard/tools/editor/elixir-language.ts";
-import { EntryDiagram } from "../../../dashboard/parts/messages/entry-diagram.tsx";
-import type { useMessageCounts } from "../../../dashboard/parts/messages/use-exchanges.ts";
-import { PlainTable } from "../../../dashboard/parts/plain-table.tsx";
-import { ProcessTree } from "../../../dashboard/parts/picture/supervision/process-tree.tsx";
-import type { EntryGroup } from "../../../dashboard/tools/playground/entry-groups.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
-import type { CellState } from "../../../dashboard/tools/notebook/cell-states.ts";
-import type { Cell } from "../../../dashboard/tools/notebook/read-notebook.ts";
+import type { ConsoleFigure, FigureProcess } from "#beam/world/console.ts";
+import { EntryDiagram } from "#dashboard/parts/messages/entry-diagram.tsx";
+import type { useMessageCounts } from "#dashboard/parts/messages/use-exchanges.ts";
+import { ProcessTree } from "#dashboard/parts/picture/supervision/process-tree.tsx";
+import { PlainTable } from "#dashboard/parts/plain-table.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { CodeView } from "#dashboard/tools/editor/code-view.tsx";
+import { ELIXIR_LANGUAGE } from "#dashboard/tools/editor/elixir-language.ts";
+import type { CellState } from "#dashboard/tools/notebook/cell-states.ts";
+import type { Cell } from "#dashboard/tools/notebook/read-notebook.ts";
+import type { EntryGroup } from "#dashboard/tools/playground/entry-groups.ts";
+import type { SupervisionAssigns, SupervisionRow } from "#worker/assigns/supervision.ts";
 
 interface CellProps extends CellState {
   readonly cell: Cell;

@@ -1,6 +1,6 @@
 /** The axes and point positions of a predicted or measured curve. */
 import type { PointerEventHandler, ReactNode, Ref } from "react";
-import { formatNumber } from "../../../dashboard/parts/widgets/format.ts";
+import { formatNumber } from "#dashboard/parts/widgets/format.ts";
 import type { CurveQuestion } from "../model/question.ts";
 
 export const CURVE = { width: 360, height: 190, left: 44, right: 14, top: 12, bottom: 34 } as const;

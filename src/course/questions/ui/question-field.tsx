@@ -1,9 +1,9 @@
 /** The input for a question: a number, a single choice, multiple choices or a curve. All work by keyboard. */
 
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useEffect, useId, useRef } from "react";
-import { uiStore, useUi } from "../../../dashboard/shell/state/hooks.ts";
-import { select } from "../../../dashboard/shell/state/ui-store.ts";
-import { formatNumber, unbroken } from "../../../dashboard/parts/widgets/format.ts";
+import { formatNumber, unbroken } from "#dashboard/parts/widgets/format.ts";
+import { uiStore, useUi } from "#dashboard/shell/state/hooks.ts";
+import { select } from "#dashboard/shell/state/ui-store.ts";
 import { readGuess, writeGuess } from "../model/guess.ts";
 import {
   type ChoiceQuestion,

@@ -1,11 +1,11 @@
 /** The reader's answer beside the right one, with the error in the question's unit. */
 
 import type { ReactNode } from "react";
-import type { XyAxis, XySeries } from "../../../dashboard/parts/charts/chart-types.ts";
-import { XyChart } from "../../../dashboard/parts/charts/xy-chart.tsx";
-import { PlainTable } from "../../../dashboard/parts/plain-table.tsx";
-import { formatNumber, unbroken } from "../../../dashboard/parts/widgets/format.ts";
-import { Icon } from "../../../dashboard/parts/widgets/icon.tsx";
+import type { XyAxis, XySeries } from "#dashboard/parts/charts/chart-types.ts";
+import { XyChart } from "#dashboard/parts/charts/xy-chart.tsx";
+import { PlainTable } from "#dashboard/parts/plain-table.tsx";
+import { formatNumber, unbroken } from "#dashboard/parts/widgets/format.ts";
+import { Icon } from "#dashboard/parts/widgets/icon.tsx";
 import { gradeAnswer } from "../model/grade.ts";
 import {
   type Answer,

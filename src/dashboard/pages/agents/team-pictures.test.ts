@@ -2,18 +2,18 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import type { Run } from "../../../analysis/run/run.ts";
-import { briefLines } from "../../../cli/summary-brief.ts";
-import { teamLines } from "../../../cli/summary-team.ts";
-import { ensure } from "../../../beam/base/index.ts";
-import type { ViewParams } from "../../../worker/live-view.ts";
-import { createRunView } from "../../../worker/views/run-view.ts";
-import { readMessageHistory } from "../../../mabeam/platform/index.ts";
-import { loadModel, playModel } from "../../../api/user-code/testkit/play-model.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { loadModel, playModel } from "#api/user-code/testkit/play-model.ts";
+import { ensure } from "#beam/base/index.ts";
+import { briefLines } from "#cli/summary-brief.ts";
+import { teamLines } from "#cli/summary-team.ts";
+import { readMessageHistory } from "#mabeam/platform/index.ts";
+import type { ViewParams } from "#worker/live-view.ts";
+import { createRunView } from "#worker/views/run-view.ts";
 import { listTicks } from "../../parts/charts/ticks.ts";
-import { listPhaseSteps } from "../../tools/figure-export/story.ts";
 import { toNextMessage } from "../../parts/figures/next-message.ts";
 import { groupInvariants } from "../../shell/menus/invariant-list.tsx";
+import { listPhaseSteps } from "../../tools/figure-export/story.ts";
 import { listSimilarResults, repeatsResult } from "./ui/own-team/field-chart.tsx";
 import { colourKind, createColourer } from "./ui/own-team/field-colours.ts";
 import { describePoint } from "./ui/own-team/team-point.ts";

@@ -1,6 +1,6 @@
 /** The tabs of the Telemetry page, which the navigation lists before any of its code is loaded. */
 
-import type { PageEntry } from "../../../analysis/catalog.ts";
+import type { PageEntry } from "#analysis/catalog.ts";
 
 export const TABS: readonly PageEntry[] = [
   {

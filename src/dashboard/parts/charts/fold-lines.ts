@@ -5,7 +5,7 @@
  * The lines that stay are chosen by their given order, not by their values: a line keeps its colour while the run
  * goes on.
  */
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { type ChartBand, type ChartLine, LINES_MAX } from "./chart-types.ts";
 
 /** Id of the line that aggregates the folded ones. It is drawn in a neutral colour. */

@@ -7,8 +7,8 @@
  * - A ghost is never folded into a band and never counts as one of the chart's own lines.
  */
 import { useMemo } from "react";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { RunCurves } from "../../../worker/compare-protocol.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { RunCurves } from "#worker/compare-protocol.ts";
 import { useCompare } from "../../shell/state/compare-store.ts";
 import type { ChartData, ChartLine, ChartMark, Ghost } from "./chart-types.ts";
 import { holdingIndex, nearestIndex } from "./cursor.ts";

@@ -1,6 +1,6 @@
 /** A chart's values at one time, formatted once for both the visible readout and screen readers. */
 
-import { formatSeconds } from "../../../analysis/figures/numbers.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
 import { unbroken } from "../widgets/format.ts";
 import type { ChartData, ChartLine } from "./chart-types.ts";
 import { holdingIndex, nearestIndex } from "./cursor.ts";

@@ -1,7 +1,7 @@
 /** One metric series as a chart. Its data is made anew only when that series or the time axis has changed. */
 import { useCallback, useMemo } from "react";
-import type { MetricSeries } from "../../../worker/assigns/views.ts";
-import type { RunCurves } from "../../../worker/compare-protocol.ts";
+import type { MetricSeries } from "#worker/assigns/views.ts";
+import type { RunCurves } from "#worker/compare-protocol.ts";
 import { timeSeriesData } from "../time-series.tsx";
 import { Chart } from "./chart.tsx";
 import type { ChartData } from "./chart-types.ts";

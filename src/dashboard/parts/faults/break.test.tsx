@@ -2,9 +2,9 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { assignsFixture } from "../../../testing/testkit/assigns/all.ts";
-import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
-import { faultFacade } from "../../../worker/fault-facade.ts";
+import { assignsFixture } from "#testing/testkit/assigns/all.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import { faultFacade } from "#worker/fault-facade.ts";
 import { SessionProvider } from "../../shell/session-context.tsx";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";
 import { EMPTY_RUN } from "../../shell/state/run-store.ts";

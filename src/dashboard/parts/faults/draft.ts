@@ -5,9 +5,9 @@
  * Invariant: a draft knows no fault by name; it is made from the parameters of the palette.
  */
 
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import type { FaultFacade, FaultFacts, FaultParameter } from "../../../worker/fault-facade.ts";
-import type { Action } from "../../../worker/protocol.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
+import type { FaultFacade, FaultFacts, FaultParameter } from "#worker/fault-facade.ts";
+import type { Action } from "#worker/protocol.ts";
 
 export interface Draft {
   readonly fault: FaultFacts;

@@ -2,7 +2,7 @@
 
 import { act, renderHook } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";
 import { countOpenRequest } from "../../shell/state/run-store.ts";
 import { expectRefusals, useOutcomeNotice } from "./outcome-notice.ts";

@@ -4,8 +4,8 @@
  */
 
 import { useEffect, useRef, useState } from "react";
-import { listCures } from "../../../analysis/faults/fault.ts";
-import type { FaultFacade, FaultFacts } from "../../../worker/fault-facade.ts";
+import { listCures } from "#analysis/faults/fault.ts";
+import type { FaultFacade, FaultFacts } from "#worker/fault-facade.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { runStore, uiStore, useAssigns, useRun, useUi } from "../../shell/state/hooks.ts";
 import { exactNowUs } from "../../shell/state/scrubbing.ts";

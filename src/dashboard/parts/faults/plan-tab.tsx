@@ -6,7 +6,7 @@
  */
 
 import { useId, useMemo, useRef, useState } from "react";
-import type { FaultFacade } from "../../../worker/fault-facade.ts";
+import type { FaultFacade } from "#worker/fault-facade.ts";
 import { saveFile } from "../../shell/save-file.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { runStore, uiStore, useAssigns, useRun } from "../../shell/state/hooks.ts";

@@ -1,12 +1,12 @@
 /** A figure's access to a simulation worker, which shows one run at a time. */
 
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import { type Client, createClient } from "../../../worker/client.ts";
-import type { ClientOptions } from "../../../worker/client-types.ts";
-import { tryLoadCode } from "../../../worker/load-code.ts";
-import type { Reply } from "../../../worker/protocol.ts";
-import { isApproved } from "../../../worker/sandbox/approval.ts";
-import { codeIn, programsIn } from "../../../worker/user-code.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
+import { type Client, createClient } from "#worker/client.ts";
+import type { ClientOptions } from "#worker/client-types.ts";
+import { tryLoadCode } from "#worker/load-code.ts";
+import type { Reply } from "#worker/protocol.ts";
+import { isApproved } from "#worker/sandbox/approval.ts";
+import { codeIn, programsIn } from "#worker/user-code.ts";
 import type { PageId } from "../../shell/navigation/index.ts";
 import { arriveAt, untilState } from "../../shell/state/arrival.ts";
 import { applyFrame, createRunStore, dropView, type RunStore } from "../../shell/state/run-store.ts";
@@ -33,7 +33,7 @@ export async function show({ client, store }: Connection, us: number): Promise<R
 const startSandbox: NonNullable<ClientOptions["startSandbox"]> = async (parameters) => {
   if (!programsIn(parameters).every(isApproved))
     return { ok: false, error: "It runs a user's code. Open that in the dashboard and approve it first." };
-  const code = await tryLoadCode(() => import("../../../worker/sandbox/prepare.ts"));
+  const code = await tryLoadCode(() => import("#worker/sandbox/prepare.ts"));
   return code.ok ? code.value.takeSandbox(parameters) : code;
 };
 

@@ -1,14 +1,14 @@
 /** The dashboard's open run in the terms of a figure. */
 
-import { overridesIn } from "../../../beam/world/parameter-defaults.ts";
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import type { InputRecord } from "../../../worker/protocol.ts";
-import type { TopicCommands, TopicParts } from "../picture/contract.ts";
+import { overridesIn } from "#beam/world/parameter-defaults.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
+import type { InputRecord } from "#worker/protocol.ts";
 import { arriveAt, untilState } from "../../shell/state/arrival.ts";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";
 import { reopenWith } from "../../shell/state/reopen-with.ts";
 import type { Session } from "../../shell/state/session.ts";
 import { isLocked } from "../../shell/state/ui-store.ts";
+import type { TopicCommands, TopicParts } from "../picture/contract.ts";
 import type { FigureMoment } from "./handle.ts";
 import { type FigureSpec, figureSpec, SPAN_US } from "./spec.ts";
 

@@ -1,8 +1,8 @@
 /** What a picture's action asks for, as data, and how a figure's run carries it out. */
 
-import { overridesIn } from "../../../beam/world/parameter-defaults.ts";
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import type { Action, InputRecord, Parameters, Transport } from "../../../worker/protocol.ts";
+import { overridesIn } from "#beam/world/parameter-defaults.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
+import type { Action, InputRecord, Parameters, Transport } from "#worker/protocol.ts";
 import type { Restart, TopicCommands } from "../picture/contract.ts";
 import type { FigureSpec } from "./spec.ts";
 

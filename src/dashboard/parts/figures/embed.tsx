@@ -2,10 +2,7 @@
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import type { TopicParts } from "../picture/contract.ts";
-import { Pace, paceOf } from "../picture/pace.ts";
-import { OnMissingHeight } from "../picture/picture.tsx";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 import { ErrorBoundary } from "../../shell/error-boundary.tsx";
 import { IncidentLine, ShowsOpenRun } from "../../shell/incident-line.tsx";
 import { useIsPlayground } from "../../shell/open-playground.ts";
@@ -18,6 +15,9 @@ import type { RunState } from "../../shell/state/run-store.ts";
 import type { Session } from "../../shell/state/session.ts";
 import { CATALOG_IDS, resolveLink } from "../../shell/state/session-address.ts";
 import { isLocked, setParams } from "../../shell/state/ui-store.ts";
+import type { TopicParts } from "../picture/contract.ts";
+import { Pace, paceOf } from "../picture/pace.ts";
+import { OnMissingHeight } from "../picture/picture.tsx";
 import { Button } from "../widgets/button.tsx";
 import { useMedia } from "../widgets/use-media.ts";
 import { usePlayCue } from "./clicker.ts";

@@ -1,8 +1,8 @@
 /** The parts of a figure that a chapter and an embed share: the outcome above the picture, and the bar of controls. */
 import type { CSSProperties, ReactNode } from "react";
+import type { Lock } from "../../shell/state/display.ts";
 import type { TopicParts } from "../picture/contract.ts";
 import { OutcomeText } from "../picture/topic.tsx";
-import type { Lock } from "../../shell/state/display.ts";
 import { Button, IconButton } from "../widgets/button.tsx";
 import { formatTime } from "../widgets/format.ts";
 import { Icon } from "../widgets/icon.tsx";

@@ -4,12 +4,12 @@ import { act, cleanup, fireEvent, render, screen, waitFor, within } from "@testi
 import { expose } from "comlink";
 import { createRef, type ReactNode } from "react";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
-import { readResource } from "../../../worker/node/resources.ts";
-import { RunHost } from "../../../worker/run-host.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { readResource } from "#worker/node/resources.ts";
+import { RunHost } from "#worker/run-host.ts";
+import { CATALOG_IDS, resolveLink } from "../../shell/state/session-address.ts";
 import type { TopicInput, TopicParts } from "../picture/contract.ts";
 import { Picture } from "../picture/picture.tsx";
-import { CATALOG_IDS, resolveLink } from "../../shell/state/session-address.ts";
 import { embedCode } from "./embed-code.ts";
 import { Figure } from "./figure.tsx";
 import type { FigureHandle } from "./handle.ts";
@@ -44,7 +44,7 @@ class Channel {
   }
 }
 
-vi.mock("../../../worker/start-figure-worker.ts", () => ({
+vi.mock("#worker/start-figure-worker.ts", () => ({
   startFigureWorker() {
     const { port1, port2 } = new Channel();
     let isAlive = true;

@@ -13,15 +13,15 @@ import {
   useState,
 } from "react";
 import { useStore } from "zustand";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
-import { isLoadFailure, naming } from "../../../worker/load-code.ts";
-import { startFigureWorker } from "../../../worker/start-figure-worker.ts";
-import { codeIn } from "../../../worker/user-code.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { isLoadFailure, naming } from "#worker/load-code.ts";
+import { startFigureWorker } from "#worker/start-figure-worker.ts";
+import { codeIn } from "#worker/user-code.ts";
 import { afterPaint } from "../../shell/app/after-paint.ts";
+import { ErrorBoundary } from "../../shell/error-boundary.tsx";
 import { prefetchPage } from "../../shell/navigation/use-page.tsx";
 import { Pace, paceOf } from "../picture/pace.ts";
 import { IsEnlarged, PictureWidth } from "../picture/picture.tsx";
-import { ErrorBoundary } from "../../shell/error-boundary.tsx";
 import { useContainerSize } from "../widgets/use-container-size.ts";
 import { OnSlide, Presses, usePlayCue } from "./clicker.ts";
 import { connect } from "./connection.ts";

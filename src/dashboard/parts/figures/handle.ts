@@ -1,6 +1,6 @@
 /** What a menu, an export or a chapter can do with a figure. */
 
-import type { AssignsByView } from "../../../worker/assigns/views.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
 import type { Stepping, StoryStep, TopicOutcome } from "../picture/contract.ts";
 import type { FigureSpec } from "./spec.ts";
 

@@ -1,6 +1,6 @@
 /** Links to what a figure shows. */
 
-import type { Parameters } from "../../../worker/protocol.ts";
+import type { Parameters } from "#worker/protocol.ts";
 import { type Display, WHOLE_PAGE } from "../../shell/state/display.ts";
 import { uiStore } from "../../shell/state/hooks.ts";
 import { withEndCheck } from "../../shell/state/link-fields.ts";

@@ -1,12 +1,12 @@
 /** "Next message" on the dashboard's run. A figure has the same button in its bar. */
 import { type ReactNode, useRef } from "react";
-import type { Stepping } from "../picture/contract.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { arriveAt } from "../../shell/state/arrival.ts";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";
 import { addMomentNotice } from "../../shell/state/moment-notice.ts";
 import type { RunState } from "../../shell/state/run-store.ts";
 import { isLocked } from "../../shell/state/ui-store.ts";
+import type { Stepping } from "../picture/contract.ts";
 import { Button } from "../widgets/button.tsx";
 import { LOOKS_AHEAD_US, toNextMessage } from "./next-message.ts";
 

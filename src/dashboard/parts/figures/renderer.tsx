@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import { ensure } from "../../../beam/base/index.ts";
-import { startFigureWorker } from "../../../worker/start-figure-worker.ts";
+import { ensure } from "#beam/base/index.ts";
+import { startFigureWorker } from "#worker/start-figure-worker.ts";
+import { untilState } from "../../shell/state/arrival.ts";
 import { IsOffScreen } from "../picture/motion.ts";
 import { PictureWidth } from "../picture/picture.tsx";
-import { untilState } from "../../shell/state/arrival.ts";
 import { accepted, type Connection, connect } from "./connection.ts";
 import type { FrameRenderer } from "./handle.ts";
 import { Player } from "./player.ts";

@@ -1,7 +1,7 @@
 /** What a figure shows, as plain data. */
 
-import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
-import type { InputRecord, Parameters } from "../../../worker/protocol.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import type { InputRecord, Parameters } from "#worker/protocol.ts";
 import { firstPageOf, type PageId } from "../../shell/navigation/index.ts";
 import { DEFAULT_SEED } from "../../shell/state/session-address.ts";
 

@@ -1,11 +1,11 @@
 /** The sequence diagram of what one console entry has caused. It fills its parent, and scrolls inside it. */
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
-import { FIGURE_FILES } from "../../tools/figure-export/entries.ts";
 import { lazyComponent } from "../../shell/loading/lazy-component.tsx";
 import { withCode } from "../../shell/loading/retry.ts";
-import { SequenceDiagram } from "../sequence-diagram.tsx";
 import { useSession } from "../../shell/session-context.tsx";
 import { runStore } from "../../shell/state/hooks.ts";
+import { FIGURE_FILES } from "../../tools/figure-export/entries.ts";
+import { SequenceDiagram } from "../sequence-diagram.tsx";
 import { useEntrySequence } from "./use-exchanges.ts";
 import "./entry-diagram.css";
 

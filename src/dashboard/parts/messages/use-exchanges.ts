@@ -1,6 +1,6 @@
 /** Mounts the view of what console entries have caused. Any number of components share it. */
 import { useEffect } from "react";
-import type { ExchangesAssigns } from "../../../worker/assigns/sequence.ts";
+import type { ExchangesAssigns } from "#worker/assigns/sequence.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { runStore, useAssigns, useRun, useRunState } from "../../shell/state/hooks.ts";
 import { dropView } from "../../shell/state/run-store.ts";

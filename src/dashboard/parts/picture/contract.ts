@@ -7,8 +7,8 @@
  */
 
 import type { ReactNode } from "react";
-import type { RunAssigns, ViewName } from "../../../worker/assigns/views.ts";
-import type { Action, InputRecord, Parameters, Transport } from "../../../worker/protocol.ts";
+import type { RunAssigns, ViewName } from "#worker/assigns/views.ts";
+import type { Action, InputRecord, Parameters, Transport } from "#worker/protocol.ts";
 import type { PageProps } from "../../page.ts";
 
 export interface TopicOutcome {

@@ -1,6 +1,6 @@
 /** Puts an outage of the cluster before the sentence of a page that is about something else. */
 
-import type { Outage } from "../../../mabeam/platform/index.ts";
+import type { Outage } from "#mabeam/platform/index.ts";
 import type { TopicOutcome } from "./topic.tsx";
 
 /** `blocked` says what cannot happen without a quorum. It replaces the page's own sentence, which is then out of date. */

@@ -1,6 +1,6 @@
 /** Tells pictures how fast their clock runs, so that they can leave a steady motion to the browser. */
 import { createContext } from "react";
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 
 /** Virtual seconds per second while the clock runs steadily, and otherwise 0. */
 export const Pace = createContext(0);

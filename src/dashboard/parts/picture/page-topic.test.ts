@@ -2,9 +2,9 @@
 // @vitest-environment happy-dom
 import { act, cleanup, renderHook } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
-import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
-import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { uiStore } from "../../shell/state/hooks.ts";
 import { INITIAL_UI } from "../../shell/state/ui-store.ts";
 import { endQuestion, useQuestion } from "./page-topic.tsx";

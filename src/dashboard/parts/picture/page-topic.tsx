@@ -1,16 +1,16 @@
 /** A page's topic on the dashboard's run. */
 import { createContext, type MouseEvent, type ReactNode, use, useRef } from "react";
-import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
-import type { RunAssigns, ViewName } from "../../../worker/assigns/views.ts";
-import type { Parameters } from "../../../worker/protocol.ts";
-import { commandsOnDashboard, momentOfDashboard } from "../figures/dashboard-run.ts";
-import type { FigureSource } from "../figures/handle.ts";
-import { UseFigureButton } from "../figures/use-figure-button.tsx";
-import { firstPageOf } from "../../shell/navigation/index.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import type { RunAssigns, ViewName } from "#worker/assigns/views.ts";
+import type { Parameters } from "#worker/protocol.ts";
 import type { PageProps } from "../../page.ts";
+import { firstPageOf } from "../../shell/navigation/index.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { uiStore, useRun, useUi } from "../../shell/state/hooks.ts";
 import type { Session } from "../../shell/state/session.ts";
+import { commandsOnDashboard, momentOfDashboard } from "../figures/dashboard-run.ts";
+import type { FigureSource } from "../figures/handle.ts";
+import { UseFigureButton } from "../figures/use-figure-button.tsx";
 import { EmptyState } from "../widgets/empty-state.tsx";
 import type { TopicAction, TopicOf } from "./contract.ts";
 import { Topic } from "./topic.tsx";

@@ -2,7 +2,7 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
-import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { SessionProvider } from "../../shell/session-context.tsx";
 import { runStore } from "../../shell/state/hooks.ts";
 import { Control } from "./control.tsx";

@@ -1,6 +1,6 @@
 /** One cell for each Raft voter, filled from the left, with a line at the majority. It is 64 units high. */
 import type { ReactNode } from "react";
-import { pluralize } from "../../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
 import { type Point, translate } from "./geometry.ts";
 import { Link } from "./links.tsx";
 import { Badge, Box, Label } from "./shapes.tsx";

@@ -1,7 +1,7 @@
 /** A model's score in words: accuracy, or R² for regression. */
 
-import { percentText } from "../../../beam/base/index.ts";
-import type { Estimate, TableBaselines } from "../../../ml/scoring/index.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { Estimate, TableBaselines } from "#ml/scoring/index.ts";
 
 export function scoreText(score: number, isRegression: boolean): string {
   return isRegression ? `R² ${score.toFixed(3)}` : percentText(score, 1);

@@ -2,7 +2,7 @@
 // @vitest-environment happy-dom
 import { act, cleanup, renderHook } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { SessionContext } from "../../shell/session-context.tsx";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";
 import { EMPTY_RUN } from "../../shell/state/run-store.ts";

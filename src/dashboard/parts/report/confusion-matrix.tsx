@@ -1,6 +1,6 @@
 /** The confusion matrix as a heat map. Names and counts are drawn where they fit; every cell has a tooltip. */
 import type { ReactNode } from "react";
-import { type ModelReport, mistakesOf, shortened } from "../../../ml/scoring/index.ts";
+import { type ModelReport, mistakesOf, shortened } from "#ml/scoring/index.ts";
 import type { Canvas } from "../picture/picture.tsx";
 import { Label } from "../picture/shapes.tsx";
 import { StillPicture } from "./still-picture.tsx";

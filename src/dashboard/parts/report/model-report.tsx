@@ -1,7 +1,7 @@
 /** The report on a model: its scores beside the baselines, where it errs, and which columns it depends on. */
 
 import { type ReactNode, useState } from "react";
-import { percentText } from "../../../beam/base/index.ts";
+import { percentText } from "#beam/base/index.ts";
 import {
   amountText,
   baselinesOf,
@@ -16,7 +16,7 @@ import {
   metricsOf,
   metricText,
   shortened,
-} from "../../../ml/scoring/index.ts";
+} from "#ml/scoring/index.ts";
 import { Card, Grid } from "../page.tsx";
 import { ValueAxis } from "../picture/axes.tsx";
 import { clampShare } from "../picture/geometry.ts";

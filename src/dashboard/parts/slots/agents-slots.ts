@@ -1,6 +1,6 @@
 /** Lets a feature put its own parts on the platform's Agents page, without either importing the other. */
 import { createContext, type ReactNode } from "react";
-import type { Action } from "../../../worker/protocol.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { StoryCard } from "../story-cards.tsx";
 
 export interface AgentsSlots {

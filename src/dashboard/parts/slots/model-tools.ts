@@ -1,6 +1,6 @@
 /** Lets the data dialog use the feature that trains and predicts, without either importing the other. */
 import { type ComponentType, createContext } from "react";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 
 /** The part of the data dialog that trains a model in the background and predicts with it. */
 export interface ModelTools {

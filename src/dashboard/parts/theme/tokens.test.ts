@@ -1,7 +1,7 @@
 // The palette can be read by everybody: contrast on every surface, states told apart in four kinds of colour vision.
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { ciede2000, contrast, difference, type Vision } from "../../../testing/testkit/colour.ts";
+import { ciede2000, contrast, difference, type Vision } from "#testing/testkit/colour.ts";
 
 const CSS = readFileSync(new URL("./tokens.css", import.meta.url), "utf8");
 const THEMES = ["light", "dark"] as const;

@@ -3,8 +3,8 @@
  * to fix it; the worker validates it again.
  */
 
-import { variableTitle } from "../../../analysis/narration/variable-wording.ts";
-import type { VariableSpec } from "../../../mabeam/variables/index.ts";
+import { variableTitle } from "#analysis/narration/variable-wording.ts";
+import type { VariableSpec } from "#mabeam/variables/index.ts";
 
 export type VariableValue = number | string | boolean;
 

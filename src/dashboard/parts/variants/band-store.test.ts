@@ -2,16 +2,16 @@
 
 import { readFileSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";
-import { readLossSeconds } from "../../../analysis/cluster/losses.ts";
-import { readBand } from "../../../analysis/variants/band.ts";
-import type { RunSpec } from "../../../analysis/variants/variation.ts";
-import { provideScenario } from "../../../catalog/load-scenario.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
-import { CompareHost } from "../../../worker/compare-host.ts";
-import { readResource } from "../../../worker/node/resources.ts";
-import { openSpec } from "../../../worker/open-spec.ts";
-import { installScenario } from "../../../api/user-code/install.ts";
-import { loadCode } from "../../../api/user-code/load.ts";
+import { readLossSeconds } from "#analysis/cluster/losses.ts";
+import { readBand } from "#analysis/variants/band.ts";
+import type { RunSpec } from "#analysis/variants/variation.ts";
+import { installScenario } from "#api/user-code/install.ts";
+import { loadCode } from "#api/user-code/load.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { provideScenario } from "#catalog/load-scenario.ts";
+import { CompareHost } from "#worker/compare-host.ts";
+import { readResource } from "#worker/node/resources.ts";
+import { openSpec } from "#worker/open-spec.ts";
 import { BandRunner } from "./band-store.ts";
 
 /** A job is good if the size is from `load` to `load` + 2, or in the mode "safe", which costs more than is allowed. */

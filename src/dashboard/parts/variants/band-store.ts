@@ -15,13 +15,13 @@ import {
   carryRecords,
   countSharedSeconds,
   isSameSetup,
-} from "../../../analysis/variants/band-runs.ts";
-import { planBand } from "../../../analysis/variants/band-search.ts";
-import type { BandSubject } from "../../../analysis/variants/band-subject.ts";
-import { type RunSpec, varyRun } from "../../../analysis/variants/variation.ts";
-import type { CompareClient } from "../../../worker/compare-client.ts";
-import { reasonOf } from "../../../worker/load-code.ts";
-import type { Reply } from "../../../worker/protocol.ts";
+} from "#analysis/variants/band-runs.ts";
+import { planBand } from "#analysis/variants/band-search.ts";
+import type { BandSubject } from "#analysis/variants/band-subject.ts";
+import { type RunSpec, varyRun } from "#analysis/variants/variation.ts";
+import type { CompareClient } from "#worker/compare-client.ts";
+import { reasonOf } from "#worker/load-code.ts";
+import type { Reply } from "#worker/protocol.ts";
 
 export interface BandRecording {
   readonly run: RunSpec;

@@ -1,7 +1,7 @@
 /** Play a day: opens the recorded day from its start, and plays it to its end. */
 
-import { DAY } from "../../../analysis/variants/day.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
+import { DAY } from "#analysis/variants/day.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import { firstPageOf } from "../../shell/navigation/index.ts";
 import type { Session } from "../../shell/state/session.ts";
 

@@ -1,8 +1,8 @@
 // The recording must be what today's code computes. After a change that alters a run without tuning, run `npm run generate -- day`.
 
 import { expect, test } from "vitest";
-import { readBand } from "../../../analysis/variants/band.ts";
-import { recordBandRun } from "../../../analysis/variants/compute-band.ts";
+import { readBand } from "#analysis/variants/band.ts";
+import { recordBandRun } from "#analysis/variants/compute-band.ts";
 import { DAY_RUN, loadRecording } from "./recording.ts";
 import { openDay } from "./testkit/open-day.ts";
 

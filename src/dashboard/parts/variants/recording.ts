@@ -1,11 +1,11 @@
 /** The recorded variants of the day, so that its band is there at once. `npm run generate -- day` writes them. */
 
-import { isSameSetup } from "../../../analysis/variants/band-runs.ts";
-import type { BandSubject } from "../../../analysis/variants/band-subject.ts";
-import { DAY } from "../../../analysis/variants/day.ts";
-import type { VariantSecond } from "../../../analysis/variants/recorder.ts";
-import type { RunSpec } from "../../../analysis/variants/variation.ts";
-import { loadCode } from "../../../worker/load-code.ts";
+import { isSameSetup } from "#analysis/variants/band-runs.ts";
+import type { BandSubject } from "#analysis/variants/band-subject.ts";
+import { DAY } from "#analysis/variants/day.ts";
+import type { VariantSecond } from "#analysis/variants/recorder.ts";
+import type { RunSpec } from "#analysis/variants/variation.ts";
+import { loadCode } from "#worker/load-code.ts";
 import type { BandRecording } from "./band-store.ts";
 
 export interface RecordedDay {

@@ -2,11 +2,11 @@
 
 import { useEffect, useMemo } from "react";
 import { useStore } from "zustand";
-import { type Band, readBand } from "../../../analysis/variants/band.ts";
-import type { RunSpec } from "../../../analysis/variants/variation.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { ParameterValue } from "../../../beam/world/scenario.ts";
-import { loadCompare } from "../../../worker/load-compare.ts";
+import { type Band, readBand } from "#analysis/variants/band.ts";
+import type { RunSpec } from "#analysis/variants/variation.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { ParameterValue } from "#beam/world/scenario.ts";
+import { loadCompare } from "#worker/load-compare.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { runStore } from "../../shell/state/hooks.ts";
 import { specOfHash } from "../../shell/state/run-spec.ts";

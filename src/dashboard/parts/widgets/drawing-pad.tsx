@@ -8,7 +8,7 @@ import {
   useRef,
   useState,
 } from "react";
-import { type Point, SIDE, type Stroke } from "../../../ml/drawing.ts";
+import { type Point, SIDE, type Stroke } from "#ml/drawing.ts";
 import "./drawing-pad.css";
 
 const PAD = 100;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { formatRoundedDuration } from "../../../analysis/figures/numbers.ts";
+import { formatRoundedDuration } from "#analysis/figures/numbers.ts";
 import { formatCount, formatDuration, formatNumber, formatSpeed, formatTime, unbroken } from "./format.ts";
 
 const plain = (text: string) => text.replaceAll("\u00a0", " ");

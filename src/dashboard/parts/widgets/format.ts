@@ -5,9 +5,9 @@
  * an en dash, never a zero.
  */
 
-import { NBSP } from "../../../analysis/figures/numbers.ts";
+import { NBSP } from "#analysis/figures/numbers.ts";
 
-export { formatCount, formatDuration, formatNumber, formatTime } from "../../../analysis/figures/numbers.ts";
+export { formatCount, formatDuration, formatNumber, formatTime } from "#analysis/figures/numbers.ts";
 
 /** Playback speed: `0.25×`, `max`. */
 export function formatSpeed(speed: number): string {

@@ -3,7 +3,7 @@
  * run just after it and selects it; long runs of routine steps are one line that unfolds.
  */
 
-import type { EventRow, WhyAssigns, WhyFold } from "../../../worker/assigns/views.ts";
+import type { EventRow, WhyAssigns, WhyFold } from "#worker/assigns/views.ts";
 import { Button } from "./button.tsx";
 import { formatCount, formatTime } from "./format.ts";
 import "./why-list.css";

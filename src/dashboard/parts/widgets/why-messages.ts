@@ -3,8 +3,8 @@
  * chain ends. Screen, screen reader and clipboard get the same words.
  */
 
-import { isEventId } from "../../../beam/base/index.ts";
-import type { EventRow, WhyAssigns, WhyFold, WhyStep } from "../../../worker/assigns/views.ts";
+import { isEventId } from "#beam/base/index.ts";
+import type { EventRow, WhyAssigns, WhyFold, WhyStep } from "#worker/assigns/views.ts";
 import { formatCount, formatDuration, formatTime } from "./format.ts";
 
 /** The text around the steps. `{…}` is a placeholder for a number or a sentence from the run. */

@@ -1,7 +1,7 @@
 /** The answer to "Why?": a few plain steps from the root cause down to the event, and the raw trace on request. */
 
 import type { ReactNode } from "react";
-import type { EventRow } from "../../../worker/assigns/views.ts";
+import type { EventRow } from "#worker/assigns/views.ts";
 import { formatTime, unbroken } from "./format.ts";
 import { LevelSwitch } from "./level-switch.tsx";
 import { WhyList, type WhyListProps } from "./why-list.tsx";

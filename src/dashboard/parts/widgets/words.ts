@@ -1,6 +1,6 @@
 /** Counts, times and names as parts of a sentence. It is apart from `format.ts`, which the first load includes. */
 
-export { counted } from "../../../analysis/figures/numbers.ts";
+export { counted } from "#analysis/figures/numbers.ts";
 
 /** To a tenth of a second: "1.5 s", "4 s". */
 export function secondsText(us: number): string {

@@ -1,7 +1,7 @@
 /** Connects the experiment actions to the worker client and the stores. Loaded on first use. */
 
-import type { Client } from "../../../worker/client.ts";
-import { loadExperiments } from "../../../worker/load-experiments.ts";
+import type { Client } from "#worker/client.ts";
+import { loadExperiments } from "#worker/load-experiments.ts";
 import { keepExperiments } from "../../tools/measure/saved-experiments.ts";
 import { createExperimentActions } from "../state/experiment-actions.ts";
 import { type ExperimentActions, experimentStore } from "../state/experiment-store.ts";

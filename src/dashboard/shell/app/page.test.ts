@@ -1,8 +1,8 @@
 // Tests of preferences, the static placeholder and the first-live-event mark.
 // @vitest-environment happy-dom
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
-import { fakeStorage } from "../../../testing/testkit/local-storage.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { fakeStorage } from "#testing/testkit/local-storage.ts";
 import { createRunStore } from "../state/run-store.ts";
 import { createUiStore, INITIAL_UI } from "../state/ui-store.ts";
 import { unreadableStore } from "../storage/stored-record.ts";

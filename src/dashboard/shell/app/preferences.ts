@@ -4,7 +4,7 @@
  * Invariant: a browser without storage, or with rubbish in it, gets the defaults; nothing here ever throws.
  */
 
-import { LEVELS } from "../../../analysis/narration/level.ts";
+import { LEVELS } from "#analysis/narration/level.ts";
 import { INITIAL_UI, INSPECTOR_WIDTH, themeOf, type UiState, type UiStore } from "../state/ui-store.ts";
 import { changedFields } from "../storage/shared-store.ts";
 import { fieldsOf, isText, storedRecord } from "../storage/stored-record.ts";

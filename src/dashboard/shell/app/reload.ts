@@ -4,8 +4,8 @@
  * hold is kept by web/saved, which starts here.
  */
 
-import type { Client } from "../../../worker/client.ts";
-import { prefetchCode } from "../../../worker/load-code.ts";
+import type { Client } from "#worker/client.ts";
+import { prefetchCode } from "#worker/load-code.ts";
 import { isInnerPage, randomId, setAtRisk, tabId } from "../saved/tab.ts";
 import type { RunState, RunStore } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";

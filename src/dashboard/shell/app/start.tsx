@@ -6,16 +6,16 @@
 
 import { Component, type ReactNode, startTransition } from "react";
 import { createRoot } from "react-dom/client";
-import { ensure } from "../../../beam/base/index.ts";
-import { type Client, createClient } from "../../../worker/client.ts";
-import { loadCode, prefetchCode, tryLoadCode } from "../../../worker/load-code.ts";
-import { startSimWorker } from "../../../worker/start-worker.ts";
-import { codeIn } from "../../../worker/user-code.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import { type Client, createClient } from "#worker/client.ts";
+import { loadCode, prefetchCode, tryLoadCode } from "#worker/load-code.ts";
+import { startSimWorker } from "#worker/start-worker.ts";
+import { codeIn } from "#worker/user-code.ts";
 import { setRendererLoader } from "../../tools/figure-export/renderer-loader.ts";
+import { listenForDrops } from "../file-drop.ts";
 import { prefetchPage } from "../navigation/use-page.tsx";
 import { followStorage } from "../saved/storage-notices.ts";
-import { listenForDrops } from "../file-drop.ts";
 import { Shell } from "../shell.tsx";
 import { createDrawClock } from "../state/draw-clock.ts";
 import { whenDrawn } from "../state/drawing.ts";
@@ -72,7 +72,9 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   keepRuns(session, runStore, uiStore);
   window.mabeam = { client, session, runStore, uiStore };
   followPreferences(uiStore);
-  setRendererLoader(async () => (await loadCode(() => import("../../parts/figures/renderer.tsx"))).openRenderer);
+  setRendererLoader(
+    async () => (await loadCode(() => import("../../parts/figures/renderer.tsx"))).openRenderer,
+  );
   if (!("clipboard" in navigator))
     void prefetchCode(async () => (await loadCode(() => import("./clipboard-fallback.ts"))).addClipboard());
   markFirstLiveEvent(runStore, () => {
@@ -107,7 +109,7 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
 
 /** The first load has only the scenarios' outlines, and scripts read their descriptions from `window.mabeam`. */
 async function describeScenarios(): Promise<void> {
-  const catalog = await prefetchCode(() => import("../../../catalog/summaries.ts"));
+  const catalog = await prefetchCode(() => import("#catalog/summaries.ts"));
   if (catalog !== undefined) runStore.setState({ scenarios: catalog.SUMMARIES });
 }
 
@@ -119,7 +121,7 @@ function createRun(bar: AddressBar): { readonly client: Client; readonly session
   const unguarded = createClient({
     startWorker: startSimWorker,
     async startSandbox(parameters) {
-      const code = await tryLoadCode(() => import("../../../worker/sandbox/prepare.ts"));
+      const code = await tryLoadCode(() => import("#worker/sandbox/prepare.ts"));
       return code.ok ? code.value.takeSandbox(parameters) : code;
     },
     onOpen: ({ scenario, seed, parameters, id }) =>

@@ -6,8 +6,8 @@
  * - Unless the user asks for it, a tab reloads at most once from each version.
  * - The reload keeps the open panels, and a link that was still being opened.
  */
-import { LoadError, type LoadProblem, setLoadRecovery } from "../../../worker/load-code.ts";
-import { publishedVersion } from "../../../worker/published.ts";
+import { LoadError, type LoadProblem, setLoadRecovery } from "#worker/load-code.ts";
+import { publishedVersion } from "#worker/published.ts";
 import { isTryingAgain, retryWaiting } from "../loading/retry.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice, withNotice } from "../state/ui-store.ts";

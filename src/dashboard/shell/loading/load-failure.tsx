@@ -1,7 +1,7 @@
 /** What stands in the place of code that could not be loaded: the reason, and a button to try again. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import { naming } from "../../../worker/load-code.ts";
+import { naming } from "#worker/load-code.ts";
 import { Button } from "../../parts/widgets/button.tsx";
 import { type Retry, tryAgain } from "./retry.ts";
 import "./load-failure.css";

@@ -1,6 +1,6 @@
 /** Trying failed downloads again. They mostly fail together, so one press retries everything that the screen is waiting for. */
 
-import { LoadError, loadCode, naming } from "../../../worker/load-code.ts";
+import { LoadError, loadCode, naming } from "#worker/load-code.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice, type UiStore } from "../state/ui-store.ts";
 

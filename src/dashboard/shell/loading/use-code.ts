@@ -5,7 +5,7 @@
  * the result for up to 300 ms.
  */
 import { useLayoutEffect, useState } from "react";
-import { LoadError, loadCode, prefetchCode } from "../../../worker/load-code.ts";
+import { LoadError, loadCode, prefetchCode } from "#worker/load-code.ts";
 import { awaitRetry } from "./retry.ts";
 
 /** Its identity is the key of what it has loaded, so declare it once, outside the component. */

@@ -1,15 +1,15 @@
 /** The tree of branches, with controls to open, rename and create one, and the checkpoint memory use. */
 
 import { type FormEvent, type KeyboardEvent, useEffect, useRef, useState } from "react";
-import { pluralize } from "../../../beam/base/index.ts";
-import type { BranchAssigns, RecordingFacts, TimelineAssigns } from "../../../worker/assigns/views.ts";
-import { SavedNote } from "../saved/saved-note.tsx";
-import { useSession } from "../session-context.tsx";
-import { branchWords } from "../strip-messages.ts";
-import { useAssigns } from "../state/hooks.ts";
-import { noteDeliberateSave } from "../storage/persistence.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { BranchAssigns, RecordingFacts, TimelineAssigns } from "#worker/assigns/views.ts";
 import { Button, IconButton } from "../../parts/widgets/button.tsx";
 import { Icon } from "../../parts/widgets/icon.tsx";
+import { SavedNote } from "../saved/saved-note.tsx";
+import { useSession } from "../session-context.tsx";
+import { useAssigns } from "../state/hooks.ts";
+import { noteDeliberateSave } from "../storage/persistence.ts";
+import { branchWords } from "../strip-messages.ts";
 import "./branch-panel.css";
 
 const NO_IDS: readonly string[] = [];

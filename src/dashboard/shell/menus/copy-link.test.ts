@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from "vitest";
-import { attach } from "../../../worker/attachments/attach.ts";
+import { attach } from "#worker/attachments/attach.ts";
 import { withEndCheck } from "../state/link-fields.ts";
 import { readLinkFile } from "../state/link-files.ts";
 import { defaultAddress } from "../state/session-address.ts";

@@ -1,9 +1,11 @@
 /** Copies a link to the current moment of the run. */
-import { loadChapterLink } from "../../../catalog/course/tools.ts";
-import { givenNameOf } from "../../../beam/world/attachments.ts";
-import { tryLoadCode } from "../../../worker/load-code.ts";
-import { isSessionRun } from "../../../worker/session-file.ts";
-import { codeIn } from "../../../worker/user-code.ts";
+
+import { givenNameOf } from "#beam/world/attachments.ts";
+import { loadChapterLink } from "#catalog/course/tools.ts";
+import { tryLoadCode } from "#worker/load-code.ts";
+import { isSessionRun } from "#worker/session-file.ts";
+import { codeIn } from "#worker/user-code.ts";
+import { formatTime } from "../../parts/widgets/format.ts";
 import type { CoursePlace } from "../state/course-place.ts";
 import { runStore } from "../state/hooks.ts";
 import { filesNotInLink } from "../state/link-files.ts";
@@ -13,7 +15,6 @@ import type { Session } from "../state/session.ts";
 import { defaultAddress } from "../state/session-address.ts";
 import { addNotice, type UiStore } from "../state/ui-store.ts";
 import { LINK_LENGTH_MAX, parseAddress } from "../state/url-state.ts";
-import { formatTime } from "../../parts/widgets/format.ts";
 import type { ProjectLink } from "./project-link.ts";
 
 const TOO_LONG =

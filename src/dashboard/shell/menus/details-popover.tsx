@@ -1,13 +1,13 @@
 /** The run details popover: seed, stop time, hash and rates, and branches. */
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { parseTime } from "../../../beam/world/faults/quantities.ts";
+import { parseTime } from "#beam/world/faults/quantities.ts";
 import { type OverlayProps, Popover } from "../../parts/aria/popover.tsx";
+import { formatCount, formatNumber, formatTime } from "../../parts/widgets/format.ts";
+import { FrameRate } from "../../parts/widgets/frame-rate.tsx";
 import { useSession } from "../session-context.tsx";
 import { partsOff } from "../state/display.ts";
 import { useAssigns, useRun, useUi } from "../state/hooks.ts";
 import { writeSeconds } from "../state/virtual-time.ts";
-import { formatCount, formatNumber, formatTime } from "../../parts/widgets/format.ts";
-import { FrameRate } from "../../parts/widgets/frame-rate.tsx";
 import { BranchPanel } from "./branch-panel.tsx";
 import { SeedField } from "./seed-field.tsx";
 import { useDraft } from "./use-draft.ts";

@@ -1,6 +1,6 @@
 /** The example Mix projects, as the gallery's filter and Search find them. They open like scenarios, but are in no catalogue. */
-import type { Searchable } from "../../../analysis/search/match.ts";
-import { CLUSTER_EXAMPLE, EXAMPLE_PROJECTS } from "../../../worker/user-code.ts";
+import type { Searchable } from "#analysis/search/match.ts";
+import { CLUSTER_EXAMPLE, EXAMPLE_PROJECTS } from "#worker/user-code.ts";
 
 export const SEARCHABLE_EXAMPLES = [
   {

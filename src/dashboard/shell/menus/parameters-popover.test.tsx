@@ -3,14 +3,14 @@
 
 import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
-import { loadScenario } from "../../../catalog/load-scenario.ts";
-import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
-import { SCENARIOS } from "../../../catalog/scenarios.ts";
-import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
-import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
-import { defaultsOf } from "../../../beam/world/parameter-defaults.ts";
-import { belongsToFile, type ParameterSpec, type Parameters } from "../../../beam/world/scenario.ts";
+import { defaultsOf } from "#beam/world/parameter-defaults.ts";
+import { belongsToFile, type ParameterSpec, type Parameters } from "#beam/world/scenario.ts";
+import { loadScenario } from "#catalog/load-scenario.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { SessionProvider } from "../session-context.tsx";
 import { runStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";

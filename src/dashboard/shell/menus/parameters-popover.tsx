@@ -1,21 +1,22 @@
 /** The features, the parameters and the seed of the open scenario as a form. Applying them restarts the run and puts them into the link. */
 
 import { type ReactNode, useId, useState } from "react";
-import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { defaultsOf, overridesIn } from "../../../beam/world/parameter-defaults.ts";
+import { defaultsOf, overridesIn } from "#beam/world/parameter-defaults.ts";
 import {
   belongsToFile,
   type ParameterSpec,
   type Parameters,
   type ParameterValue,
   problemWith,
-} from "../../../beam/world/scenario.ts";
-import type { ActiveFeature } from "../../../worker/assigns/views.ts";
-import { codeIn } from "../../../worker/user-code.ts";
-import { featureIdsIn, WITH_PARAMETER } from "../../../mabeam/platform/index.ts";
+} from "#beam/world/scenario.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { featureIdsIn, WITH_PARAMETER } from "#mabeam/platform/index.ts";
+import type { ActiveFeature } from "#worker/assigns/views.ts";
+import { codeIn } from "#worker/user-code.ts";
 import { type OverlayProps, Popover } from "../../parts/aria/popover.tsx";
 import { Form } from "../../parts/form.tsx";
 import type { Field } from "../../parts/form-fields.ts";
+import { Button } from "../../parts/widgets/button.tsx";
 import { useSession } from "../session-context.tsx";
 import {
   addedFeatures,
@@ -26,7 +27,6 @@ import {
 } from "../state/feature-choices.ts";
 import { useRun } from "../state/hooks.ts";
 import { SEED_MAX } from "../state/url-state.ts";
-import { Button } from "../../parts/widgets/button.tsx";
 import { useIsSeedHidden } from "./seed-field.tsx";
 import "./features.css";
 import "./panels.css";

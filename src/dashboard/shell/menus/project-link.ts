@@ -1,14 +1,14 @@
 /** The link to a run of a project. It carries the files that the run's journal has. */
 
-import { bundleOf, filesOfBundle, type ProjectFile } from "../../../elixir/project/bundle.ts";
-import { withManifest } from "../../../elixir/project/checkout.ts";
-import { decodeBytes } from "../../../beam/base/index.ts";
-import { contentHashOf, fileNameOf } from "../../../beam/world/attachments.ts";
-import { leaveOutIgnoredFiles } from "../../../beam/world/private-files.ts";
-import { attach } from "../../../worker/attachments/attach.ts";
-import { describeLeftOutFiles } from "../../../worker/attachments/left-out-files.ts";
-import { storedBytes } from "../../../worker/attachments/store.ts";
-import { CODE_PARAMETER, codeIn } from "../../../worker/user-code.ts";
+import { decodeBytes } from "#beam/base/index.ts";
+import { contentHashOf, fileNameOf } from "#beam/world/attachments.ts";
+import { leaveOutIgnoredFiles } from "#beam/world/private-files.ts";
+import { bundleOf, filesOfBundle, type ProjectFile } from "#elixir/project/bundle.ts";
+import { withManifest } from "#elixir/project/checkout.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import { describeLeftOutFiles } from "#worker/attachments/left-out-files.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
+import { CODE_PARAMETER, codeIn } from "#worker/user-code.ts";
 import { writeLinkFiles } from "../state/link-files.ts";
 import type { Session } from "../state/session.ts";
 import type { Address } from "../state/url-state.ts";

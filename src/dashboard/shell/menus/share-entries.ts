@@ -1,18 +1,18 @@
 /** The entries of the Share menu: links, exports, and opening a journal. Each reports its result in a notice. */
 
-import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "../../../analysis/exports/formats.ts";
-import { loadAddToChapter } from "../../../catalog/course/add-to-chapter.ts";
-import { OF_FEATURES } from "../../../catalog/export-formats.ts";
-import { hasOwnTeam } from "../../../catalog/folders.ts";
-import { loadCode } from "../../../worker/load-code.ts";
-import { afterPaint } from "../app/after-paint.ts";
+import { EXPORT_FORMATS, type FormatFacts, MODEL_FORMATS } from "#analysis/exports/formats.ts";
+import { loadAddToChapter } from "#catalog/course/add-to-chapter.ts";
+import { OF_FEATURES } from "#catalog/export-formats.ts";
+import { hasOwnTeam } from "#catalog/folders.ts";
+import { loadCode } from "#worker/load-code.ts";
 import type { MenuEntry, MenuGroup } from "../../parts/aria/menu.tsx";
 import { EMBED_ENTRY, FIGURE_FILES, type FigureFileKind } from "../../tools/figure-export/entries.ts";
+import { afterPaint } from "../app/after-paint.ts";
+import { chooseJournalFile } from "../journal-input.tsx";
 import { withCode } from "../loading/retry.ts";
+import { saveFile } from "../save-file.ts";
 import { openSavedWork } from "../saved/open-list.ts";
 import { setAtRisk } from "../saved/tab.ts";
-import { chooseJournalFile } from "../journal-input.tsx";
-import { saveFile } from "../save-file.ts";
 import type { CoursePlace } from "../state/course-place.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { listPrivateFiles } from "../state/link-files.ts";
@@ -186,7 +186,10 @@ async function saveRun(session: Session, format: string, includesPrivate?: boole
 }
 
 async function saveFigure(session: Session, kind: FigureFileKind): Promise<string | null> {
-  return (await loadCode(() => import("../../tools/figure-export/page-figure.ts"))).savePageFigure(kind, session);
+  return (await loadCode(() => import("../../tools/figure-export/page-figure.ts"))).savePageFigure(
+    kind,
+    session,
+  );
 }
 
 function embed(session: Session): Promise<void> {

@@ -2,9 +2,9 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { EXPORT_FORMATS, type FormatFacts } from "../../../analysis/exports/formats.ts";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
-import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
+import { EXPORT_FORMATS, type FormatFacts } from "#analysis/exports/formats.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { PopoverButton } from "../popover-button.tsx";
 import { SessionProvider } from "../session-context.tsx";
 import { runStore, uiStore } from "../state/hooks.ts";

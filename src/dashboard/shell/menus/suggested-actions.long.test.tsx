@@ -4,10 +4,10 @@
 
 import { act, fireEvent } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import type { Run } from "../../../analysis/run/run.ts";
-import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { openLivePage } from "../../../testing/testkit/live-page.tsx";
-import { readClients } from "../../../scenarios/serving/read-clients.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { readClients } from "#scenarios/serving/read-clients.ts";
+import { openLivePage } from "#testing/testkit/live-page.tsx";
 import { uiStore } from "../state/hooks.ts";
 
 /** What the world must show afterwards. `events` are those since the press, as name and data in one line. */

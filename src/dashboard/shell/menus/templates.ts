@@ -1,6 +1,6 @@
 /** The templates of a user's own agents and service, as the gallery, Search and the Playground offer them. */
 
-import type { Searchable } from "../../../analysis/search/match.ts";
+import type { Searchable } from "#analysis/search/match.ts";
 import { withEditor } from "../open-editor.ts";
 
 interface Template extends Searchable {

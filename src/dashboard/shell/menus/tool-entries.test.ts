@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, test } from "vitest";
-import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
-import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { INITIAL_UI } from "../state/ui-store.ts";
 import { searchOnlyEntries, TEACH, toolGroups } from "./tool-entries.ts";

@@ -1,7 +1,7 @@
 /** The entries of the Tools menu, and the course's for a narrow window. Search offers them too. */
 
-import { hasOwnTeam } from "../../../catalog/folders.ts";
-import { publishedVersion } from "../../../worker/published.ts";
+import { hasOwnTeam } from "#catalog/folders.ts";
+import { publishedVersion } from "#worker/published.ts";
 import type { MenuEntry, MenuGroup } from "../../parts/aria/menu.tsx";
 import { toggleMeasure } from "../../tools/measure/measure-slot.tsx";
 import { openEvents } from "../event-link.tsx";

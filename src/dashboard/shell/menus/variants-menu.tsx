@@ -1,6 +1,6 @@
 /** The other scenarios of the open run's entry in the gallery. */
 import type { ReactNode } from "react";
-import { placeOf, scenariosOf } from "../../../catalog/gallery.ts";
+import { placeOf, scenariosOf } from "#catalog/gallery.ts";
 import { Menu } from "../../parts/aria/menu.tsx";
 import type { OverlayProps } from "../../parts/aria/popover.tsx";
 import { useSession } from "../session-context.tsx";

@@ -1,11 +1,11 @@
 /** Which pages there are, as the manifests declare them, and which apply to a run. */
 
-import type { PageEntry } from "../../../analysis/catalog.ts";
-import { findCatalogId, hasOwnTeam, type RunOutline } from "../../../catalog/folders.ts";
-import { PAGE_OUTLINES, SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
-import { providedBy } from "../../../catalog/provided.ts";
-import type { ViewName } from "../../../worker/assigns/views.ts";
-import { CLUSTER_EXAMPLE, isExampleProject } from "../../../worker/user-code.ts";
+import type { PageEntry } from "#analysis/catalog.ts";
+import { findCatalogId, hasOwnTeam, type RunOutline } from "#catalog/folders.ts";
+import { PAGE_OUTLINES, SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import { providedBy } from "#catalog/provided.ts";
+import type { ViewName } from "#worker/assigns/views.ts";
+import { CLUSTER_EXAMPLE, isExampleProject } from "#worker/user-code.ts";
 
 /** The views that can be opened as a page; `run`, `timeline` and `inspector` are always mounted. */
 export type PageId = Exclude<ViewName, "run" | "timeline" | "inspector" | "output" | "facts">;

@@ -1,8 +1,8 @@
 /** The ten pages, and where each released page is now. */
 
 import { expect, test } from "vitest";
-import { SCENARIOS } from "../../../catalog/scenarios.ts";
-import { FEATURE_SUMMARIES } from "../../../catalog/summaries.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
+import { FEATURE_SUMMARIES } from "#catalog/summaries.ts";
 import type { PageId } from "./index.ts";
 import { navigationOf } from "./navigation-pages.ts";
 

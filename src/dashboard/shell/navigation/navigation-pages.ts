@@ -1,10 +1,10 @@
 /** The entries of the navigation. Each has one or more pages, which it shows as tabs. */
 
-import type { PageEntry } from "../../../analysis/catalog.ts";
-import type { RunOutline } from "../../../catalog/folders.ts";
-import { STANDARD_PAGES } from "../../../catalog/sidebar.ts";
-import { isSessionRun } from "../../../worker/session-file.ts";
-import { CODE_PARAMETER } from "../../../worker/user-code.ts";
+import type { PageEntry } from "#analysis/catalog.ts";
+import type { RunOutline } from "#catalog/folders.ts";
+import { STANDARD_PAGES } from "#catalog/sidebar.ts";
+import { isSessionRun } from "#worker/session-file.ts";
+import { CODE_PARAMETER } from "#worker/user-code.ts";
 import { firstPageOfRun, PAGE_ENTRIES, PAGE_IDS, type PageId, pagesOf } from "./index.ts";
 
 export interface NavigationPage {

@@ -1,11 +1,11 @@
 /** Every page can be opened in every scenario, and the navigation lists exactly those that have something to show. None lags behind a playing run. */
 
 import { expect, onTestFinished, test, vi } from "vitest";
-import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import type { AssignsByView } from "../../../worker/assigns/views.ts";
-import { createView, loadView, loadViewExtensions } from "../../../worker/views/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
+import { createView, loadView, loadViewExtensions } from "#worker/views/index.ts";
 import { firstPageOf, PAGE_IDS, type PageId, pagesOf } from "./index.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

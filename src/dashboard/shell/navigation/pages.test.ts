@@ -1,8 +1,8 @@
 /** Which pages a run lists follows from what it provides. */
 
 import { expect, test } from "vitest";
-import { MANIFESTS } from "../../../catalog/generated/manifests.ts";
-import { SCENARIOS } from "../../../catalog/scenarios.ts";
+import { MANIFESTS } from "#catalog/generated/manifests.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
 import { PAGE_IDS, pagesOf } from "./index.ts";
 
 const GENERIC = [

@@ -1,7 +1,7 @@
 // A retired page's id opens the page that replaced it, wherever it is stored.
 import { describe, expect, test } from "vitest";
-import { RETIRED_PAGES } from "../../../analysis/retired-pages.ts";
-import { readChapter } from "../../../course/chapters/model/read-chapter.ts";
+import { RETIRED_PAGES } from "#analysis/retired-pages.ts";
+import { readChapter } from "#course/chapters/model/read-chapter.ts";
 import { resolveLink } from "../state/session-address.ts";
 import { PAGE_IDS } from "./index.ts";
 

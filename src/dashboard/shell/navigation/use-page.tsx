@@ -1,12 +1,12 @@
 /** The code of a page, fetched when it is first wanted, with what the open run's features add to it. */
 
 import type { ComponentType } from "react";
-import { loadLabHistory } from "../../../catalog/course/labs.ts";
-import { listExtenders, type RunOutline } from "../../../catalog/folders.ts";
-import { FEATURE_PAGES } from "../../../catalog/generated/pages.ts";
-import { type Code, type Loader, preload, useCode } from "../loading/use-code.ts";
+import { loadLabHistory } from "#catalog/course/labs.ts";
+import { listExtenders, type RunOutline } from "#catalog/folders.ts";
+import { FEATURE_PAGES } from "#catalog/generated/pages.ts";
 import type { ExtensionProps, PageLoaders, PageProps, TopicRun } from "../../page.ts";
 import type { TopicOf } from "../../parts/picture/contract.ts";
+import { type Code, type Loader, preload, useCode } from "../loading/use-code.ts";
 import { useRun } from "../state/hooks.ts";
 import type { PageId } from "./index.ts";
 

@@ -5,11 +5,13 @@
  * Invariant: the list is built from the same tables as keys, menus and buttons, so it offers exactly what they offer.
  */
 
-import type { GlossaryTerm } from "../../../analysis/glossary/term.ts";
-import type { Searchable } from "../../../analysis/search/match.ts";
-import { searchableScenario } from "../../../catalog/gallery.ts";
-import { SUMMARIES } from "../../../catalog/summaries.ts";
-import type { Level } from "../../../worker/assigns/views.ts";
+import type { GlossaryTerm } from "#analysis/glossary/term.ts";
+import type { Searchable } from "#analysis/search/match.ts";
+import { searchableScenario } from "#catalog/gallery.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import type { Level } from "#worker/assigns/views.ts";
+import { formatTime } from "../../parts/widgets/format.ts";
+import { LICENCES } from "../licences.ts";
 import { SEARCHABLE_EXAMPLES } from "../menus/example-projects.ts";
 import { shareGroups } from "../menus/share-entries.ts";
 import { openTemplate, TEMPLATES } from "../menus/templates.ts";
@@ -17,7 +19,6 @@ import { COURSE, galleryEntries, searchOnlyEntries, toolGroups } from "../menus/
 import { PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../navigation/index.ts";
 import { navigationOf } from "../navigation/navigation-pages.ts";
 import type { ExcerptPart } from "../search/text-index.ts";
-import { LICENCES } from "../licences.ts";
 import { SHORTCUTS, type Shortcut } from "../shortcuts.ts";
 import { startDemo } from "../start-demo.ts";
 import { WHOLE_PAGE } from "../state/display.ts";
@@ -28,7 +29,6 @@ import type { Session } from "../state/session.ts";
 import { startPresenting } from "../state/start-presenting.ts";
 import { select, setPage, type UiStore } from "../state/ui-store.ts";
 import { parseSeed, parseTime, SPEEDS } from "../state/url-state.ts";
-import { formatTime } from "../../parts/widgets/format.ts";
 import { ABOUT_THIS_RUN } from "./open-palette.ts";
 
 export interface CommandContext {

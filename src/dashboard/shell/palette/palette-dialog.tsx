@@ -8,14 +8,15 @@
  */
 
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
-import { matching, wordsOf } from "../../../analysis/search/match.ts";
-import type { ChapterEntry } from "../../../catalog/chapter-entry.ts";
-import { useStoredChapters } from "../../../catalog/course/search.ts";
-import { LABS } from "../../../catalog/labs.ts";
-import type { FaultFacade } from "../../../worker/fault-facade.ts";
-import { loadFaults } from "../../../worker/load-faults.ts";
-import type { Action } from "../../../worker/protocol.ts";
+import { matching, wordsOf } from "#analysis/search/match.ts";
+import type { ChapterEntry } from "#catalog/chapter-entry.ts";
+import { useStoredChapters } from "#catalog/course/search.ts";
+import { LABS } from "#catalog/labs.ts";
+import type { FaultFacade } from "#worker/fault-facade.ts";
+import { loadFaults } from "#worker/load-faults.ts";
+import type { Action } from "#worker/protocol.ts";
 import { useGlossary } from "../../parts/glossary/use-glossary.ts";
+import { counted } from "../../parts/widgets/words.ts";
 import { pagesOf } from "../navigation/index.ts";
 import { loadIndex } from "../search/load-index.ts";
 import { type Hit, search, type TextIndex } from "../search/text-index.ts";
@@ -25,7 +26,6 @@ import { openCourse } from "../state/open-course.ts";
 import { openLabs } from "../state/open-labs.ts";
 import { playIfPaused } from "../state/play-if-paused.ts";
 import { dropView, type RunState } from "../state/run-store.ts";
-import { counted } from "../../parts/widgets/words.ts";
 import {
   type Command,
   commandsOf,

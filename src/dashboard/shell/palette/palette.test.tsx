@@ -2,10 +2,10 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { EXPORT_FORMATS } from "../../../analysis/exports/formats.ts";
-import { matching } from "../../../analysis/search/match.ts";
-import { assignsFixture } from "../../../testing/testkit/assigns/all.ts";
-import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
+import { EXPORT_FORMATS } from "#analysis/exports/formats.ts";
+import { matching } from "#analysis/search/match.ts";
+import { assignsFixture } from "#testing/testkit/assigns/all.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { writeIndex } from "../search/text-index.ts";
 import { SessionProvider } from "../session-context.tsx";
 import { SHORTCUTS } from "../shortcuts.ts";

@@ -2,9 +2,9 @@
 // @vitest-environment happy-dom
 import { renderHook, waitFor } from "@testing-library/react";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { matching } from "../../../analysis/search/match.ts";
-import { assignsFixture } from "../../../testing/testkit/assigns/all.ts";
-import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
+import { matching } from "#analysis/search/match.ts";
+import { assignsFixture } from "#testing/testkit/assigns/all.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { readIndex, writeIndex } from "../search/text-index.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { EMPTY_RUN } from "../state/run-store.ts";

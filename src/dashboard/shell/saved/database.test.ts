@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import "fake-indexeddb/auto";
 import { expect, test } from "vitest";
-import { type Attachment, attachmentOf } from "../../../worker/attachments/reference.ts";
+import { type Attachment, attachmentOf } from "#worker/attachments/reference.ts";
 import { deleteRecords, getRecords, hasFile, putItem } from "./database.ts";
 import { itemOf } from "./items.ts";
 

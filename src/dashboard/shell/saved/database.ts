@@ -7,8 +7,8 @@
  */
 
 import { type IDBPDatabase, type IDBPTransaction, openDB } from "idb";
-import { contentHashOf } from "../../../beam/world/attachments.ts";
-import type { Attachment } from "../../../worker/attachments/reference.ts";
+import { contentHashOf } from "#beam/world/attachments.ts";
+import type { Attachment } from "#worker/attachments/reference.ts";
 import { hashOfBytes, type Item } from "./items.ts";
 
 /**

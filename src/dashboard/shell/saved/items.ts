@@ -8,9 +8,9 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import { isReference } from "../../../beam/world/attachments.ts";
-import type { BranchesRequest } from "../../../worker/protocol.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { isReference } from "#beam/world/attachments.ts";
+import type { BranchesRequest } from "#worker/protocol.ts";
 
 const VERSION = 1;
 /** As in a file's reference. */

@@ -4,7 +4,7 @@ import {
   fakeStorage,
   forgetStorageState,
   unreadableTexts,
-} from "../../../testing/testkit/local-storage.ts";
+} from "#testing/testkit/local-storage.ts";
 import { deleteUnreadable, refreshUnreadable, unreadableStore } from "../storage/stored-record.ts";
 import { unsavedStore } from "../storage/stored-text.ts";
 import {

@@ -4,11 +4,14 @@
  */
 
 import { createStore } from "zustand/vanilla";
-import { isElixirFile } from "../../../elixir/project/files.ts";
-import { decodeBytes, parseJson } from "../../../beam/base/index.ts";
-import { contentHashOf, fileNameOf } from "../../../beam/world/attachments.ts";
-import { attachmentOf } from "../../../worker/attachments/reference.ts";
-import { storedBytes } from "../../../worker/attachments/store.ts";
+import { decodeBytes, parseJson } from "#beam/base/index.ts";
+import { contentHashOf, fileNameOf } from "#beam/world/attachments.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
+import { labIdIn } from "#worker/labs/lab-files.ts";
+import { isLabResult } from "#worker/labs/lab-protocol.ts";
+import type { LabLanguage, LabResult } from "#worker/labs/model/results.ts";
 import { isCopyKey, type StoredRecord, storedRecord } from "../storage/stored-record.ts";
 import {
   followOtherTabs,
@@ -18,9 +21,6 @@ import {
   readUnseenText,
   writeText,
 } from "../storage/stored-text.ts";
-import { labIdIn } from "../../../worker/labs/lab-files.ts";
-import { isLabResult } from "../../../worker/labs/lab-protocol.ts";
-import type { LabLanguage, LabResult } from "../../../worker/labs/model/results.ts";
 
 const PREFIX = "mabeam.labs.";
 const VERSION = 1;

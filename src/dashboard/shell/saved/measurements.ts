@@ -5,10 +5,10 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { isReference } from "../../../beam/world/attachments.ts";
-import { ENGINE_VERSION } from "../../../beam/world/engine.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import type { RunSpec } from "../../../worker/compare-protocol.ts";
+import { isReference } from "#beam/world/attachments.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import type { RunSpec } from "#worker/compare-protocol.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { hashOfJson, type Item, type MeasurementKind } from "./items.ts";

@@ -2,7 +2,11 @@
 
 import { type ReactNode, useCallback, useEffect, useId, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { Button, IconButton } from "../../parts/widgets/button.tsx";
+import { Icon } from "../../parts/widgets/icon.tsx";
+import { useCloseOnBack } from "../../parts/widgets/use-close-on-back.ts";
+import { counted } from "../../parts/widgets/words.ts";
 import { toggleMeasure } from "../../tools/measure/measure-slot.tsx";
 import { openDataDialog } from "../open-data-dialog.ts";
 import { saveFile } from "../save-file.ts";
@@ -18,10 +22,6 @@ import {
   type Unreadable,
   unreadableStore,
 } from "../storage/stored-record.ts";
-import { Button, IconButton } from "../../parts/widgets/button.tsx";
-import { Icon } from "../../parts/widgets/icon.tsx";
-import { useCloseOnBack } from "../../parts/widgets/use-close-on-back.ts";
-import { counted } from "../../parts/widgets/words.ts";
 import { requestData } from "./data-requests.ts";
 import { DeleteButton } from "./delete-button.tsx";
 import { type Item, type ItemKind, isMeasurement, type RunData } from "./items.ts";

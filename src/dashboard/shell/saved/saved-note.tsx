@@ -2,9 +2,9 @@
 
 import { type ReactNode, useEffect } from "react";
 import { useStore } from "zustand";
+import { Button } from "../../parts/widgets/button.tsx";
 import { useUi } from "../state/hooks.ts";
 import { persistenceStore, readPersistence } from "../storage/persistence.ts";
-import { Button } from "../../parts/widgets/button.tsx";
 import { openSavedWork } from "./open-list.ts";
 import "./saved-note.css";
 

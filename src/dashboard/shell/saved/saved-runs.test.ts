@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import "fake-indexeddb/auto";
 import { expect, test, vi } from "vitest";
-import { attach } from "../../../worker/attachments/attach.ts";
+import { attach } from "#worker/attachments/attach.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { hasFile } from "./database.ts";
 import { followRuns } from "./saved-runs.ts";

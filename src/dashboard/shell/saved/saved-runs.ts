@@ -7,19 +7,19 @@
  * - A restored run opens like a link, so its code and console lines need the same approval.
  */
 
-import { ENGINE_VERSION } from "../../../beam/world/engine.ts";
-import { migrateInputs } from "../../../beam/world/migration.ts";
-import type { RunAssigns, TimelineAssigns } from "../../../worker/assigns/views.ts";
-import { removeFilesOnLeaving } from "../../../worker/checkpoint-cache/slots.ts";
-import { branchesOf } from "../../../worker/known-branches.ts";
-import type { BranchesRequest, BranchPlan, InputRecord } from "../../../worker/protocol.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import { migrateInputs } from "#beam/world/migration.ts";
+import type { RunAssigns, TimelineAssigns } from "#worker/assigns/views.ts";
+import { removeFilesOnLeaving } from "#worker/checkpoint-cache/slots.ts";
+import { branchesOf } from "#worker/known-branches.ts";
+import type { BranchesRequest, BranchPlan, InputRecord } from "#worker/protocol.ts";
+import { counted } from "../../parts/widgets/words.ts";
 import { runStore, uiStore } from "../state/hooks.ts";
 import { filesNotInLink } from "../state/link-files.ts";
 import type { RunState } from "../state/run-store.ts";
 import type { Session } from "../state/session.ts";
 import { addNotice } from "../state/ui-store.ts";
 import type { Address } from "../state/url-state.ts";
-import { counted } from "../../parts/widgets/words.ts";
 import type { RunData } from "./items.ts";
 import { announceTab, findItem, isFileListed, saveItem } from "./saved-work.ts";
 import { isRunSaved, markRunSaved } from "./tab.ts";

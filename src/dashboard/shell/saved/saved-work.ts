@@ -6,10 +6,10 @@
  * - Work that is not in the database stays in memory, is listed as unsaved, and makes the browser warn before leaving.
  */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import type { Attachment } from "../../../worker/attachments/reference.ts";
-import { storeAttachment, storedBytes } from "../../../worker/attachments/store.ts";
-import { freeCheckpointFiles } from "../../../worker/checkpoint-cache/slots.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Attachment } from "#worker/attachments/reference.ts";
+import { storeAttachment, storedBytes } from "#worker/attachments/store.ts";
+import { freeCheckpointFiles } from "#worker/checkpoint-cache/slots.ts";
 import { uiStore } from "../state/hooks.ts";
 import { addNotice } from "../state/ui-store.ts";
 import { retryUnsaved } from "../storage/stored-text.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { ENGINE_VERSION } from "../../../beam/world/engine.ts";
-import { attachmentOf } from "../../../worker/attachments/reference.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
 import { defaultAddress } from "../state/session-address.ts";
 import { hashOfBytes, type Item, itemOf, type RunData, readItem } from "./items.ts";
 import { placeIn } from "./saved-runs.ts";

@@ -1,6 +1,6 @@
 /** Tells the user about records in local storage that cannot be read, and about work that the storage refuses. */
 
-import { prefetchCode } from "../../../worker/load-code.ts";
+import { prefetchCode } from "#worker/load-code.ts";
 import { addNotice, type NoticeAction, type UiStore } from "../state/ui-store.ts";
 import { markAnnounced, needsNotice, refreshUnreadable, unreadableStore } from "../storage/stored-record.ts";
 import { freeSpaceWith, unsavedStore } from "../storage/stored-text.ts";
@@ -46,7 +46,7 @@ export function followStorage(uiStore: UiStore): () => void {
   const stops = [unreadableStore, unsavedStore].map((store) => store.subscribe(() => queueMicrotask(update)));
   // In Firefox, local storage shares its quota with the checkpoints on disk.
   freeSpaceWith(async () =>
-    (await prefetchCode(() => import("../../../worker/checkpoint-cache/slots.ts")))?.freeCheckpointFiles(),
+    (await prefetchCode(() => import("#worker/checkpoint-cache/slots.ts")))?.freeCheckpointFiles(),
   );
   refreshUnreadable();
   return () => {

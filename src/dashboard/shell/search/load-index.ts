@@ -1,5 +1,5 @@
 /** Fetches the full-text index, and has the service worker keep it for use offline. */
-import { loadBytes } from "../../../worker/load-code.ts";
+import { loadBytes } from "#worker/load-code.ts";
 import { INDEX_ADDRESS, readIndex, type TextIndex } from "./text-index.ts";
 
 /** `dashboard` is the address of the app's own page. */

@@ -1,5 +1,5 @@
 /** The search on the manual's pages, which have no React. Their markup is in tools/manual/layout.mjs. */
-import { pluralize } from "../../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
 import { loadIndex } from "./load-index.ts";
 import { type Hit, search, type TextIndex } from "./text-index.ts";
 

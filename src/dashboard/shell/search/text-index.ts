@@ -3,7 +3,7 @@
  * dashboard's Search and the manual's pages read it.
  */
 import MiniSearch, { type Options, type SearchOptions, type SearchResult } from "minisearch";
-import { wordsOf } from "../../../analysis/search/match.ts";
+import { wordsOf } from "#analysis/search/match.ts";
 
 /** Relative to the dashboard. Like the manual, it is not precached. */
 export const INDEX_ADDRESS = "manual/search-index.json";

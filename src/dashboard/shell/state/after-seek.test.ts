@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
-import { recordingClient } from "../../../testing/testkit/session-fixture.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { recordingClient } from "#testing/testkit/session-fixture.ts";
 import { openMoment } from "./open-moment.ts";
 import { countOpenRequest, createRunStore } from "./run-store.ts";
 import { afterSeek, createSession } from "./session.ts";

@@ -1,8 +1,8 @@
 /** The console lines that the user has typed or agreed to run, by content. They are remembered for this tab, so a reload does not ask again. */
 
-import { INPUT_LIMITS } from "../../../beam/base/index.ts";
-import { contentHashOf } from "../../../beam/world/attachments.ts";
-import { attachmentOf } from "../../../worker/attachments/reference.ts";
+import { INPUT_LIMITS } from "#beam/base/index.ts";
+import { contentHashOf } from "#beam/world/attachments.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
 
 const KEY = "mabeam.console.approved";
 const approved = new Set<string>(readStored());

@@ -1,7 +1,7 @@
 /** Waiting until a run's store shows the result of a command. */
 
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import type { Transport } from "../../../worker/protocol.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
+import type { Transport } from "#worker/protocol.ts";
 import type { RunState, RunStore } from "./run-store.ts";
 
 /** Why the worker will send no more frames, as a sentence. */

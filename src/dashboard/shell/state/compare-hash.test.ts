@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 
 import { expect, test } from "vitest";
-import { openLivePage } from "../../../testing/testkit/live-page.tsx";
-import { journalOf } from "../../../beam/world/journal.ts";
+import { journalOf } from "#beam/world/journal.ts";
+import { openLivePage } from "#testing/testkit/live-page.tsx";
 import { compareHash } from "./compare-hash.ts";
 import { uiStore } from "./hooks.ts";
 import { countOpenRequest, createRunStore } from "./run-store.ts";

@@ -1,7 +1,7 @@
 /** Compares the state hash after a journal's replay with the recorded one, if there is one, and reports the result either way. */
 
-import { describeOtherVersion, isEarlierEngine } from "../../../beam/world/engine.ts";
-import type { Client } from "../../../worker/client.ts";
+import { describeOtherVersion, isEarlierEngine } from "#beam/world/engine.ts";
+import type { Client } from "#worker/client.ts";
 import type { JournalRun } from "./journal-file.ts";
 import type { RunStore } from "./run-store.ts";
 import { addNotice, addRunProblem, type UiStore } from "./ui-store.ts";

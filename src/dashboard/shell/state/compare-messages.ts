@@ -1,12 +1,12 @@
 /** Describes the differences between two runs: one line for the seed, each parameter, intervention and seeded bug. */
 
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { ActionSet } from "../../../beam/world/faults/action-set.ts";
-import { describeAction } from "../../../beam/world/input.ts";
-import { defaultsOf } from "../../../beam/world/parameter-defaults.ts";
-import type { RunSpec, Variations } from "../../../worker/compare-protocol.ts";
-import type { InputRecord } from "../../../worker/protocol.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import { ActionSet } from "#beam/world/faults/action-set.ts";
+import { describeAction } from "#beam/world/input.ts";
+import { defaultsOf } from "#beam/world/parameter-defaults.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import type { RunSpec, Variations } from "#worker/compare-protocol.ts";
+import type { InputRecord } from "#worker/protocol.ts";
 import { runStore } from "./hooks.ts";
 import { writeSeconds } from "./virtual-time.ts";
 

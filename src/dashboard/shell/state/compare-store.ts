@@ -9,9 +9,9 @@
 
 import { useStore } from "zustand";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { Variation } from "../../../analysis/variants/variation.ts";
-import type { AssignsByView } from "../../../worker/assigns/views.ts";
-import type { CompareFacts, RunSpec, Variations } from "../../../worker/compare-protocol.ts";
+import type { Variation } from "#analysis/variants/variation.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
+import type { CompareFacts, RunSpec, Variations } from "#worker/compare-protocol.ts";
 import type { PageId } from "../navigation/index.ts";
 import { askBeforeLeaving } from "../saved/tab.ts";
 

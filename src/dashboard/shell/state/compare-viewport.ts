@@ -6,8 +6,8 @@
  * - A reply for another B, or after stopping, is ignored. An error ends the comparison with a message.
  */
 
-import type { Look, LookRequest } from "../../../worker/compare-protocol.ts";
-import type { Reply } from "../../../worker/protocol.ts";
+import type { Look, LookRequest } from "#worker/compare-protocol.ts";
+import type { Reply } from "#worker/protocol.ts";
 import type { CompareState, CompareStore } from "./compare-store.ts";
 import type { RunStore } from "./run-store.ts";
 import type { UiStore } from "./ui-store.ts";

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { varyRun } from "../../../analysis/variants/variation.ts";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
-import type { CompareClient } from "../../../worker/compare-client.ts";
-import type { CompareFacts, RunSpec } from "../../../worker/compare-protocol.ts";
+import { varyRun } from "#analysis/variants/variation.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import type { CompareClient } from "#worker/compare-client.ts";
+import type { CompareFacts, RunSpec } from "#worker/compare-protocol.ts";
 import { specDifferences } from "./compare-messages.ts";
 import { createCompareStore } from "./compare-store.ts";
 import { followViewport } from "./compare-viewport.ts";

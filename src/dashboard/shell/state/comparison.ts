@@ -8,12 +8,12 @@
  * - It never changes its subject: it ends when the variation no longer makes a difference to the open run.
  */
 
-import { type Variation, varyRun } from "../../../analysis/variants/variation.ts";
-import type { CompareClient } from "../../../worker/compare-client.ts";
-import type { Look, LookRequest, RunSpec } from "../../../worker/compare-protocol.ts";
-import { explained, LoadError, naming } from "../../../worker/load-code.ts";
-import type { Reply } from "../../../worker/protocol.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import { type Variation, varyRun } from "#analysis/variants/variation.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import type { CompareClient } from "#worker/compare-client.ts";
+import type { Look, LookRequest, RunSpec } from "#worker/compare-protocol.ts";
+import { explained, LoadError, naming } from "#worker/load-code.ts";
+import type { Reply } from "#worker/protocol.ts";
 import { inputTitle } from "./compare-messages.ts";
 import { type CompareStore, NO_COMPARISON } from "./compare-store.ts";
 import type { RunState, RunStore } from "./run-store.ts";

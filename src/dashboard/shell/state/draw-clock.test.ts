@@ -1,6 +1,6 @@
 // Tests that the draw clock is smooth between frames and never runs far ahead of the worker.
 import { expect, test } from "vitest";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { createDrawClock } from "./draw-clock.ts";
 
 function setUp() {

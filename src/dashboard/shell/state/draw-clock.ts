@@ -8,7 +8,7 @@
  * - It does not step back while playing, except after a jump (seek, reopen).
  */
 
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 
 export interface DrawClock {
   /** Tells the clock what the newest frame says. */

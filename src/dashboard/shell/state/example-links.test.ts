@@ -1,11 +1,11 @@
 // A link to an unchanged example names it, and the build has every text that such a link has ever named.
 import { existsSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { attach } from "../../../worker/attachments/attach.ts";
-import { attachmentOf } from "../../../worker/attachments/reference.ts";
-import { EXAMPLE_REFERENCES } from "../../../worker/examples/references.ts";
-import { attachExample } from "../../../worker/examples/texts.ts";
-import { isApproved } from "../../../worker/sandbox/approval.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
+import { EXAMPLE_REFERENCES } from "#worker/examples/references.ts";
+import { attachExample } from "#worker/examples/texts.ts";
+import { isApproved } from "#worker/sandbox/approval.ts";
 import { TEMPLATES } from "../menus/templates.ts";
 import { filesNotInLink, writeLinkFiles } from "./link-files.ts";
 

@@ -6,13 +6,13 @@
  * - The workers live from the first experiment until the panel is closed.
  */
 
-import type { SeedResult } from "../../../analysis/experiments/order.ts";
-import { planSeeds } from "../../../analysis/experiments/sweep.ts";
-import type { Client } from "../../../worker/client.ts";
-import type { SeedSearchProgress } from "../../../worker/experiments.ts";
-import { naming } from "../../../worker/load-code.ts";
-import type { Experiments } from "../../../worker/open-experiments.ts";
-import type { Reply } from "../../../worker/protocol.ts";
+import type { SeedResult } from "#analysis/experiments/order.ts";
+import { planSeeds } from "#analysis/experiments/sweep.ts";
+import type { Client } from "#worker/client.ts";
+import type { SeedSearchProgress } from "#worker/experiments.ts";
+import { naming } from "#worker/load-code.ts";
+import type { Experiments } from "#worker/open-experiments.ts";
+import type { Reply } from "#worker/protocol.ts";
 import type {
   ExperimentActions,
   ExperimentState,

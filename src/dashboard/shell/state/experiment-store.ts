@@ -7,10 +7,10 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { FaultRate, SeedResult } from "../../../analysis/experiments/order.ts";
-import type { SweepPlan } from "../../../analysis/experiments/sweep.ts";
-import type { SeedSearchProgress, ShrinkProgress, SweepProgress } from "../../../worker/experiments.ts";
-import type { Experiments } from "../../../worker/open-experiments.ts";
+import type { FaultRate, SeedResult } from "#analysis/experiments/order.ts";
+import type { SweepPlan } from "#analysis/experiments/sweep.ts";
+import type { SeedSearchProgress, ShrinkProgress, SweepProgress } from "#worker/experiments.ts";
+import type { Experiments } from "#worker/open-experiments.ts";
 import type { Arrival } from "./open-moment.ts";
 
 export type Progressing = "running" | "done" | "stopped";

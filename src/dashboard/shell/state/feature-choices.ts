@@ -1,9 +1,9 @@
 /** The features that the page offers to switch on or off in a run. */
 
-import { hasOwnTeam } from "../../../catalog/folders.ts";
-import { FEATURE_SUMMARIES } from "../../../catalog/summaries.ts";
-import type { ActiveFeature, RunAssigns } from "../../../worker/assigns/views.ts";
-import { type FeatureSummary, whyInConflict } from "../../../mabeam/platform/index.ts";
+import { hasOwnTeam } from "#catalog/folders.ts";
+import { FEATURE_SUMMARIES } from "#catalog/summaries.ts";
+import { type FeatureSummary, whyInConflict } from "#mabeam/platform/index.ts";
+import type { ActiveFeature, RunAssigns } from "#worker/assigns/views.ts";
 
 export interface FeatureChoice extends ActiveFeature {
   readonly isOn: boolean;

@@ -1,9 +1,9 @@
 /** Keeps the worker's mounted views in sync with the UI store. */
 
-import type { ViewName } from "../../../worker/assigns/views.ts";
-import type { Client } from "../../../worker/client.ts";
-import { isLoadFailure } from "../../../worker/load-code.ts";
-import type { MountRequest } from "../../../worker/protocol.ts";
+import type { ViewName } from "#worker/assigns/views.ts";
+import type { Client } from "#worker/client.ts";
+import { isLoadFailure } from "#worker/load-code.ts";
+import type { MountRequest } from "#worker/protocol.ts";
 import { awaitRetry, dismissLoadFailure, noticeLoadFailure } from "../loading/retry.ts";
 import { dropView, type RunStore } from "./run-store.ts";
 import type { UiState, UiStore } from "./ui-store.ts";

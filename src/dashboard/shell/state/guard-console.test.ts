@@ -1,7 +1,7 @@
 // No console line reaches the worker before the user has approved it.
 import { expect, test, vi } from "vitest";
-import { recordingClient } from "../../../testing/testkit/session-fixture.ts";
-import type { InputRecord, OpenRequest } from "../../../worker/protocol.ts";
+import { recordingClient } from "#testing/testkit/session-fixture.ts";
+import type { InputRecord, OpenRequest } from "#worker/protocol.ts";
 import { approveLines } from "./approved-lines.ts";
 import { guardConsole } from "./guard-console.ts";
 import { createRunStore } from "./run-store.ts";

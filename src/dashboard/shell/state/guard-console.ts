@@ -6,9 +6,9 @@
  * those, but the user has approved its code.
  */
 
-import type { Client } from "../../../worker/client.ts";
-import { tryLoadCode } from "../../../worker/load-code.ts";
-import type { Action, Reply } from "../../../worker/protocol.ts";
+import type { Client } from "#worker/client.ts";
+import { tryLoadCode } from "#worker/load-code.ts";
+import type { Action, Reply } from "#worker/protocol.ts";
 import type { Page } from "./line-offer.ts";
 
 type Offers = typeof import("./line-offer.ts");

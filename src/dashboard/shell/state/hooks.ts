@@ -7,7 +7,7 @@
  */
 
 import { useStore } from "zustand";
-import type { AssignsByView, RunAssigns, ViewName } from "../../../worker/assigns/views.ts";
+import type { AssignsByView, RunAssigns, ViewName } from "#worker/assigns/views.ts";
 import { createRunStore, type RunState } from "./run-store.ts";
 import { createUiStore, type UiState } from "./ui-store.ts";
 

@@ -26,8 +26,8 @@
  * @format Link actions
  */
 
-import { INPUT_LIMITS } from "../../../beam/base/index.ts";
-import type { Action } from "../../../worker/protocol.ts";
+import { INPUT_LIMITS } from "#beam/base/index.ts";
+import type { Action } from "#worker/protocol.ts";
 import { fromBase64Url, toBase64Url } from "./base64url.ts";
 import {
   isPid,

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { beforeEach, expect, it, vi } from "vitest";
-import { fakeWorker } from "../../../testing/testkit/fake-worker.ts";
+import { fakeWorker } from "#testing/testkit/fake-worker.ts";
 import { createJobBatch } from "./job-batch.ts";
 
 const workers = [];

@@ -1,9 +1,9 @@
 /** Runs a batch of a feature's jobs in pool workers, one batch at a time. It goes on while another page is open. */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { JobOrder, JobOutcome } from "../../../analysis/experiments/order.ts";
-import { createExperimentPool, type ExperimentPool, poolSizeFor } from "../../../worker/experiment-pool.ts";
-import { startExperimentWorker } from "../../../worker/start-experiment-worker.ts";
+import type { JobOrder, JobOutcome } from "#analysis/experiments/order.ts";
+import { createExperimentPool, type ExperimentPool, poolSizeFor } from "#worker/experiment-pool.ts";
+import { startExperimentWorker } from "#worker/start-experiment-worker.ts";
 import { askBeforeLeaving } from "../saved/tab.ts";
 
 interface BatchState<R> {

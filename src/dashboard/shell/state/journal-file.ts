@@ -1,13 +1,13 @@
 /** Opens a journal file in the page, with the decoder, limits and parser of the command line. */
 
-import { decodeFile, INPUT_LIMITS, tooManyBytes } from "../../../beam/base/index.ts";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
-import { attach } from "../../../worker/attachments/attach.ts";
-import { isMixProject, projectIn } from "../../../worker/diagnosis/projects.ts";
-import * as format from "../../../worker/journal-format.ts";
-import type { RunSettings } from "../../../worker/protocol.ts";
-import { isSessionRun } from "../../../worker/session-file.ts";
-import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "../../../worker/user-code.ts";
+import { decodeFile, INPUT_LIMITS, tooManyBytes } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import { isMixProject, projectIn } from "#worker/diagnosis/projects.ts";
+import * as format from "#worker/journal-format.ts";
+import type { RunSettings } from "#worker/protocol.ts";
+import { isSessionRun } from "#worker/session-file.ts";
+import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "#worker/user-code.ts";
 import type { Parsed, TimedAction } from "./input-codec.ts";
 import { keepPartialProject } from "./partial-projects.ts";
 import { addNotice, type UiStore } from "./ui-store.ts";

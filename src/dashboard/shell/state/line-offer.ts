@@ -1,9 +1,9 @@
 /** Asks the user about console lines that are not theirs, and then passes the request on, with or without them (guard-console.ts). */
 
-import type { Client } from "../../../worker/client.ts";
-import { keepParts } from "../../../worker/keep-offline.ts";
-import type { Action, InputRecord, MountRequest, Opened, OpenRequest, Reply } from "../../../worker/protocol.ts";
-import { codeIn } from "../../../worker/user-code.ts";
+import type { Client } from "#worker/client.ts";
+import { keepParts } from "#worker/keep-offline.ts";
+import type { Action, InputRecord, MountRequest, Opened, OpenRequest, Reply } from "#worker/protocol.ts";
+import { codeIn } from "#worker/user-code.ts";
 import { approveLines, isLineApproved } from "./approved-lines.ts";
 import { partsOff } from "./display.ts";
 import type { RunStore } from "./run-store.ts";

@@ -5,7 +5,7 @@
  * Neither depends on the text between them: the link can still be edited by hand.
  */
 
-import { INPUT_LIMITS } from "../../../beam/base/index.ts";
+import { INPUT_LIMITS } from "#beam/base/index.ts";
 import { decodeFully, decodeOnce, ENCODED_BLANKS, splitLink, trimPunctuation } from "./link-repair.ts";
 
 export interface LinkFields {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { attach } from "../../../worker/attachments/attach.ts";
-import { attachmentOf } from "../../../worker/attachments/reference.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
 import { readLinkFile } from "./link-files.ts";
 import { obtainFiles } from "./missing-files.ts";
 import { defaultAddress } from "./session-address.ts";

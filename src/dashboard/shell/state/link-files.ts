@@ -1,10 +1,10 @@
 /** Users' files in a link: `file=` holds their texts in base64url, separated by dots. An unchanged example needs only its reference. */
 
-import { givenNameOf, isReference } from "../../../beam/world/attachments.ts";
-import { hasIgnoredFiles, isTable } from "../../../beam/world/private-files.ts";
-import { storedBytes } from "../../../worker/attachments/store.ts";
-import { EXAMPLE_REFERENCES } from "../../../worker/examples/references.ts";
-import type { Parameters } from "../../../worker/protocol.ts";
+import { givenNameOf, isReference } from "#beam/world/attachments.ts";
+import { hasIgnoredFiles, isTable } from "#beam/world/private-files.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
+import { EXAMPLE_REFERENCES } from "#worker/examples/references.ts";
+import type { Parameters } from "#worker/protocol.ts";
 import { fromBase64Url, toBase64Url } from "./base64url.ts";
 
 /** One with data files, or with a manifest that does not say that the unread files were left out. */

@@ -1,12 +1,12 @@
 // Links mean the same after mail and chat programs have handled them, and say so when they were cut off or are too large.
 import { describe, expect, test } from "vitest";
-import { INPUT_LIMITS } from "../../../beam/base/input-limits.ts";
+import { INPUT_LIMITS } from "#beam/base/input-limits.ts";
+import { readDeck } from "#course/class/results/deck.ts";
+import { readSheet, writeSheet } from "#course/class/results/sheet.ts";
 import type { TimedAction } from "./input-codec.ts";
 import { withEndCheck } from "./link-fields.ts";
 import { linkIn } from "./link-repair.ts";
 import { defaultAddress } from "./session-address.ts";
-import { readDeck } from "../../../course/class/results/deck.ts";
-import { readSheet, writeSheet } from "../../../course/class/results/sheet.ts";
 import { parseAddress, withPlainSeparators, writeAddress } from "./url-state.ts";
 
 const SCENARIOS = ["learning-cluster", "partition-3-2", "two-halves"];

@@ -1,12 +1,12 @@
 /** Gets the users' files that a link or journal names and this tab lacks: from the link itself, from the examples, from saved work, or from the user. */
 
-import { ATTACHMENT_BYTES_MAX } from "../../../beam/base/index.ts";
-import { givenNameOf, referencesIn } from "../../../beam/world/attachments.ts";
-import { attach } from "../../../worker/attachments/attach.ts";
-import { storedBytes } from "../../../worker/attachments/store.ts";
-import { attachExample } from "../../../worker/examples/texts.ts";
-import { tryLoadCode } from "../../../worker/load-code.ts";
-import { codeIn } from "../../../worker/user-code.ts";
+import { ATTACHMENT_BYTES_MAX } from "#beam/base/index.ts";
+import { givenNameOf, referencesIn } from "#beam/world/attachments.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
+import { attachExample } from "#worker/examples/texts.ts";
+import { tryLoadCode } from "#worker/load-code.ts";
+import { codeIn } from "#worker/user-code.ts";
 import { readLinkFile } from "./link-files.ts";
 import {
   completeFromFolder,
@@ -131,7 +131,7 @@ export function obtainFiles(
 async function storeIfSame(file: File, reference: string, { parameters = {} }: Address): Promise<boolean> {
   if (file.size > ATTACHMENT_BYTES_MAX) return false;
   const bytes = await file.arrayBuffer().catch(() => new ArrayBuffer(0));
-  const reader = await tryLoadCode(() => import("../../../worker/attachments/recorded-text.ts"));
+  const reader = await tryLoadCode(() => import("#worker/attachments/recorded-text.ts"));
   const text = reader.ok
     ? await reader.value.recordedTextOf(new Uint8Array(bytes), reference, parameters)
     : undefined;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
 import { addMomentNotice } from "./moment-notice.ts";
 import { createRunStore } from "./run-store.ts";
 import { addNotice, createUiStore } from "./ui-store.ts";

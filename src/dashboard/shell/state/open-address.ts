@@ -1,19 +1,19 @@
 /** Opens the run that an address describes, with the views that are on the screen. */
 
-import { loadKnownLabs } from "../../../catalog/course/labs.ts";
-import { findCatalogId, hasOwnTeam } from "../../../catalog/folders.ts";
-import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
-import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
-import { fileNameOf, referencesIn } from "../../../beam/world/attachments.ts";
-import { describeOtherVersion } from "../../../beam/world/engine.ts";
-import { retiredSeededBugsNote } from "../../../beam/world/migration.ts";
-import { storedBytes } from "../../../worker/attachments/store.ts";
-import { isLoadFailure, naming, tryLoadCode } from "../../../worker/load-code.ts";
-import type { MountRequest, Opened, OpenRequest, Reply } from "../../../worker/protocol.ts";
-import { approveCode, isApproved } from "../../../worker/sandbox/approval.ts";
-import { isSessionRun } from "../../../worker/session-file.ts";
-import { codeIn, isExampleProject, programsIn } from "../../../worker/user-code.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import { fileNameOf, referencesIn } from "#beam/world/attachments.ts";
+import { describeOtherVersion } from "#beam/world/engine.ts";
+import { retiredSeededBugsNote } from "#beam/world/migration.ts";
+import { loadKnownLabs } from "#catalog/course/labs.ts";
+import { findCatalogId, hasOwnTeam } from "#catalog/folders.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
+import { isLoadFailure, naming, tryLoadCode } from "#worker/load-code.ts";
+import type { MountRequest, Opened, OpenRequest, Reply } from "#worker/protocol.ts";
+import { approveCode, isApproved } from "#worker/sandbox/approval.ts";
+import { isSessionRun } from "#worker/session-file.ts";
+import { codeIn, isExampleProject, programsIn } from "#worker/user-code.ts";
 import { noticeLoadFailure } from "../loading/retry.ts";
 import { firstPageOf, firstPageOfRun, PAGE_ENTRIES, PAGE_IDS, pagesOf } from "../navigation/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
@@ -84,7 +84,7 @@ async function openRun(
     return false;
   };
   if (code === undefined && isExampleProject(address.scenario)) {
-    const examples = await tryLoadCode(() => import("../../../worker/diagnosis/examples.ts"));
+    const examples = await tryLoadCode(() => import("#worker/diagnosis/examples.ts"));
     if (!examples.ok) return isAccepted(examples);
     const example = { ...address, ...examples.value.exampleRun(address.scenario) };
     return openRun(options, example, report, { ...opening, isPlaying });

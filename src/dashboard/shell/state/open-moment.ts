@@ -1,7 +1,7 @@
 /** Opens a run that a background worker computed, and reports whether the replay reaches the same state hash. */
 
-import type { Client } from "../../../worker/client.ts";
-import type { InputRecord, Parameters, Reply } from "../../../worker/protocol.ts";
+import type { Client } from "#worker/client.ts";
+import type { InputRecord, Parameters, Reply } from "#worker/protocol.ts";
 import { countOpenRequest, type RunStore } from "./run-store.ts";
 import type { UiStore } from "./ui-store.ts";
 import { writeSeconds } from "./virtual-time.ts";

@@ -1,15 +1,15 @@
 /** Projects that came in a link or journal without their git-ignored files, and the ways to complete them. */
 
-import { filesOfBundle, type ProjectFile } from "../../../elixir/project/bundle.ts";
-import { decodeBytes } from "../../../beam/base/index.ts";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
-import { attach } from "../../../worker/attachments/attach.ts";
+import { decodeBytes } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { filesOfBundle, type ProjectFile } from "#elixir/project/bundle.ts";
+import { attach } from "#worker/attachments/attach.ts";
 import {
   completeProject,
   describeLeftOutFiles,
   matchesReference,
-} from "../../../worker/attachments/left-out-files.ts";
-import { loadCode } from "../../../worker/load-code.ts";
+} from "#worker/attachments/left-out-files.ts";
+import { loadCode } from "#worker/load-code.ts";
 import { type Item, readProject } from "./project-files.ts";
 
 /** By the reference of the complete project. */

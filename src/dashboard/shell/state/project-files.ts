@@ -1,6 +1,7 @@
 /** Reads an Elixir project from files and folders that were dropped or chosen. It opens no folder that a project skips. */
 
-import type { ProjectFile } from "../../../elixir/project/bundle.ts";
+import { decodeFile, err, ok, type Result } from "#beam/base/index.ts";
+import type { ProjectFile } from "#elixir/project/bundle.ts";
 import {
   inPathOrder,
   isErlangFile,
@@ -9,8 +10,7 @@ import {
   noElixirText,
   PROJECT_LIMITS,
   whyTooLarge,
-} from "../../../elixir/project/files.ts";
-import { decodeFile, err, ok, type Result } from "../../../beam/base/index.ts";
+} from "#elixir/project/files.ts";
 
 export type Item =
   | { readonly name: string; readonly file: () => Promise<File> }

@@ -1,7 +1,7 @@
 /** Starts the open run again with other parameters. */
 
-import { overridesIn } from "../../../beam/world/parameter-defaults.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { overridesIn } from "#beam/world/parameter-defaults.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import { runStore } from "./hooks.ts";
 import type { Session } from "./session.ts";
 

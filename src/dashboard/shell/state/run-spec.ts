@@ -1,6 +1,6 @@
 /** Converts between a URL hash and the `RunSpec` that determines a run. */
 
-import type { RunSpec } from "../../../worker/compare-protocol.ts";
+import type { RunSpec } from "#worker/compare-protocol.ts";
 import { withoutLesson } from "./lesson-link.ts";
 import type { RunStore } from "./run-store.ts";
 import { applyPreset, defaultAddress } from "./session-address.ts";

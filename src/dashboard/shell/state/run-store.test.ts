@@ -1,9 +1,9 @@
 // Tests that frames update the assigns, and that unchanged parts keep their identity to avoid re-renders.
 import { expect, test } from "vitest";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
-import { stageFixture } from "../../../testing/testkit/assigns/stage.ts";
-import type { Patch } from "../../../worker/diff.ts";
-import type { FrameMessage } from "../../../worker/protocol.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { stageFixture } from "#testing/testkit/assigns/stage.ts";
+import type { Patch } from "#worker/diff.ts";
+import type { FrameMessage } from "#worker/protocol.ts";
 import { applyFrame, createRunStore, dropAllViews, dropView } from "./run-store.ts";
 
 function frame(...patches: FrameMessage["patches"]): FrameMessage {

@@ -12,10 +12,10 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { ScenarioOutline } from "../../../catalog/outlines.ts";
-import type { AssignsByView, ViewName } from "../../../worker/assigns/views.ts";
-import { applyPatch } from "../../../worker/diff.ts";
-import type { FrameMessage, HaltMessage } from "../../../worker/protocol.ts";
+import type { ScenarioOutline } from "#catalog/outlines.ts";
+import type { AssignsByView, ViewName } from "#worker/assigns/views.ts";
+import { applyPatch } from "#worker/diff.ts";
+import type { FrameMessage, HaltMessage } from "#worker/protocol.ts";
 
 /** The worker's status, with the details that the user needs to recover from a failure. */
 export type Connection =

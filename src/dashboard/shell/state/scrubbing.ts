@@ -1,7 +1,7 @@
 /** Keeps commands and readers on the exact state while the page shows a recorded frame (shell/scrubber.ts). */
 
-import type { Client } from "../../../worker/client.ts";
-import type { Reply, Transport } from "../../../worker/protocol.ts";
+import type { Client } from "#worker/client.ts";
+import type { Reply, Transport } from "#worker/protocol.ts";
 import type { RunState, RunStore } from "./run-store.ts";
 
 /** The time that a command given now would apply to. */

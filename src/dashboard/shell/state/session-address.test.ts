@@ -1,7 +1,7 @@
 /** What a link opens when it leaves out the scenario or the page. */
 
 import { expect, test } from "vitest";
-import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
 import { CATALOG_IDS, isSameRun, resolveLink } from "./session-address.ts";
 
 const addressOf = (hash: string) => resolveLink(hash, CATALOG_IDS).address;

@@ -11,13 +11,13 @@
  * - A refused link is never overwritten: the next address gets an entry of its own.
  */
 
-import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
-import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
-import { defaultsOf } from "../../../beam/world/parameter-defaults.ts";
-import { isSessionRun } from "../../../worker/session-file.ts";
-import { codeIn, programsIn } from "../../../worker/user-code.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { defaultsOf } from "#beam/world/parameter-defaults.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import { isSessionRun } from "#worker/session-file.ts";
+import { codeIn, programsIn } from "#worker/user-code.ts";
 import { firstPageOf, PAGE_ENTRIES } from "../navigation/index.ts";
 import { NOTHING_CARRIED } from "./carried.ts";
 import { WHOLE_PAGE } from "./display.ts";

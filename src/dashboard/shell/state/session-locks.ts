@@ -1,6 +1,6 @@
 /** Wraps a session to enforce a link's locks: a locked command is refused with a notice, whatever triggered it. */
 
-import type { Transport } from "../../../worker/protocol.ts";
+import type { Transport } from "#worker/protocol.ts";
 import type { Lock } from "./display.ts";
 import type { Session } from "./session.ts";
 import { isLocked, type UiStore } from "./ui-store.ts";

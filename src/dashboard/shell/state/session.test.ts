@@ -1,14 +1,14 @@
 // Tests the session's commands: the requests to the worker, the URL, and the notices for refusals.
 
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
-import { FIXTURE_SCENARIOS } from "../../../testing/testkit/assigns/facts.ts";
-import { inspectorFixture } from "../../../testing/testkit/assigns/inspector.ts";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
-import { recordingClient } from "../../../testing/testkit/session-fixture.ts";
-import { ENGINE_VERSION } from "../../../beam/world/engine.ts";
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import { attach } from "../../../worker/attachments/attach.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import { FIXTURE_SCENARIOS } from "#testing/testkit/assigns/facts.ts";
+import { inspectorFixture } from "#testing/testkit/assigns/inspector.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { recordingClient } from "#testing/testkit/session-fixture.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
+import { attach } from "#worker/attachments/attach.ts";
 import { WHOLE_PAGE } from "./display.ts";
 import { INPUTS_MAX } from "./input-codec.ts";
 import { createRunStore } from "./run-store.ts";

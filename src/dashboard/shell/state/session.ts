@@ -10,14 +10,14 @@
  * - The address bar is written when page, selection, pause, step or intervention change, never per frame.
  */
 
-import { SCENARIO_OUTLINES } from "../../../catalog/outlines.ts";
-import type { InspectorAction } from "../../../worker/assigns/views.ts";
-import type { Client } from "../../../worker/client.ts";
-import { loadCode } from "../../../worker/load-code.ts";
-import type { Action, ExportFile, InputRecord, Reply, Transport } from "../../../worker/protocol.ts";
-import { isSessionRun } from "../../../worker/session-file.ts";
-import { codeIn, isLabRun } from "../../../worker/user-code.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import type { InspectorAction } from "#worker/assigns/views.ts";
+import type { Client } from "#worker/client.ts";
+import { loadCode } from "#worker/load-code.ts";
+import type { Action, ExportFile, InputRecord, Reply, Transport } from "#worker/protocol.ts";
+import { isSessionRun } from "#worker/session-file.ts";
+import { codeIn, isLabRun } from "#worker/user-code.ts";
 import { firstPageOf, type PageId, pagesOf } from "../navigation/index.ts";
 import { isRunSaved } from "../saved/tab.ts";
 import { NOTHING_CARRIED, namesTourSlide } from "./carried.ts";

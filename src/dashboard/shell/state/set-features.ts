@@ -1,6 +1,6 @@
 /** Starts the open run again with other features. As with other parameters, its interventions do not carry over. */
 
-import type { Reply } from "../../../worker/protocol.ts";
+import type { Reply } from "#worker/protocol.ts";
 import { firstPageOf, pagesOf } from "../navigation/index.ts";
 import type { SessionOptions } from "./session.ts";
 import { currentAddress } from "./session-address.ts";

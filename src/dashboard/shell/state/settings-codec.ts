@@ -1,8 +1,8 @@
 /** A run's parameters as the `set` field of a link. */
 
-import { PLATFORM_FEATURE_FOLDERS } from "../../../catalog/generated/folders.ts";
-import type { Parameters } from "../../../worker/protocol.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import { PLATFORM_FEATURE_FOLDERS } from "#catalog/generated/folders.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import type { Parameters } from "#worker/protocol.ts";
 
 export function writeSetting([name, value]: readonly [string, number | string | boolean]): string {
   const text = encodeURIComponent(escapeBlanks(String(value)));

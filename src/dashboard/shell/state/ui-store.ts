@@ -7,8 +7,8 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { Level, ViewName } from "../../../worker/assigns/views.ts";
-import type { InputRecord } from "../../../worker/protocol.ts";
+import type { Level, ViewName } from "#worker/assigns/views.ts";
+import type { InputRecord } from "#worker/protocol.ts";
 import { type Carried, NOTHING_CARRIED } from "./carried.ts";
 import type { CoursePlace } from "./course-place.ts";
 import { type Display, type Lock, lockSentence, WHOLE_PAGE } from "./display.ts";

@@ -1,7 +1,7 @@
 // Tests that the URL describes a run completely, and that any invalid URL still opens, with a message.
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Action } from "../../../worker/protocol.ts";
+import type { Action } from "#worker/protocol.ts";
 import { PAGE_IDS } from "../navigation/index.ts";
 import { type Display, LOCKS, PARTS, writeDisplay } from "./display.ts";
 import { parseInputs, type TimedAction, writeInputs } from "./input-codec.ts";

@@ -13,12 +13,12 @@
  *   what is allowed.
  */
 
-import { migratePageId } from "../../../analysis/retired-pages.ts";
-import { INPUT_LIMITS } from "../../../beam/base/index.ts";
-import { ENGINE_VERSION, isEarlierEngine } from "../../../beam/world/engine.ts";
-import { migrateInputs, migrateSelection } from "../../../beam/world/migration.ts";
-import type { Parameters } from "../../../worker/protocol.ts";
-import { isExampleProject } from "../../../worker/user-code.ts";
+import { migratePageId } from "#analysis/retired-pages.ts";
+import { INPUT_LIMITS } from "#beam/base/index.ts";
+import { ENGINE_VERSION, isEarlierEngine } from "#beam/world/engine.ts";
+import { migrateInputs, migrateSelection } from "#beam/world/migration.ts";
+import type { Parameters } from "#worker/protocol.ts";
+import { isExampleProject } from "#worker/user-code.ts";
 import { PAGE_IDS, type PageId } from "../navigation/index.ts";
 import { CARRIED_KEYS, type Carried, NOTHING_CARRIED, parseCarried, writeCarried } from "./carried.ts";
 import { parseTarget, writeTarget } from "./codec-words.ts";

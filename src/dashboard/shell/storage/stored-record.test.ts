@@ -1,6 +1,6 @@
 // What is stored is never overwritten unread, whatever is wrong with it or with the storage.
 import { expect, test, vi } from "vitest";
-import { fakeStorage, forgetStorageState, unreadableTexts } from "../../../testing/testkit/local-storage.ts";
+import { fakeStorage, forgetStorageState, unreadableTexts } from "#testing/testkit/local-storage.ts";
 import { followStorage } from "../saved/storage-notices.ts";
 import { createUiStore } from "../state/ui-store.ts";
 import {

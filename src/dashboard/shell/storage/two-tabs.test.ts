@@ -2,7 +2,7 @@
 // @vitest-environment happy-dom
 
 import { expect, test, vi } from "vitest";
-import { fakeStorage } from "../../../testing/testkit/local-storage.ts";
+import { fakeStorage } from "#testing/testkit/local-storage.ts";
 
 /** A tab hears of the other's writes only through `deliver`. */
 async function twoTabs<T>(load: () => Promise<T>) {
@@ -67,7 +67,7 @@ test("a lab keeps only unseen code as a spare draft", async () => {
 });
 
 test("Teach keeps both tabs' quizzes and answers, and each tab its panel", async () => {
-  const { a, b, deliver } = await twoTabs(() => import("../../../course/class/ui/teach/bench-store.ts"));
+  const { a, b, deliver } = await twoTabs(() => import("#course/class/ui/teach/bench-store.ts"));
   const work = (name: string) => ({
     title: name,
     pasted: name,
@@ -88,7 +88,7 @@ test("Teach keeps both tabs' quizzes and answers, and each tab its panel", async
 });
 
 test("a student's answers to one sheet add up", async () => {
-  const { a, b, deliver } = await twoTabs(() => import("../../../course/class/ui/teach/class-work.ts"));
+  const { a, b, deliver } = await twoTabs(() => import("#course/class/ui/teach/class-work.ts"));
   b.changeWork("sheet", { guesses: { q1: "b" }, done: 1 });
   a.changeWork("sheet", { guesses: { q2: "a" } });
   deliver();
@@ -98,7 +98,7 @@ test("a student's answers to one sheet add up", async () => {
 });
 
 test("lessons keep both tabs' scores and guesses", async () => {
-  const { a, b, open } = await twoTabs(() => import("../../../course/chapters/ui/lesson-record.ts"));
+  const { a, b, open } = await twoTabs(() => import("#course/chapters/ui/lesson-record.ts"));
   const [score, guess] = [{ right: 1, of: 2 }, { q: "1" }];
   b.lessonStore.setState({ taken: { b: score }, guesses: { b: guess } });
   a.lessonStore.setState({ taken: { a: score }, guesses: { a: guess } });

@@ -1,10 +1,10 @@
 /** The form that chooses how run B differs and starts the comparison. */
 import { type FormEvent, useEffect, useId, useState } from "react";
-import { isSameInput, type Variation } from "../../../analysis/variants/variation.ts";
-import { hasOwnTeam } from "../../../catalog/folders.ts";
-import { defaultsOf } from "../../../beam/world/parameter-defaults.ts";
-import type { ActiveFeature, TimelineAssigns } from "../../../worker/assigns/views.ts";
-import type { RunSpec, Variations } from "../../../worker/compare-protocol.ts";
+import { isSameInput, type Variation } from "#analysis/variants/variation.ts";
+import { defaultsOf } from "#beam/world/parameter-defaults.ts";
+import { hasOwnTeam } from "#catalog/folders.ts";
+import type { ActiveFeature, TimelineAssigns } from "#worker/assigns/views.ts";
+import type { RunSpec, Variations } from "#worker/compare-protocol.ts";
 import { inputTitle } from "../../shell/state/compare-messages.ts";
 import { useCompare } from "../../shell/state/compare-store.ts";
 import { addedFeatures, featureChoices, toggled } from "../../shell/state/feature-choices.ts";

@@ -7,16 +7,22 @@
  * - Escape or choosing a page closes it and restores the focus. In side-by-side mode, choosing a page switches both sides.
  */
 import { useEffect, useMemo } from "react";
-import { formatCount, formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { EventRow, MetricSeries } from "../../../worker/assigns/views.ts";
-import type { CompareFacts, DifferenceRow, DivergenceFacts } from "../../../worker/compare-protocol.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import { formatCount, formatSeconds } from "#analysis/figures/numbers.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import type { EventRow, MetricSeries } from "#worker/assigns/views.ts";
+import type { CompareFacts, DifferenceRow, DivergenceFacts } from "#worker/compare-protocol.ts";
 import { Chart } from "../../parts/charts/chart.tsx";
 import { ChartGroup } from "../../parts/charts/chart-group.tsx";
 import type { Ghost } from "../../parts/charts/chart-types.ts";
 import { seriesData } from "../../parts/charts/series-chart.tsx";
 import { PlainTable } from "../../parts/plain-table.tsx";
+import { Button, IconButton } from "../../parts/widgets/button.tsx";
+import { EmptyState } from "../../parts/widgets/empty-state.tsx";
+import { formatNumber, formatTime } from "../../parts/widgets/format.ts";
+import { Icon } from "../../parts/widgets/icon.tsx";
+import { usePanelFocus } from "../../parts/widgets/panel-focus.ts";
+import { counted } from "../../parts/widgets/words.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { inputTitle, type SpecDifference, specDifferences } from "../../shell/state/compare-messages.ts";
 import {
@@ -27,12 +33,6 @@ import {
   useCompare,
 } from "../../shell/state/compare-store.ts";
 import { uiStore, useRun } from "../../shell/state/hooks.ts";
-import { Button, IconButton } from "../../parts/widgets/button.tsx";
-import { EmptyState } from "../../parts/widgets/empty-state.tsx";
-import { formatNumber, formatTime } from "../../parts/widgets/format.ts";
-import { Icon } from "../../parts/widgets/icon.tsx";
-import { usePanelFocus } from "../../parts/widgets/panel-focus.ts";
-import { counted } from "../../parts/widgets/words.ts";
 import { CompareForm } from "./compare-form.tsx";
 import { SideBySide } from "./side-by-side.tsx";
 import { type ComparisonActions, useComparison } from "./use-comparison.ts";

@@ -1,11 +1,11 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { runFixture } from "../../../testing/testkit/assigns/run.ts";
-import { telemetryFixture } from "../../../testing/testkit/assigns/telemetry.ts";
-import { timelineFixture } from "../../../testing/testkit/assigns/timeline.ts";
-import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
-import type { CompareFacts, DivergenceFacts } from "../../../worker/compare-protocol.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { telemetryFixture } from "#testing/testkit/assigns/telemetry.ts";
+import { timelineFixture } from "#testing/testkit/assigns/timeline.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import type { CompareFacts, DivergenceFacts } from "#worker/compare-protocol.ts";
 import { type ChartData, LINEAR_FROM_ZERO } from "../../parts/charts/chart-types.ts";
 import { withGhost } from "../../parts/charts/ghost.ts";
 import { SeriesChart } from "../../parts/charts/series-chart.tsx";

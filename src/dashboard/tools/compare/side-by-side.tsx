@@ -5,21 +5,21 @@
  * Invariant: B is read-only. To act on it, the user opens it as the main run.
  */
 import { useCallback, useEffect, useState } from "react";
-import type { AssignsByView } from "../../../worker/assigns/views.ts";
-import type { Action } from "../../../worker/protocol.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
+import type { Action } from "#worker/protocol.ts";
 import { TabList, TabPanel, Tabs } from "../../parts/aria/tabs.tsx";
+import { ReadOnlyRun } from "../../parts/picture/page-topic.tsx";
+import { formatTime } from "../../parts/widgets/format.ts";
+import { PHONE, useMedia } from "../../parts/widgets/use-media.ts";
 import { LoadFailure } from "../../shell/loading/load-failure.tsx";
 import { PAGE_ENTRIES, type PageId } from "../../shell/navigation/index.ts";
 import { usePage } from "../../shell/navigation/use-page.tsx";
-import { ReadOnlyRun } from "../../parts/picture/page-topic.tsx";
 import { RunPace } from "../../shell/run-pace.tsx";
 import { useSession } from "../../shell/session-context.tsx";
 import { compareStore, useCompare } from "../../shell/state/compare-store.ts";
 import { followViewport } from "../../shell/state/compare-viewport.ts";
 import { runStore, uiStore, useRun, useRunState, useUi } from "../../shell/state/hooks.ts";
 import { addNotice, type Params, select, setParams, themeOf } from "../../shell/state/ui-store.ts";
-import { formatTime } from "../../parts/widgets/format.ts";
-import { PHONE, useMedia } from "../../parts/widgets/use-media.ts";
 import type { ComparisonActions } from "./use-comparison.ts";
 import "./side-by-side.css";
 

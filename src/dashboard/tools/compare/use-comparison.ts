@@ -1,13 +1,19 @@
 /** The session's comparison. It is created when Compare is first opened, and keeps running after the panel closes. */
 
-import type { Variation } from "../../../analysis/variants/variation.ts";
-import { isReference } from "../../../beam/world/attachments.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { RunSpec } from "../../../worker/compare-protocol.ts";
-import { loadCompare } from "../../../worker/load-compare.ts";
+import type { Variation } from "#analysis/variants/variation.ts";
+import { isReference } from "#beam/world/attachments.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { RunSpec } from "#worker/compare-protocol.ts";
+import { loadCompare } from "#worker/load-compare.ts";
 import type { Item } from "../../shell/saved/items.ts";
 import { followChosen, identifyRun } from "../../shell/saved/measurements.ts";
-import { deleteWork, findItemsUnder, listWork, loadSavedFile, saveItem } from "../../shell/saved/saved-work.ts";
+import {
+  deleteWork,
+  findItemsUnder,
+  listWork,
+  loadSavedFile,
+  saveItem,
+} from "../../shell/saved/saved-work.ts";
 import { recall, remember, tabId } from "../../shell/saved/tab.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { type CompareState, compareStore } from "../../shell/state/compare-store.ts";

@@ -1,14 +1,14 @@
 /** The Elixir console beside the dashboard. While lines from a link, journal or plan wait for approval, it shows those instead. */
 
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
-import type { ConsoleAssigns } from "../../../worker/assigns/console.ts";
-import { keepParts } from "../../../worker/keep-offline.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { uiStore, useUi } from "../../shell/state/hooks.ts";
-import { toggleConsole } from "../../shell/state/ui-store.ts";
+import type { ConsoleAssigns } from "#worker/assigns/console.ts";
+import { keepParts } from "#worker/keep-offline.ts";
 import { Button, IconButton } from "../../parts/widgets/button.tsx";
 import { Icon } from "../../parts/widgets/icon.tsx";
 import { usePanelFocus } from "../../parts/widgets/panel-focus.ts";
+import { useSession } from "../../shell/session-context.tsx";
+import { uiStore, useUi } from "../../shell/state/hooks.ts";
+import { toggleConsole } from "../../shell/state/ui-store.ts";
 import { handleConsoleKey } from "./console-keys.ts";
 import { evaluate } from "./give-input.ts";
 import { LineReview } from "./line-review.tsx";

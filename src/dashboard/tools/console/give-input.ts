@@ -1,13 +1,8 @@
 /** Gives a console its input. A paused run moves on until the answer is there, and is then paused again. */
 
-import { entriesOfPaste } from "../../../elixir/console/pasted-transcript.ts";
-import {
-  bindNames,
-  callsPlatform,
-  listFreeNames,
-  removeFences,
-} from "../../../elixir/console/platform-code.ts";
-import type { Action, Transport } from "../../../worker/protocol.ts";
+import { entriesOfPaste } from "#elixir/console/pasted-transcript.ts";
+import { bindNames, callsPlatform, listFreeNames, removeFences } from "#elixir/console/platform-code.ts";
+import type { Action, Transport } from "#worker/protocol.ts";
 import { approveLines } from "../../shell/state/approved-lines.ts";
 import { arriveAt } from "../../shell/state/arrival.ts";
 import { runStore } from "../../shell/state/hooks.ts";

@@ -5,7 +5,7 @@ import {
   listFreeNames,
   PLATFORM_CODE_AT_US,
   removeFences,
-} from "../../../elixir/console/platform-code.ts";
+} from "#elixir/console/platform-code.ts";
 import { firstPageOf } from "../../shell/navigation/index.ts";
 import { approveLines } from "../../shell/state/approved-lines.ts";
 import { uiStore } from "../../shell/state/hooks.ts";

@@ -1,8 +1,8 @@
 /** Shows every console line of a link, journal or plan, none of which runs before the user agrees. */
 import type { ReactNode } from "react";
-import type { LineOffer } from "../../shell/state/ui-store.ts";
 import { Button } from "../../parts/widgets/button.tsx";
 import { formatTime } from "../../parts/widgets/format.ts";
+import type { LineOffer } from "../../shell/state/ui-store.ts";
 
 /** Control and format characters, which could hide or reorder what the reader sees. */
 const INVISIBLE = /(?![\n\t])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;

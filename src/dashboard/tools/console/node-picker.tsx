@@ -1,6 +1,6 @@
 /** Chooses the node whose console is shown. */
 import type { ReactNode } from "react";
-import type { ConsoleAssigns } from "../../../worker/assigns/console.ts";
+import type { ConsoleAssigns } from "#worker/assigns/console.ts";
 import { consoleStore } from "./console-store.ts";
 
 export function NodePicker({ assigns: { node, nodes } }: { readonly assigns: ConsoleAssigns }): ReactNode {

@@ -2,10 +2,10 @@
 // @vitest-environment happy-dom
 
 import { expect, test, vi } from "vitest";
-import { openLivePage } from "../../../testing/testkit/live-page.tsx";
-import { ROADMAP_SNIPPETS } from "../playground/roadmap-code.ts";
+import { openLivePage } from "#testing/testkit/live-page.tsx";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";
 import { countOpenRequest } from "../../shell/state/run-store.ts";
+import { ROADMAP_SNIPPETS } from "../playground/roadmap-code.ts";
 import { runOnPlatform } from "./platform-console.ts";
 
 /** The run is paused before the time at which a snippet is entered. */

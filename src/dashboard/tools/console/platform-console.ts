@@ -1,7 +1,7 @@
 /** Runs code that calls the platform's modules in the open run. Only a run without the platform gives way to the landing run. */
 
-import { entriesOfPaste } from "../../../elixir/console/pasted-transcript.ts";
-import { callsPlatform, PLATFORM_CODE_AT_US } from "../../../elixir/console/platform-code.ts";
+import { entriesOfPaste } from "#elixir/console/pasted-transcript.ts";
+import { callsPlatform, PLATFORM_CODE_AT_US } from "#elixir/console/platform-code.ts";
 import { pagesOf } from "../../shell/navigation/index.ts";
 import { untilState } from "../../shell/state/arrival.ts";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";

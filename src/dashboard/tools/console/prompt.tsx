@@ -15,12 +15,12 @@ import {
 } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
-import { isIncomplete } from "../../../elixir/console/incomplete.ts";
-import { entriesOfPaste } from "../../../elixir/console/pasted-transcript.ts";
-import type { Completions } from "../../../beam/world/console.ts";
-import { useSession } from "../../shell/session-context.tsx";
+import type { Completions } from "#beam/world/console.ts";
+import { isIncomplete } from "#elixir/console/incomplete.ts";
+import { entriesOfPaste } from "#elixir/console/pasted-transcript.ts";
 import { Button, IconButton } from "../../parts/widgets/button.tsx";
 import { Icon } from "../../parts/widgets/icon.tsx";
+import { useSession } from "../../shell/session-context.tsx";
 import { consoleStore } from "./console-store.ts";
 import { readHistory } from "./history.ts";
 

@@ -1,15 +1,15 @@
 /** Says why no answer has come yet, and reads an answer aloud. */
 
 import { type ReactNode, type RefObject, useEffect, useMemo, useState } from "react";
-import type { ConsoleAssigns } from "../../../worker/assigns/console.ts";
-import { keepParts } from "../../../worker/keep-offline.ts";
-import { isLoadFailure, NOT_LOADED } from "../../../worker/load-code.ts";
-import type { Reply } from "../../../worker/protocol.ts";
+import type { ConsoleAssigns } from "#worker/assigns/console.ts";
+import { keepParts } from "#worker/keep-offline.ts";
+import { isLoadFailure, NOT_LOADED } from "#worker/load-code.ts";
+import type { Reply } from "#worker/protocol.ts";
+import { Button } from "../../parts/widgets/button.tsx";
 import { LoadFailure } from "../../shell/loading/load-failure.tsx";
 import { awaitRetry } from "../../shell/loading/retry.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { runStore, useRun, useRunState } from "../../shell/state/hooks.ts";
-import { Button } from "../../parts/widgets/button.tsx";
 import { interrupt } from "./give-input.ts";
 
 /** An entry that answers sooner does not make the status flash. */

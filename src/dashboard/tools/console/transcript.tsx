@@ -1,6 +1,6 @@
 /** What a console has been given and has answered, as iex prints it, and the examples. */
 import { memo, type ReactNode, useLayoutEffect, useRef } from "react";
-import type { ConsoleAssigns, ConsoleLine } from "../../../worker/assigns/console.ts";
+import type { ConsoleAssigns, ConsoleLine } from "#worker/assigns/console.ts";
 
 /** Closer than this to the end, the transcript follows new lines. */
 const NEAR_END_PX = 24;

@@ -1,7 +1,7 @@
 /** Mounts the console's view for as long as it is shown. */
 import { useEffect } from "react";
 import { useStore } from "zustand";
-import type { ConsoleAssigns } from "../../../worker/assigns/console.ts";
+import type { ConsoleAssigns } from "#worker/assigns/console.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { runStore, useRun, useRunState } from "../../shell/state/hooks.ts";
 import { dropView } from "../../shell/state/run-store.ts";

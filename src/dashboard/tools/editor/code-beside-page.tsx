@@ -7,15 +7,15 @@
 
 import { type ReactNode, useEffect, useLayoutEffect, useState } from "react";
 import { useStore } from "zustand";
-import { decodeBytes } from "../../../beam/base/index.ts";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
-import { storedBytes } from "../../../worker/attachments/store.ts";
-import { keepParts } from "../../../worker/keep-offline.ts";
+import { decodeBytes } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
+import { keepParts } from "#worker/keep-offline.ts";
 import type { MenuGroup } from "../../parts/aria/menu.tsx";
 import { MenuButton } from "../../parts/aria/menu-button.tsx";
+import { onFileDrag } from "../../shell/file-drop.ts";
 import { AGENT_TEMPLATES } from "../../shell/menus/templates.ts";
 import { recall, remember } from "../../shell/saved/tab.ts";
-import { onFileDrag } from "../../shell/file-drop.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { uiStore, useRunState } from "../../shell/state/hooks.ts";
 import { Draft } from "./draft-editor.tsx";

@@ -1,8 +1,8 @@
 /** Downloads a draft. A project's git-ignored files are left out unless the user asks for them. */
 
-import { leaveOutIgnoredFiles } from "../../../beam/world/private-files.ts";
-import { describeLeftOutFiles } from "../../../worker/attachments/left-out-files.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
+import { leaveOutIgnoredFiles } from "#beam/world/private-files.ts";
+import { describeLeftOutFiles } from "#worker/attachments/left-out-files.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { saveFile } from "../../shell/save-file.ts";
 import { uiStore } from "../../shell/state/hooks.ts";
 import { addNotice } from "../../shell/state/ui-store.ts";

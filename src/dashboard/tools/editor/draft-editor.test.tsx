@@ -2,8 +2,8 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { recordingSession } from "../../../testing/testkit/session-fixture.ts";
-import { attachmentOf } from "../../../worker/attachments/reference.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
 import { SessionProvider } from "../../shell/session-context.tsx";
 import { Draft } from "./draft-editor.tsx";
 import { diagnoseDraft, runDraft } from "./run-draft.ts";

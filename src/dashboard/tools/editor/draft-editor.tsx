@@ -2,16 +2,16 @@
 
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { fileOffsetsOf } from "../../../elixir/project/bundle.ts";
-import { contentHashOf, fileNameOf } from "../../../beam/world/attachments.ts";
-import { attachmentOf } from "../../../worker/attachments/reference.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
+import { contentHashOf, fileNameOf } from "#beam/world/attachments.ts";
+import { fileOffsetsOf } from "#elixir/project/bundle.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { MenuButton } from "../../parts/aria/menu-button.tsx";
+import { Button } from "../../parts/widgets/button.tsx";
 import { useSession } from "../../shell/session-context.tsx";
 import { runStore, uiStore, useRunState } from "../../shell/state/hooks.ts";
 import { dropView } from "../../shell/state/run-store.ts";
 import { addNotice } from "../../shell/state/ui-store.ts";
-import { Button } from "../../parts/widgets/button.tsx";
 import { CodeView, type Place } from "./code-view.tsx";
 import { DraftToolbar } from "./draft-toolbar.tsx";
 import { draftStore, importDraft, requestRun, saveDraft, UNSAVED, useIsUnsaved } from "./drafts.ts";

@@ -2,9 +2,9 @@
 
 import { type ReactNode, useRef } from "react";
 import { useStore } from "zustand";
+import { Button } from "../../parts/widgets/button.tsx";
 import { uiStore } from "../../shell/state/hooks.ts";
 import { addNotice } from "../../shell/state/ui-store.ts";
-import { Button } from "../../parts/widgets/button.tsx";
 import { downloadCode } from "./download-code.ts";
 import {
   deleteDraft,

@@ -6,8 +6,8 @@
 
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { exampleProject } from "../../../worker/diagnosis/examples.ts";
-import { EXAMPLE_PROJECTS } from "../../../worker/user-code.ts";
+import { exampleProject } from "#worker/diagnosis/examples.ts";
+import { EXAMPLE_PROJECTS } from "#worker/user-code.ts";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";
 import { addNotice } from "../../shell/state/ui-store.ts";
 import {
@@ -24,7 +24,11 @@ import type { Mark } from "./error-places.ts";
 import { EXTENSIONS, type Language, languageOf } from "./languages.ts";
 
 const SOURCES = import.meta.glob<string>(
-  ["../../../../examples/*.{ts,py,ex,exs}", "../../../../examples/agents/*.{ts,ex}", "!**/agents/*-repaired.*"],
+  [
+    "../../../../examples/*.{ts,py,ex,exs}",
+    "../../../../examples/agents/*.{ts,ex}",
+    "!**/agents/*-repaired.*",
+  ],
   {
     query: "?raw",
     import: "default",

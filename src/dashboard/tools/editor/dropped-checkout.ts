@@ -1,8 +1,8 @@
 /** Adds the dependencies and data files of a dropped folder to its source, by the rules of the command line. */
 
-import type { ProjectFile } from "../../../elixir/project/bundle.ts";
-import { type Entry, readCheckout } from "../../../elixir/project/read-checkout.ts";
-import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { ProjectFile } from "#elixir/project/bundle.ts";
+import { type Entry, readCheckout } from "#elixir/project/read-checkout.ts";
 import type { Item } from "../../shell/state/project-files.ts";
 
 /** The bundle is shown in the editor and kept in the browser, so it gets less data than on the command line. */

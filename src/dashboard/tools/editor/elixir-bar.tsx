@@ -1,8 +1,8 @@
 /** The controls of an Elixir draft: its files, or how to bring some in. */
 
 import { type ReactNode, useMemo } from "react";
-import { fileOffsetsOf } from "../../../elixir/project/bundle.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
+import { fileOffsetsOf } from "#elixir/project/bundle.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { CommandSelect } from "../../parts/command-select.tsx";
 import { Button } from "../../parts/widgets/button.tsx";
 import { chooseFolder } from "./open-files.ts";

@@ -1,9 +1,9 @@
 /** What can be done with an Elixir draft besides Run, as the entries of a menu. */
 
-import { filesOfBundle } from "../../../elixir/project/bundle.ts";
-import { isTestFile } from "../../../elixir/project/files.ts";
-import { withTests } from "../../../worker/diagnosis/projects.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
+import { filesOfBundle } from "#elixir/project/bundle.ts";
+import { isTestFile } from "#elixir/project/files.ts";
+import { withTests } from "#worker/diagnosis/projects.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import type { MenuEntry } from "../../parts/aria/menu.tsx";
 import { uiStore } from "../../shell/state/hooks.ts";
 import { itemOfEntry } from "../../shell/state/project-files.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { ensureSyntaxTree, indentRange } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
 import { describe, expect, it } from "vitest";
-import { bundleOf } from "../../../elixir/project/bundle.ts";
+import { bundleOf } from "#elixir/project/bundle.ts";
 import { draftStore, openDraft, openLanguage, TEMPLATE_TITLES, templateOf } from "./drafts.ts";
 import { ELIXIR_LANGUAGE } from "./elixir-language.ts";
 import { errorLinesOf } from "./error-places.ts";

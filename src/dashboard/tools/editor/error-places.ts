@@ -1,8 +1,8 @@
 /** Finds the lines of a draft that an error names. */
 
-import { fileOffsetsOf } from "../../../elixir/project/bundle.ts";
-import { isElixirFile } from "../../../elixir/project/files.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
+import { fileOffsetsOf } from "#elixir/project/bundle.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import type { UserCode } from "#worker/user-code.ts";
 
 export interface Mark {
   /** In the draft, from 1. */

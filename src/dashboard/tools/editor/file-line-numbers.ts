@@ -2,7 +2,7 @@
 
 import type { EditorState, Extension, Text } from "@codemirror/state";
 import { lineNumbers } from "@codemirror/view";
-import { fileOffsetsOf } from "../../../elixir/project/bundle.ts";
+import { fileOffsetsOf } from "#elixir/project/bundle.ts";
 
 const markersByText = new WeakMap<Text, readonly number[]>();
 

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo } from "react";
 import { useStore } from "zustand";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
 import {
   findOwnSolution,
   hasUnsavedLabWork,

@@ -1,7 +1,7 @@
 /** The language of a draft, by its name, and of a pasted text, by its content. */
 
-import { isElixirFile } from "../../../elixir/project/files.ts";
-import { isPython } from "../../../worker/user-code.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { isPython } from "#worker/user-code.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 
 export const EXTENSIONS = { TypeScript: "ts", Elixir: "ex", Python: "py" } as const;

@@ -1,18 +1,18 @@
 /** Makes drafts of dropped or chosen files, and shows them: Elixir in the Playground, others in the editor. Several Elixir files become one draft, a bundle. */
 
-import type { Place } from "../../../elixir/diagnosis/report.ts";
-import { bundleOf, fileOffsetsOf } from "../../../elixir/project/bundle.ts";
-import { isElixirFile, isErlangFile } from "../../../elixir/project/files.ts";
-import { decodeFile, err, INPUT_LIMITS, ok, type Result } from "../../../beam/base/index.ts";
-import { projectIn } from "../../../worker/diagnosis/projects.ts";
-import { tryLoadCode } from "../../../worker/load-code.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
-import { NOTEBOOK_ENDING, whyNotebookTooLarge } from "../notebook/notebook-file.ts";
+import { decodeFile, err, INPUT_LIMITS, ok, type Result } from "#beam/base/index.ts";
+import type { Place } from "#elixir/diagnosis/report.ts";
+import { bundleOf, fileOffsetsOf } from "#elixir/project/bundle.ts";
+import { isElixirFile, isErlangFile } from "#elixir/project/files.ts";
+import { projectIn } from "#worker/diagnosis/projects.ts";
+import { tryLoadCode } from "#worker/load-code.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { openPlayground } from "../../shell/open-playground.ts";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";
 import { type Item, itemsOfFiles, readProject } from "../../shell/state/project-files.ts";
 import { addNotice } from "../../shell/state/ui-store.ts";
 import { noteDeliberateSave } from "../../shell/storage/persistence.ts";
+import { NOTEBOOK_ENDING, whyNotebookTooLarge } from "../notebook/notebook-file.ts";
 import { draftStore, importDraft, keepDraft, openDraft, requestRun, templateOf } from "./drafts.ts";
 import { languageOf } from "./languages.ts";
 

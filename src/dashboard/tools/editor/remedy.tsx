@@ -1,10 +1,10 @@
 /** Offers the tree import for an Elixir draft that lacks some of its code. */
 
 import type { ReactNode } from "react";
-import type { UserCode } from "../../../worker/user-code.ts";
+import type { UserCode } from "#worker/user-code.ts";
+import { Button } from "../../parts/widgets/button.tsx";
 import { useSession } from "../../shell/session-context.tsx";
 import { useRun } from "../../shell/state/hooks.ts";
-import { Button } from "../../parts/widgets/button.tsx";
 import { importTreeOf } from "./elixir-steps.ts";
 import type { RunResult } from "./run-draft.ts";
 

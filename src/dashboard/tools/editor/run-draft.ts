@@ -1,22 +1,24 @@
 /** Runs a draft in place of the open run. */
 
-import { loadLabLibrary } from "../../../catalog/course/tools.ts";
-import { featureOf, findCatalogId, hasOwnTeam } from "../../../catalog/folders.ts";
-import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
-import { definesAgents, isElixirFile, runsOnPlatform } from "../../../elixir/project/files.ts";
-import { ok, type Result } from "../../../beam/base/index.ts";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
-import { belongsToFile, type Parameters } from "../../../beam/world/scenario.ts";
-import { attach } from "../../../worker/attachments/attach.ts";
+import { ok, type Result } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { belongsToFile, type Parameters } from "#beam/world/scenario.ts";
+import { loadLabLibrary } from "#catalog/course/tools.ts";
+import { featureOf, findCatalogId, hasOwnTeam } from "#catalog/folders.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { definesAgents, isElixirFile, runsOnPlatform } from "#elixir/project/files.ts";
+import { attach } from "#worker/attachments/attach.ts";
 import {
   APPLICATION_PARAMETERS,
   DIAGNOSIS_SEED,
   isMixProject,
   liveCodeOf,
-} from "../../../worker/diagnosis/projects.ts";
-import { tryLoadCode } from "../../../worker/load-code.ts";
-import { approveCode } from "../../../worker/sandbox/approval.ts";
-import { prepareSandbox } from "../../../worker/sandbox/prepare.ts";
+} from "#worker/diagnosis/projects.ts";
+import { approvedParameters } from "#worker/labs/lab-client.ts";
+import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "#worker/labs/lab-files.ts";
+import { tryLoadCode } from "#worker/load-code.ts";
+import { approveCode } from "#worker/sandbox/approval.ts";
+import { prepareSandbox } from "#worker/sandbox/prepare.ts";
 import {
   CODE_PARAMETER,
   codeIn,
@@ -24,9 +26,7 @@ import {
   isProjectScenario,
   TESTS_SCENARIO,
   type UserCode,
-} from "../../../worker/user-code.ts";
-import { approvedParameters } from "../../../worker/labs/lab-client.ts";
-import { LAB_PARAMETER, labFileName, labIdIn, labIn } from "../../../worker/labs/lab-files.ts";
+} from "#worker/user-code.ts";
 import { firstPageOf, type PageId, pagesOf } from "../../shell/navigation/index.ts";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";
 import { definesLab, placeOfLabFile } from "../../shell/state/lab-file.ts";

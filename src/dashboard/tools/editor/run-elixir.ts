@@ -1,17 +1,14 @@
 /** Runs an Elixir draft as `iex -S mix` would. The shell shows such a run in the Playground. */
 
-import { entriesOfPaste, readPastedTranscript } from "../../../elixir/console/pasted-transcript.ts";
-import { callsPlatform } from "../../../elixir/console/platform-code.ts";
-import { definesAgents } from "../../../elixir/project/files.ts";
-import { attach } from "../../../worker/attachments/attach.ts";
-import { approveCode } from "../../../worker/sandbox/approval.ts";
-import { prepareSandbox } from "../../../worker/sandbox/prepare.ts";
-import { isSessionRun } from "../../../worker/session-file.ts";
-import { CODE_PARAMETER, ELIXIR_APPLICATION, type UserCode } from "../../../worker/user-code.ts";
-import { labIdIn } from "../../../worker/labs/lab-files.ts";
-import { runOnLandingRun } from "../console/landing-console.ts";
-import { entriesOfNotebook } from "../notebook/cell-entries.ts";
-import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
+import { entriesOfPaste, readPastedTranscript } from "#elixir/console/pasted-transcript.ts";
+import { callsPlatform } from "#elixir/console/platform-code.ts";
+import { definesAgents } from "#elixir/project/files.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import { labIdIn } from "#worker/labs/lab-files.ts";
+import { approveCode } from "#worker/sandbox/approval.ts";
+import { prepareSandbox } from "#worker/sandbox/prepare.ts";
+import { isSessionRun } from "#worker/session-file.ts";
+import { CODE_PARAMETER, ELIXIR_APPLICATION, type UserCode } from "#worker/user-code.ts";
 import { approveLines } from "../../shell/state/approved-lines.ts";
 import { untilState } from "../../shell/state/arrival.ts";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";
@@ -19,6 +16,9 @@ import type { TimedAction } from "../../shell/state/input-codec.ts";
 import type { Session } from "../../shell/state/session.ts";
 import { defaultAddress } from "../../shell/state/session-address.ts";
 import { isLocked } from "../../shell/state/ui-store.ts";
+import { runOnLandingRun } from "../console/landing-console.ts";
+import { entriesOfNotebook } from "../notebook/cell-entries.ts";
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { openDraft } from "./drafts.ts";
 import { isVotingPolicy } from "./languages.ts";
 import { LOCKED, type RunResult, refusal, runDraft } from "./run-draft.ts";

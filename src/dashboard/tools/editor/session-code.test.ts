@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { attach } from "../../../worker/attachments/attach.ts";
+import { attach } from "#worker/attachments/attach.ts";
 import { isVotingPolicy } from "./languages.ts";
 import { countOlderInputs, draftOfSession, editedNotebookCode, sessionCodeOf } from "./session-code.ts";
 

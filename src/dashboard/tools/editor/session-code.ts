@@ -4,17 +4,12 @@
  * A notebook or a transcript is no Elixir source. Its text follows the code as a comment, so that links and journals carry it.
  */
 
-import { readPastedTranscript } from "../../../elixir/console/pasted-transcript.ts";
-import { decodeBytes } from "../../../beam/base/index.ts";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
-import { storedBytes } from "../../../worker/attachments/store.ts";
-import {
-  NOTEBOOK_HEADING,
-  notebookFileName,
-  sessionFileName,
-  sourceFileName,
-} from "../../../worker/session-file.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
+import { decodeBytes } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { readPastedTranscript } from "#elixir/console/pasted-transcript.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
+import { NOTEBOOK_HEADING, notebookFileName, sessionFileName, sourceFileName } from "#worker/session-file.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 
 const TRANSCRIPT_HEADING = "\n# Made from this transcript:\n";

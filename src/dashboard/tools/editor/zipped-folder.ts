@@ -1,7 +1,7 @@
 /** Reads a zip archive as if its folder had been dropped. A file is unpacked only when the project needs it. */
 
-import { err, groupBy, ok, type Result } from "../../../beam/base/index.ts";
-import { type ZipEntry, zipEntriesOf } from "../../../worker/attachments/read-zip.ts";
+import { err, groupBy, ok, type Result } from "#beam/base/index.ts";
+import { type ZipEntry, zipEntriesOf } from "#worker/attachments/read-zip.ts";
 import type { Item } from "../../shell/state/project-files.ts";
 
 /**

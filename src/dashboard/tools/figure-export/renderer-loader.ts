@@ -2,7 +2,7 @@
  * How an export gets its renderer. A renderer loads pages, and pages offer exports, so importing it would be a cycle. The
  * composition root supplies it instead.
  */
-import { ensure } from "../../../beam/base/index.ts";
+import { ensure } from "#beam/base/index.ts";
 import type { FrameRenderer } from "../../parts/figures/handle.ts";
 import type { FigureSpec } from "../../parts/figures/spec.ts";
 

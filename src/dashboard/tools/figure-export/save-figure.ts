@@ -14,7 +14,7 @@
  * @format Figure files
  */
 
-import { loadCode } from "../../../worker/load-code.ts";
+import { loadCode } from "#worker/load-code.ts";
 import { saveFile } from "../../shell/save-file.ts";
 import { readDrawing } from "./drawing.ts";
 import { createDialog, type ExportDialog } from "./export-dialog.tsx";

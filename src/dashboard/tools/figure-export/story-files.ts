@@ -1,6 +1,6 @@
 /** Writes a figure's story as a zip of slides or as a video. */
 import { strToU8, type Zippable, zipSync } from "fflate";
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import type { ExportDialog } from "./export-dialog.tsx";
 import { paint, pngOf } from "./raster.ts";
 import { loadRenderer } from "./renderer-loader.ts";

@@ -1,7 +1,7 @@
 /** What a video's frames are written to, and the choice of a format that this browser can write. */
 
-import { keepParts } from "../../../worker/keep-offline.ts";
-import { loadCode } from "../../../worker/load-code.ts";
+import { keepParts } from "#worker/keep-offline.ts";
+import { loadCode } from "#worker/load-code.ts";
 
 export interface FrameEncoder {
   readonly ending: "mp4" | "webm" | "gif";

@@ -8,15 +8,15 @@
 
 import { type ReactNode, useEffect, useId } from "react";
 import { useStore } from "zustand";
-import { pluralize } from "../../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
 import { TabList, TabPanel, Tabs } from "../../parts/aria/tabs.tsx";
+import { Button, IconButton } from "../../parts/widgets/button.tsx";
+import { Icon } from "../../parts/widgets/icon.tsx";
+import { usePanelFocus } from "../../parts/widgets/panel-focus.ts";
 import { compareStore } from "../../shell/state/compare-store.ts";
 import { type ExperimentTab, experimentStore } from "../../shell/state/experiment-store.ts";
 import { uiStore } from "../../shell/state/hooks.ts";
 import { setPage } from "../../shell/state/ui-store.ts";
-import { Button, IconButton } from "../../parts/widgets/button.tsx";
-import { Icon } from "../../parts/widgets/icon.tsx";
-import { usePanelFocus } from "../../parts/widgets/panel-focus.ts";
 import { useCanSearch } from "./open-sweep.ts";
 import { SeedSearchTab } from "./seed-search-tab.tsx";
 import { SeedsTab } from "./seeds-tab.tsx";

@@ -1,5 +1,5 @@
 /** Formats inputs, and handles the side effects of opening a run. */
-import { pluralize } from "../../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
 import { experimentStore } from "../../shell/state/experiment-store.ts";
 
 export function writeInputs(count: number): string {

@@ -1,12 +1,12 @@
 /** Metrics across seeds: median, its 95 % confidence interval, the number of seeds, and a dot plot. */
 
 import { type MouseEvent, useMemo } from "react";
-import { listPlatformFigures, METRICS } from "../../../analysis/experiments/metric-list.ts";
-import { type MetricSummary, summarise } from "../../../analysis/experiments/summary.ts";
-import type { SweepRun } from "../../../analysis/experiments/sweep-runs.ts";
-import { resultText } from "../../../analysis/experiments/sweep-text.ts";
-import { type PlainColumn, PlainTable } from "../../parts/plain-table.tsx";
+import { listPlatformFigures, METRICS } from "#analysis/experiments/metric-list.ts";
+import { type MetricSummary, summarise } from "#analysis/experiments/summary.ts";
+import type { SweepRun } from "#analysis/experiments/sweep-runs.ts";
+import { resultText } from "#analysis/experiments/sweep-text.ts";
 import { baselinesText } from "../../parts/picture/score.ts";
+import { type PlainColumn, PlainTable } from "../../parts/plain-table.tsx";
 import { useBaselines } from "../../parts/report/use-baselines.ts";
 
 export interface RunsProps {

@@ -1,15 +1,15 @@
 /** Seed search: finds a seed whose random faults violate an invariant, and shrinks the failure. */
 import { type FormEvent, type ReactNode, useId, useState } from "react";
 import { useStore } from "zustand";
-import type { FaultRate, SeedResult } from "../../../analysis/experiments/order.ts";
-import type { SeededBug } from "../../../analysis/seeded-bug.ts";
-import { pluralize } from "../../../beam/base/index.ts";
-import { experimentStore, type SeedSearchRun, type ShrinkRun } from "../../shell/state/experiment-store.ts";
-import { useRun } from "../../shell/state/hooks.ts";
-import { parseSeed } from "../../shell/state/url-state.ts";
+import type { FaultRate, SeedResult } from "#analysis/experiments/order.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
+import { pluralize } from "#beam/base/index.ts";
 import { Button } from "../../parts/widgets/button.tsx";
 import { formatCount, formatNumber, formatTime } from "../../parts/widgets/format.ts";
 import { counted } from "../../parts/widgets/words.ts";
+import { experimentStore, type SeedSearchRun, type ShrinkRun } from "../../shell/state/experiment-store.ts";
+import { useRun } from "../../shell/state/hooks.ts";
+import { parseSeed } from "../../shell/state/url-state.ts";
 import { closeOnPhone, writeInputs } from "./messages.ts";
 import { ProgressRow } from "./progress-row.tsx";
 

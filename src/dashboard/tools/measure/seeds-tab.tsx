@@ -2,18 +2,18 @@
 
 import { type FormEvent, useId, useState } from "react";
 import { useStore } from "zustand";
-import { summarise } from "../../../analysis/experiments/summary.ts";
-import { marksOf, markText } from "../../../analysis/experiments/sweep-runs.ts";
-import { resultText } from "../../../analysis/experiments/sweep-text.ts";
-import { pluralize } from "../../../beam/base/index.ts";
+import { summarise } from "#analysis/experiments/summary.ts";
+import { marksOf, markText } from "#analysis/experiments/sweep-runs.ts";
+import { resultText } from "#analysis/experiments/sweep-text.ts";
+import { pluralize } from "#beam/base/index.ts";
 import { PlainTable } from "../../parts/plain-table.tsx";
+import { Button } from "../../parts/widgets/button.tsx";
+import { formatCount, formatNumber } from "../../parts/widgets/format.ts";
 import { experimentStore, type MeasureRun } from "../../shell/state/experiment-store.ts";
 import { runStore, useRun, useRunState } from "../../shell/state/hooks.ts";
 import { exactNowUs } from "../../shell/state/scrubbing.ts";
 import { parseTime } from "../../shell/state/url-state.ts";
 import { writeSeconds } from "../../shell/state/virtual-time.ts";
-import { Button } from "../../parts/widgets/button.tsx";
-import { formatCount, formatNumber } from "../../parts/widgets/format.ts";
 import { closeOnPhone, writeInputs } from "./messages.ts";
 import { MetricsTable, type RunsProps } from "./metrics-table.tsx";
 import { ProgressRow } from "./progress-row.tsx";

@@ -3,7 +3,7 @@
  * entries alone say which answer belongs where and what was edited, also after a reload or a rewind.
  */
 
-import { ENTRY_LENGTH_MAX } from "../../../beam/world/console.ts";
+import { ENTRY_LENGTH_MAX } from "#beam/world/console.ts";
 import { withCellCode } from "./edit-cell.ts";
 import { type Cell, cellsIn } from "./read-notebook.ts";
 

@@ -5,7 +5,7 @@
  * smart cell also loses its comment, from which Livebook would generate the former code again.
  */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import { type Cell, cellsIn, readNotebook } from "./read-notebook.ts";
 
 /** Splits after each kind of line end that the notebook's parser accepts. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { notebookProse } from "#course/notebook/ui/notebook.tsx";
 import { entriesOfNotebook, entryOf, withEditsOf } from "./cell-entries.ts";
 import { entriesThrough, statesOf } from "./cell-states.ts";
 import { withCellCode } from "./edit-cell.ts";
-import { notebookProse } from "../../../course/notebook/ui/notebook.tsx";
 import { whyNotebookTooLarge } from "./notebook-file.ts";
 import { readNotebook } from "./read-notebook.ts";
 

@@ -4,7 +4,7 @@
  * As in Livebook, a cell is a fenced block at the top level. One in a list, a quote, a comment or `<details>` is text.
  */
 
-import { err, normaliseText, ok, type Result } from "../../../beam/base/index.ts";
+import { err, normaliseText, ok, type Result } from "#beam/base/index.ts";
 import { whyNotebookTooLarge } from "./notebook-file.ts";
 
 export interface Cell {

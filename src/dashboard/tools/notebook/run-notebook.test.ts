@@ -1,7 +1,7 @@
 /** Notebooks on the Playground's own run. */
 
 import { expect, it } from "vitest";
-import { openIexSession } from "../../../testing/testkit/iex-session.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { sessionCodeOf } from "../editor/session-code.ts";
 import { groupByEntry } from "../playground/entry-groups.ts";
 import { entriesOfNotebook } from "./cell-entries.ts";

@@ -2,8 +2,13 @@
 
 import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef } from "react";
 import { useStore } from "zustand";
-import { entriesOfPaste } from "../../../elixir/console/pasted-transcript.ts";
-import type { ConsoleAssigns } from "../../../worker/assigns/console.ts";
+import { entriesOfPaste } from "#elixir/console/pasted-transcript.ts";
+import type { ConsoleAssigns } from "#worker/assigns/console.ts";
+import { useMessageCounts } from "../../parts/messages/use-exchanges.ts";
+import { Button } from "../../parts/widgets/button.tsx";
+import { useSession } from "../../shell/session-context.tsx";
+import { uiStore, useRunState, useUi } from "../../shell/state/hooks.ts";
+import { setPage } from "../../shell/state/ui-store.ts";
 import { handleConsoleKey } from "../console/console-keys.ts";
 import { consoleStore } from "../console/console-store.ts";
 import { evaluateAtEnd, returnToEnd } from "../console/give-input.ts";
@@ -13,11 +18,6 @@ import { NodePicker } from "../console/node-picker.tsx";
 import { Prompt } from "../console/prompt.tsx";
 import { Status, useSpokenAnswer } from "../console/status.tsx";
 import { Line, Transcript } from "../console/transcript.tsx";
-import { useMessageCounts } from "../../parts/messages/use-exchanges.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { uiStore, useRunState, useUi } from "../../shell/state/hooks.ts";
-import { setPage } from "../../shell/state/ui-store.ts";
-import { Button } from "../../parts/widgets/button.tsx";
 import { EnlargeButton } from "./enlarge.tsx";
 import { type EntryGroup, showsNewestEntry, sinceClear } from "./entry-groups.ts";
 import { playgroundStore, withdrawEarlier } from "./playground-store.ts";

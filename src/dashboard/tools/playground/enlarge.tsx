@@ -3,9 +3,9 @@
 import { type KeyboardEvent, type ReactNode, useEffect } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { uiStore, useRunState, useUi } from "../../shell/state/hooks.ts";
 import { IconButton } from "../../parts/widgets/button.tsx";
 import { Icon } from "../../parts/widgets/icon.tsx";
+import { uiStore, useRunState, useUi } from "../../shell/state/hooks.ts";
 
 type Pane = "code" | "console" | "processes" | "messages";
 

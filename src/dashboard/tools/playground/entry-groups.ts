@@ -1,7 +1,7 @@
 /** Groups a console's lines under the entries that they follow. */
 
-import type { ConsoleAssigns, ConsoleLine } from "../../../worker/assigns/console.ts";
-import type { InputRecord } from "../../../worker/protocol.ts";
+import type { ConsoleAssigns, ConsoleLine } from "#worker/assigns/console.ts";
+import type { InputRecord } from "#worker/protocol.ts";
 import { missedNotice, type RecordedInput } from "./recorded-inputs.ts";
 
 export interface EntryGroup {

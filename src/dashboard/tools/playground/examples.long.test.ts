@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { openIexSession } from "../../../testing/testkit/iex-session.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { EXAMPLES } from "./examples.ts";
 
 test.each(EXAMPLES)(

@@ -1,7 +1,7 @@
 /** The Playground's examples, from a bare process to a supervised system. Each opens with its entries already run. */
 
-import { ensure } from "../../../beam/base/index.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { UserCode } from "#worker/user-code.ts";
 
 export interface Example extends UserCode {
   readonly title: string;

@@ -5,21 +5,26 @@ import {
   type EntryOutcome,
   type Queue,
   type Storage,
-} from "../../../analysis/console/entry-outcome.ts";
-import { formatRoundedDuration } from "../../../analysis/figures/numbers.ts";
-import { pluralize } from "../../../beam/base/index.ts";
-import { EVALUATOR_LABEL } from "../../../beam/world/console.ts";
-import type { CrashStory, SupervisionAssigns, SupervisionRow } from "../../../worker/assigns/supervision.ts";
+} from "#analysis/console/entry-outcome.ts";
+import { formatRoundedDuration } from "#analysis/figures/numbers.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { EVALUATOR_LABEL } from "#beam/world/console.ts";
+import type { CrashStory, SupervisionAssigns, SupervisionRow } from "#worker/assigns/supervision.ts";
 import type { PageProps } from "../../page.ts";
 import { ProcessTree } from "../../parts/picture/supervision/process-tree.tsx";
-import { KillButton, NodeChoice, nodeLabel, treeKeys } from "../../parts/picture/supervision/subject-controls.tsx";
+import {
+  KillButton,
+  NodeChoice,
+  nodeLabel,
+  treeKeys,
+} from "../../parts/picture/supervision/subject-controls.tsx";
 import { nodeOf } from "../../parts/picture/supervision/tree-entries.ts";
 import { needOfTree, type TreeNeed } from "../../parts/picture/supervision/tree-fit.ts";
 import { type Subject, useSubject } from "../../parts/picture/supervision/use-subject.ts";
-import { uiStore, useRunState } from "../../shell/state/hooks.ts";
-import { setPage } from "../../shell/state/ui-store.ts";
 import { Button } from "../../parts/widgets/button.tsx";
 import { useContainerSize } from "../../parts/widgets/use-container-size.ts";
+import { uiStore, useRunState } from "../../shell/state/hooks.ts";
+import { setPage } from "../../shell/state/ui-store.ts";
 import "./outcome-picture.css";
 import "./live-picture.css";
 

@@ -1,9 +1,9 @@
 /** Leads from the Playground, which runs only Elixir, to the editor of the other languages. */
 
-import { importDraft } from "../editor/drafts.ts";
-import { EXTENSIONS, otherLanguageOf } from "../editor/languages.ts";
 import { uiStore } from "../../shell/state/hooks.ts";
 import { addNotice } from "../../shell/state/ui-store.ts";
+import { importDraft } from "../editor/drafts.ts";
+import { EXTENSIONS, otherLanguageOf } from "../editor/languages.ts";
 
 /** False for Elixir. */
 export function openInItsEditor(text: string): boolean {

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
-import { attach } from "../../../worker/attachments/attach.ts";
+import { attach } from "#worker/attachments/attach.ts";
 import { draftStore, saveDraft } from "../editor/drafts.ts";
 import { queuedAtStart } from "../editor/run-elixir.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";

@@ -7,19 +7,19 @@
  */
 
 import { createStore } from "zustand/vanilla";
-import { attachmentOf } from "../../../worker/attachments/reference.ts";
-import type { InputRecord } from "../../../worker/protocol.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
-import { deleteDraft, draftStore, keepDraft } from "../editor/drafts.ts";
-import { queuedAtStart } from "../editor/run-elixir.ts";
-import { countOlderInputs, draftOfSession } from "../editor/session-code.ts";
-import { withEditsOf } from "../notebook/cell-entries.ts";
-import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
+import { attachmentOf } from "#worker/attachments/reference.ts";
+import type { InputRecord } from "#worker/protocol.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { recall, remember as rememberInTab } from "../../shell/saved/tab.ts";
 import { uiStore } from "../../shell/state/hooks.ts";
 import { addNotice, dismissNotice, showPlayground } from "../../shell/state/ui-store.ts";
 import { fieldsOf, isText, type StoredRecord, storedRecord } from "../../shell/storage/stored-record.ts";
 import { readText, writeText } from "../../shell/storage/stored-text.ts";
+import { deleteDraft, draftStore, keepDraft } from "../editor/drafts.ts";
+import { queuedAtStart } from "../editor/run-elixir.ts";
+import { countOlderInputs, draftOfSession } from "../editor/session-code.ts";
+import { withEditsOf } from "../notebook/cell-entries.ts";
+import { NOTEBOOK_ENDING } from "../notebook/notebook-file.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
 import {
   entryTextsOf,

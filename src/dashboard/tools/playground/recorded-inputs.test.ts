@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { InputRecord } from "../../../worker/protocol.ts";
+import type { InputRecord } from "#worker/protocol.ts";
 import { fieldsOf } from "../../shell/storage/stored-record.ts";
 import { areQueuedAtStart, readInputs, recordOf, repeatLabel, upgradeLastRun } from "./recorded-inputs.ts";
 

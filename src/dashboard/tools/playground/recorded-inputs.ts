@@ -1,9 +1,9 @@
 /** Stores and describes the inputs of a Playground file's last run: console entries (typed expressions), kills and other actions. */
 
-import type { InputInContext } from "../../../analysis/console/input-context.ts";
-import type { Action, InputRecord } from "../../../worker/protocol.ts";
-import { FIRST_NODE, queuedAtStart } from "../editor/run-elixir.ts";
+import type { InputInContext } from "#analysis/console/input-context.ts";
+import type { Action, InputRecord } from "#worker/protocol.ts";
 import { fieldsOf, isText, validItems } from "../../shell/storage/stored-record.ts";
+import { FIRST_NODE, queuedAtStart } from "../editor/run-elixir.ts";
 
 export interface RecordedInput extends InputInContext {
   /** Why the input could not be repeated in this run, if so. It is kept for the next repetition. */

@@ -1,14 +1,14 @@
 /** Keeps the open run's inputs with its file, and has a new run repeat those of an earlier one (worker/console/repeat.ts). */
 
 import { createStore } from "zustand/vanilla";
-import type { InputRecord } from "../../../worker/protocol.ts";
-import { consoleStore } from "../console/console-store.ts";
-import { FIRST_NODE } from "../editor/run-elixir.ts";
+import type { InputRecord } from "#worker/protocol.ts";
 import { approveLines } from "../../shell/state/approved-lines.ts";
 import { untilState } from "../../shell/state/arrival.ts";
 import { runStore } from "../../shell/state/hooks.ts";
 import { liveAssigns, type RunState } from "../../shell/state/run-store.ts";
 import type { Session } from "../../shell/state/session.ts";
+import { consoleStore } from "../console/console-store.ts";
+import { FIRST_NODE } from "../editor/run-elixir.ts";
 import { playgroundStore, remember, rememberEntries } from "./playground-store.ts";
 import { entryTextsOf, type RecordedInput, recordOf } from "./recorded-inputs.ts";
 

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { delimiter } from "node:path";
 import { expect, test } from "vitest";
-import { openIexSession } from "../../../testing/testkit/iex-session.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { DEBT_PROGRAMS } from "./roadmap-code.ts";
 
 /** The full suite sets REFERENCE_ELIXIR to the folder that has Elixir 1.19 and its `erl`. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { describeEntryOutcome } from "../../../analysis/console/entry-outcome.ts";
-import { openIexSession } from "../../../testing/testkit/iex-session.ts";
+import { describeEntryOutcome } from "#analysis/console/entry-outcome.ts";
+import { openIexSession } from "#testing/testkit/iex-session.ts";
 import { FIRST_EXAMPLE } from "./examples.ts";
 import { DEBT_PROGRAMS } from "./roadmap-code.ts";
 

@@ -7,12 +7,12 @@
  * Both fetch their code when they are called, so a page that imports this file loads only the texts.
  */
 
-import { ensure } from "../../../beam/base/index.ts";
-import { loadCode } from "../../../worker/load-code.ts";
-import type { UserCode } from "../../../worker/user-code.ts";
+import { ensure } from "#beam/base/index.ts";
+import { loadCode } from "#worker/load-code.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import type { Session } from "../../shell/state/session.ts";
 
-export { ROADMAP_SNIPPETS } from "../../../worker/console/roadmap-snippets.ts";
+export { ROADMAP_SNIPPETS } from "#worker/console/roadmap-snippets.ts";
 
 const SOURCES = import.meta.glob<string>("../../../../examples/roadmap/*.exs", {
   query: "?raw",

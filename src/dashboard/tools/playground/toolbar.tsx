@@ -1,21 +1,21 @@
 /** Above the Playground's code: the examples, the user's files, the steps after Run, and Run. */
 
 import type { ReactNode } from "react";
-import type { UserCode } from "../../../worker/user-code.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import type { MenuEntry, MenuGroup } from "../../parts/aria/menu.tsx";
 import { MenuButton } from "../../parts/aria/menu-button.tsx";
+import { Button } from "../../parts/widgets/button.tsx";
+import { AGENT_TEMPLATES, SERVICE_TEMPLATES } from "../../shell/menus/templates.ts";
+import { useSession } from "../../shell/session-context.tsx";
+import { runStore, uiStore, useUi } from "../../shell/state/hooks.ts";
+import type { Session } from "../../shell/state/session.ts";
+import { addNotice } from "../../shell/state/ui-store.ts";
 import { downloadCode } from "../editor/download-code.ts";
 import { draftStore, templateOf } from "../editor/drafts.ts";
 import { elixirSteps } from "../editor/elixir-steps.ts";
 import { languageOf } from "../editor/languages.ts";
 import { chooseFiles, chooseFolder, runTemplate } from "../editor/open-files.ts";
 import { isPlainSource } from "../editor/session-code.ts";
-import { AGENT_TEMPLATES, SERVICE_TEMPLATES } from "../../shell/menus/templates.ts";
-import { useSession } from "../../shell/session-context.tsx";
-import { runStore, uiStore, useUi } from "../../shell/state/hooks.ts";
-import type { Session } from "../../shell/state/session.ts";
-import { addNotice } from "../../shell/state/ui-store.ts";
-import { Button } from "../../parts/widgets/button.tsx";
 import { EnlargeButton } from "./enlarge.tsx";
 import { EXAMPLES } from "./examples.ts";
 import { deleteFile, openCode, openFile } from "./playground-store.ts";

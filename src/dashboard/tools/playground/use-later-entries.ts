@@ -1,7 +1,7 @@
 /** Brings back the entries that lie after the moment at which a link or a reload has opened the run. */
 
 import { useEffect } from "react";
-import type { Transport } from "../../../worker/protocol.ts";
+import type { Transport } from "#worker/protocol.ts";
 import { useSession } from "../../shell/session-context.tsx";
 import { arriveAt } from "../../shell/state/arrival.ts";
 import { runStore, uiStore, useRunState } from "../../shell/state/hooks.ts";

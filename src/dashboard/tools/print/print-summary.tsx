@@ -6,9 +6,9 @@
 import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 import { QrCode } from "../../parts/widgets/qr-code.tsx";
 import { countOf } from "../../shell/invariant-state.ts";
 import { runStore, uiStore } from "../../shell/state/hooks.ts";

@@ -1,6 +1,6 @@
 /** Between binaries and the byte arrays that hash and compression libraries take. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { COST_NS, countWork } from "../../runtime/work.ts";
 import { binary } from "../../terms/binaries.ts";
 import type { Binary } from "../../terms/kinds.ts";

@@ -11,7 +11,7 @@ import { hmac } from "@noble/hashes/hmac.js";
 import { md5, ripemd160, sha1 } from "@noble/hashes/legacy.js";
 import { sha224, sha256, sha384, sha512 } from "@noble/hashes/sha2.js";
 import type { CHash } from "@noble/hashes/utils.js";
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { badArgument } from "../../runtime/errors.ts";
 import type { NativeModule } from "../native-module.ts";
 import { unsupported } from "../process-arguments.ts";

@@ -11,8 +11,8 @@
  */
 
 import { unzlibSync, type ZlibOptions, zlibSync } from "fflate";
-import { nodeName } from "../../../beam/base/index.ts";
-import { Pid, Ref, type Term } from "../../../beam/kernel/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { Pid, Ref, type Term } from "#beam/kernel/index.ts";
 import { CLOSURES, externalFun, publicModule } from "../../runtime/closures.ts";
 import { NODE_STORE, putStored, storedAt } from "../../runtime/dictionary.ts";
 import { badArgument } from "../../runtime/errors.ts";

@@ -6,7 +6,7 @@
  * @difference Data modules
  */
 
-import { isTagged, type Term } from "../../../beam/kernel/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
 import { NODE_STORE, storedRows } from "../../runtime/dictionary.ts";
 import { MACHINE } from "../../runtime/machine.ts";
 import type { NativeModule } from "../native-module.ts";

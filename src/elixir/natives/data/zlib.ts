@@ -7,7 +7,7 @@
  */
 
 import { deflateSync, gunzipSync, gzipSync, inflateSync, unzlibSync, zlibSync } from "fflate";
-import { error, type Term } from "../../../beam/kernel/index.ts";
+import { error, type Term } from "#beam/kernel/index.ts";
 import type { NativeModule } from "../native-module.ts";
 import { binaryOf, dataOf } from "./bytes.ts";
 

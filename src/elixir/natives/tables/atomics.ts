@@ -1,6 +1,6 @@
 /** `:atomics`: arrays of 64-bit integers. They last as long as the node, since nothing tells when the last reference has gone. */
 
-import type { Context, Ref, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Ref, Term } from "#beam/kernel/index.ts";
 import { badArgument } from "../../runtime/errors.ts";
 import { isInteger, isRef, isTuple } from "../../terms/kinds.ts";
 import { integer, toBigInt } from "../../terms/numbers.ts";

@@ -1,6 +1,6 @@
 /** Recognises the ETS tables in which `:global`, Horde and Swarm keep their names, and reports their changes to observers. */
 
-import { type Context, Pid, reportName, type Term } from "../../../beam/kernel/index.ts";
+import { type Context, Pid, reportName, type Term } from "#beam/kernel/index.ts";
 import { isCons, isTuple, moduleText, type Treap, type Tuple } from "../../terms/kinds.ts";
 
 interface Layout {

@@ -1,6 +1,6 @@
 /** The functions of `:ets` that change elements of one object in place. */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import { badArgument } from "../../runtime/errors.ts";
 import { add, isLess } from "../../runtime/operators.ts";
 import { isInteger, isList, isSmall, isTuple } from "../../terms/kinds.ts";

@@ -1,6 +1,6 @@
 /** The functions of `:ets` that insert, read and delete objects by their keys, and step from key to key. */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import { argumentError, badArgument } from "../../runtime/errors.ts";
 import { COST_NS, countWork } from "../../runtime/work.ts";
 import { isCons, isList, isTuple, type Tuple } from "../../terms/kinds.ts";

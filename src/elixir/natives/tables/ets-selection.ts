@@ -1,6 +1,6 @@
 /** The functions of `:ets` that take a pattern or a match specification. */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import { argumentError, badArgument } from "../../runtime/errors.ts";
 import { COST_NS, countWork } from "../../runtime/work.ts";
 import { isTuple, type Tuple } from "../../terms/kinds.ts";

@@ -4,7 +4,7 @@
  * type are traversed in the order of their keys.
  */
 
-import type { Context, Pid, Ref, TableContents, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Pid, Ref, TableContents, Term } from "#beam/kernel/index.ts";
 import { badArgument } from "../../runtime/errors.ts";
 import { atomName, isAtom, isRef, type Treap, type Tuple } from "../../terms/kinds.ts";
 import { collectItems, EMPTY, lengthOf, listOf } from "../../terms/lists.ts";

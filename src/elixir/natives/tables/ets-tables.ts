@@ -1,6 +1,6 @@
 /** The functions of `:ets` that make, describe, hand over and delete tables. */
 
-import type { Context, Ref, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Ref, Term } from "#beam/kernel/index.ts";
 import { badArgument } from "../../runtime/errors.ts";
 import { ownName } from "../../runtime/node-names.ts";
 import { isAtom, isBitstring, isList, isMap, isPid, isSmall, isTuple } from "../../terms/kinds.ts";

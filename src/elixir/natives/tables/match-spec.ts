@@ -1,6 +1,6 @@
 /** Match specifications: lists of `{pattern, guards, body}` with the variables `:"$0"`, `:"$1"` … and `:_`. */
 
-import { error, Raise, type Term } from "../../../beam/kernel/index.ts";
+import { error, Raise, type Term } from "#beam/kernel/index.ts";
 import type { Code } from "../../runtime/machine.ts";
 import { findExported } from "../../runtime/modules.ts";
 import { isCons, isMap, isTuple, type Tuple } from "../../terms/kinds.ts";

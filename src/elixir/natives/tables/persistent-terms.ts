@@ -1,6 +1,6 @@
 /** `:persistent_term`, in the node's settings. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { deleteStored, NODE_STORE, putStored, storedAt, storedRows } from "../../runtime/dictionary.ts";
 import { badArgument } from "../../runtime/errors.ts";
 import { isTuple, type Tuple } from "../../terms/kinds.ts";

@@ -1,10 +1,10 @@
 /** Types entries at the console of a run. */
 
-import { readTranscript } from "../../../analysis/console/transcript.ts";
-import { Run, type RunOptions } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { installConsole } from "../../../beam/world/console.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { readTranscript } from "#analysis/console/transcript.ts";
+import { Run, type RunOptions } from "#analysis/run/run.ts";
+import { installConsole } from "#beam/world/console.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { loadPlatformConsole } from "../index.ts";
 
 installConsole(await loadPlatformConsole());

@@ -8,12 +8,12 @@
  * until the next sweep.
  */
 
-import type { Node, Pid, Process } from "../../../beam/kernel/index.ts";
-import { censusReaders, NOT_YET } from "../../../beam/world/checkers/census-reader.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { type Finding, findings, slotsOf } from "../../../beam/world/checkers/findings.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
-import { watch } from "../../../beam/world/checkers/watch.ts";
+import type { Node, Pid, Process } from "#beam/kernel/index.ts";
+import { censusReaders, NOT_YET } from "#beam/world/checkers/census-reader.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { type Finding, findings, slotsOf } from "#beam/world/checkers/findings.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
 import {
   HOLDERS_TABLE,
   PROCESS_REGISTRY,

@@ -1,6 +1,6 @@
 /** Registry checkers: a name has one live holder, and dead processes hold none. */
 
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
 import { deadHoldNothing } from "./dead-hold-nothing.ts";
 import { oneHolder } from "./one-holder.ts";
 

@@ -5,12 +5,12 @@
  * dies. A duplicate is visible in the list of processes that the server monitors, which has both claims whatever the entry says.
  */
 
-import { type Node, type Pid, Rows } from "../../../beam/kernel/index.ts";
-import { censusReaders } from "../../../beam/world/checkers/census-reader.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { type Finding, findings, slotsOf } from "../../../beam/world/checkers/findings.ts";
-import type { ChangeDetector } from "../../../beam/world/checkers/subscriptions.ts";
-import { watch } from "../../../beam/world/checkers/watch.ts";
+import { type Node, type Pid, Rows } from "#beam/kernel/index.ts";
+import { censusReaders } from "#beam/world/checkers/census-reader.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { type Finding, findings, slotsOf } from "#beam/world/checkers/findings.ts";
+import type { ChangeDetector } from "#beam/world/checkers/subscriptions.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
 import { HOLDERS_TABLE, PROCESS_REGISTRY, readHolders } from "../../registry/index.ts";
 
 const joinMisnamed = censusReaders({ after: "dirty", hasBirths: false }, () => findings(findMisnamed));

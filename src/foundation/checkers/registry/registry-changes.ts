@@ -1,6 +1,6 @@
 /** The changes of the registry server's state, read once for all checkers of a world. */
 
-import { serverStateOf } from "../../../beam/otp/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
 import { PROCESS_REGISTRY, type RegistryState } from "../../registry/index.ts";
 import { type JoinChanges, serviceChanges } from "../services/service-checker.ts";
 

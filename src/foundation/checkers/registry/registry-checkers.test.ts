@@ -1,15 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { BOOT } from "../../../testing/testkit/boot.ts";
-import {
-  type Context,
-  createCode,
-  Node,
-  type Pid,
-  receive,
-  receiveWithin,
-} from "../../../beam/kernel/index.ts";
-import { defineSupervisor, OTP_MODULES } from "../../../beam/otp/index.ts";
-import { createChecks } from "../../../beam/world/checks.ts";
+import { type Context, createCode, Node, type Pid, receive, receiveWithin } from "#beam/kernel/index.ts";
+import { defineSupervisor, OTP_MODULES } from "#beam/otp/index.ts";
+import { createChecks } from "#beam/world/checks.ts";
+import { BOOT } from "#testing/testkit/boot.ts";
 import {
   MAP_BACKEND,
   PROCESS_REGISTRY,

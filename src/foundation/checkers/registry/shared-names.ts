@@ -1,14 +1,14 @@
 /** N5 and N6: registries that share their names over several nodes. */
 
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
-import { PROCESS_REGISTRY } from "../../registry/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import {
   nameViolationOf,
   readSharedNames,
   replicaViolationOf,
   type SharedNames,
 } from "../../registry/backends/replicated/index.ts";
+import { PROCESS_REGISTRY } from "../../registry/index.ts";
 import { serviceChanges, serviceChecker } from "../services/service-checker.ts";
 
 const registries = serviceChanges(PROCESS_REGISTRY, readSharedNames);

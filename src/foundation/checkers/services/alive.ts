@@ -1,6 +1,6 @@
 /** Checkers for D1–D4 (failure detectors) and M1–M4 (membership). */
 
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import { detectorViolationOf, FAILURE_DETECTOR, readDetector } from "../../detectors/index.ts";
 import {
   incarnationViolationOf,

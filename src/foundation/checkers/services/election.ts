@@ -1,8 +1,8 @@
 /** Checkers for E1–E4 (leader election). */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import {
   ELECTION,
   ELECTION_KEY,

@@ -1,6 +1,6 @@
 /** Checkers for failure detection, membership, election, placement, locks and shared data. */
 
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
 import { deadIsFinal, detectorRules, ownIncarnation } from "./alive.ts";
 import { oneLeaderAtATime, oneLeaderPerTerm, termsAndVotes } from "./election.ts";
 import { epochsRise, noFencedCopy, nothingWithoutLease, oneCopy } from "./placement.ts";

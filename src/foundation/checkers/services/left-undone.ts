@@ -6,10 +6,10 @@
  * node's clock; a server that waits for such a timer has missed nothing.
  */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import type { Captured, Memory } from "../../../beam/world/checkers/memory/memory.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { Captured, Memory } from "#beam/world/checkers/memory/memory.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 
 export class LeftUndone implements Memory {
   readonly #server: string;

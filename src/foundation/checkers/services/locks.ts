@@ -1,8 +1,8 @@
 /** Checkers for L1–L3 (locks). */
 
-import type { Process } from "../../../beam/kernel/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
+import type { Process } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import { CONSENSUS, consensusStateOf } from "../../consensus/index.ts";
 import {
   type CompositeState,

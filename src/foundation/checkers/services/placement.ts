@@ -1,7 +1,7 @@
 /** Checkers for the invariants P1–P4 of distributed supervision. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import {
   copyViolationOf,
   DISTRIBUTED_SUPERVISOR,

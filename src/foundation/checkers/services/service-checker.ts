@@ -4,15 +4,11 @@
  * The invariants themselves are pure functions (`…ViolationOf`) in each service's module.
  */
 
-import type { Node, Pid, Process } from "../../../beam/kernel/index.ts";
-import type { Checker, WorldView } from "../../../beam/world/checkers/checker.ts";
-import type { Memory } from "../../../beam/world/checkers/memory/memory.ts";
-import {
-  type Changes,
-  type LookAgain,
-  sharedReaders,
-} from "../../../beam/world/checkers/shared-reader.ts";
-import { watchChanges } from "../../../beam/world/checkers/watch.ts";
+import type { Node, Pid, Process } from "#beam/kernel/index.ts";
+import type { Checker, WorldView } from "#beam/world/checkers/checker.ts";
+import type { Memory } from "#beam/world/checkers/memory/memory.ts";
+import { type Changes, type LookAgain, sharedReaders } from "#beam/world/checkers/shared-reader.ts";
+import { watchChanges } from "#beam/world/checkers/watch.ts";
 
 /** A server that has changed, started (no `before`) or exited (no `after`). */
 export interface ServiceChange<V> {

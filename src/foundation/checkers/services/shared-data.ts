@@ -1,7 +1,7 @@
 /** Checkers for K1 and K2 (CRDT counters and registers). */
 
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import {
   countViolationOf,
   growthViolationOf,

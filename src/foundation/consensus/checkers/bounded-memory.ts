@@ -1,6 +1,6 @@
 /** R25: a server's memory is bounded by its settings, however long it runs and whichever peers are unreachable. */
 
-import { nodeName } from "../../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import { lastIndexOf } from "../log.ts";
 import { CHANGE } from "./change-bits.ts";
 import { raftComparison } from "./raft-checker.ts";

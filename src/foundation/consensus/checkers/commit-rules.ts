@@ -1,7 +1,7 @@
 /** R7 and R8: what may be declared committed. */
 
-import { pluralize } from "../../../beam/base/index.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
 import { entryKey } from "../disk-keys.ts";
 import type { LogEntry } from "../entry.ts";
 import { termAt } from "../log.ts";

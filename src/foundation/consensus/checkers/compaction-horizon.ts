@@ -5,7 +5,7 @@
  * A server that is down or has been removed holds the horizon where it is until it catches up.
  */
 
-import type { Memory } from "../../../beam/world/checkers/memory/memory.ts";
+import type { Memory } from "#beam/world/checkers/memory/memory.ts";
 import type { Durable } from "../raft-state.ts";
 
 interface Forgetting {

@@ -1,10 +1,10 @@
 /** Detects changes to the consensus servers once per event, for all checkers to share. */
 
-import type { Node, Pid, Process } from "../../../beam/kernel/index.ts";
-import type { WorldView } from "../../../beam/world/checkers/checker.ts";
-import type { Memory } from "../../../beam/world/checkers/memory/memory.ts";
-import { oneForEachWorld } from "../../../beam/world/checkers/shared-reader.ts";
-import type { ChangeDetector } from "../../../beam/world/checkers/subscriptions.ts";
+import type { Node, Pid, Process } from "#beam/kernel/index.ts";
+import type { WorldView } from "#beam/world/checkers/checker.ts";
+import type { Memory } from "#beam/world/checkers/memory/memory.ts";
+import { oneForEachWorld } from "#beam/world/checkers/shared-reader.ts";
+import type { ChangeDetector } from "#beam/world/checkers/subscriptions.ts";
 import { META_KEY } from "../disk-keys.ts";
 import type { RaftState } from "../raft-state.ts";
 import { CONSENSUS, type ConsensusState } from "../server-state.ts";

@@ -5,9 +5,9 @@
  * violation.
  */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import type { RaftConfig } from "../raft-config.ts";
 import type { ReadBy } from "../reading.ts";
 import type { ConsensusState } from "../server-state.ts";

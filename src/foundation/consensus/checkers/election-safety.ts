@@ -1,6 +1,6 @@
 /** R1: one leader per term, over the whole run, crashed incarnations included. */
 
-import { AppendMap } from "../../../beam/world/checkers/memory/append-map.ts";
+import { AppendMap } from "#beam/world/checkers/memory/append-map.ts";
 import { CHANGE } from "./change-bits.ts";
 import { raftChecker } from "./raft-checker.ts";
 

@@ -1,7 +1,7 @@
 /** Entry equality. Servers mostly share the same object, but an entry read from disk is a copy. */
 
-import { createLanes } from "../../../beam/base/index.ts";
-import { mixTerm, type Term } from "../../../beam/kernel/index.ts";
+import { createLanes } from "#beam/base/index.ts";
+import { mixTerm, type Term } from "#beam/kernel/index.ts";
 import type { LogEntry } from "../entry.ts";
 
 export function isEqualEntry(a: LogEntry, b: LogEntry): boolean {

@@ -3,8 +3,8 @@
  * commands performed up to an index is known from the entries alone, and every server must agree with it.
  */
 
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import type { CommandEntry, LogEntry } from "../entry.ts";
 import { entryAt } from "../log.ts";
 import { SESSION_TTL_US, SESSION_WINDOW } from "../sessions.ts";

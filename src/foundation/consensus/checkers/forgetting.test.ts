@@ -1,8 +1,8 @@
 /** What the Raft checkers remember does not grow with the log. */
 
 import { expect, it } from "vitest";
-import { openRun, optionsFor, scenarioNamed } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { openRun, optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { RAFT_CHECKERS } from "./index.ts";
 import { IndexWindow } from "./index-window.ts";
 

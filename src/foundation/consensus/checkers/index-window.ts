@@ -4,7 +4,7 @@
  * Invariant: the part of an array that a capture holds never changes. Forgetting, and appending after a restore, copy it.
  */
 
-import type { Memory } from "../../../beam/world/checkers/memory/memory.ts";
+import type { Memory } from "#beam/world/checkers/memory/memory.ts";
 
 interface CapturedWindow<T> {
   readonly items: T[];

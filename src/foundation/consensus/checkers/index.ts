@@ -1,6 +1,6 @@
 /** Invariant checkers for Raft. */
 
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
 import { boundedMemory } from "./bounded-memory.ts";
 import { commitDurable, currentTermCommit } from "./commit-rules.ts";
 import { indexReadsAreCurrent, leaseReadsAreCurrent } from "./current-reads.ts";

@@ -5,8 +5,8 @@
  * after a later term has begun to commit. It can commit nothing, and the paper does not promise that it is complete.
  */
 
-import { AppendList } from "../../../beam/world/checkers/memory/append-list.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
+import { AppendList } from "#beam/world/checkers/memory/append-list.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
 import { lastIndexOf, termAt } from "../log.ts";
 import { CHANGE } from "./change-bits.ts";
 import { raftChecker } from "./raft-checker.ts";

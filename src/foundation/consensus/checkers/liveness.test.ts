@@ -1,11 +1,11 @@
 /** The liveness checker in whole runs: it objects to a majority that is stuck, and to nothing that a fault explains. */
 
 import { describe, expect, it } from "vitest";
-import type { Run } from "../../../analysis/run/run.ts";
-import { SCENARIOS } from "../../../catalog/scenarios.ts";
-import { openRun, optionsFor, scenarioNamed } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Action, InputRecord } from "../../../beam/world/input.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
+import { openRun, optionsFor, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { readLeader } from "../readings/cluster.ts";
 
 const BUG = ["raft_leaving_server_never_campaigns"];

@@ -24,15 +24,15 @@
  * @reference invariants Raft liveness
  */
 
-import type { Node, Process } from "../../../beam/kernel/index.ts";
-import { meanOf } from "../../../beam/numeric/index.ts";
-import type { Checker, RunningChecker, WorldView } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import type { ChangeDetector } from "../../../beam/world/checkers/subscriptions.ts";
-import { watch } from "../../../beam/world/checkers/watch.ts";
-import type { ActionKind } from "../../../beam/world/faults/action.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { Network } from "../../../beam/world/network.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import { meanOf } from "#beam/numeric/index.ts";
+import type { Checker, RunningChecker, WorldView } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import type { ChangeDetector } from "#beam/world/checkers/subscriptions.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import type { ActionKind } from "#beam/world/faults/action.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Network } from "#beam/world/network.ts";
 import { lastIndexOf, lastTermOf } from "../log.ts";
 import { isQuorum, isVoter } from "../quorum.ts";
 import { leaderOf, nextTickUs, type RaftState } from "../raft-state.ts";

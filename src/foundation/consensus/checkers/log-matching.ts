@@ -6,8 +6,8 @@
  * server's last entry identifies its prefix.
  */
 
-import { assert } from "../../../beam/base/index.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
+import { assert } from "#beam/base/index.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
 import type { LogEntry } from "../entry.ts";
 import { EMPTY_LOG, entryAt, firstDifference, lastIndexOf, type RaftLog, termAt } from "../log.ts";
 import { CHANGE } from "./change-bits.ts";

@@ -2,9 +2,9 @@
  * What the Raft checkers share: they compare the protocol state of one server before and after an event.
  */
 
-import type { Checker, WorldView } from "../../../beam/world/checkers/checker.ts";
-import type { Memory } from "../../../beam/world/checkers/memory/memory.ts";
-import { watchChanges } from "../../../beam/world/checkers/watch.ts";
+import type { Checker, WorldView } from "#beam/world/checkers/checker.ts";
+import type { Memory } from "#beam/world/checkers/memory/memory.ts";
+import { watchChanges } from "#beam/world/checkers/watch.ts";
 import { joinConsensusChanges, type RaftChange } from "./consensus-changes.ts";
 
 /** Checks one change. Returns the violation, or undefined. */

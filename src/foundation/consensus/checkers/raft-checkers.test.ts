@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { RAFT_BUG_CASES } from "../../../testing/testkit/raft/bug-cases.ts";
-import { Cluster } from "../../../testing/testkit/raft/cluster.ts";
-import { runStorm } from "../../../testing/testkit/raft/storm.ts";
-import { EVENT_KIND, type Node, type Pid, type Process } from "../../../beam/kernel/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { type Checks, createChecks } from "../../../beam/world/checks.ts";
+import { EVENT_KIND, type Node, type Pid, type Process } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { type Checks, createChecks } from "#beam/world/checks.ts";
+import { RAFT_BUG_CASES } from "#testing/testkit/raft/bug-cases.ts";
+import { Cluster } from "#testing/testkit/raft/cluster.ts";
+import { runStorm } from "#testing/testkit/raft/storm.ts";
 import {
   CONSENSUS,
   type ConsensusState,

@@ -3,11 +3,11 @@
  * and what became of a request from the answer that the replicated state keeps for its entry.
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
-import type { Action, InputRecord } from "../../../beam/world/input.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
 import type { LogEntry } from "../entry.ts";
 import { entryAt } from "../log.ts";
 import { DUPLICATE, refusalIn } from "../ordering.ts";

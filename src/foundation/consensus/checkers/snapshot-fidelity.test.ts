@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import type { Term } from "../../../beam/kernel/index.ts";
-import { sameTerm } from "../../../beam/otp/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { sameTerm } from "#beam/otp/index.ts";
 import { isUnchanged } from "./snapshot-fidelity.ts";
 
 /** Few values, so that two changes are often the same one. */

@@ -3,10 +3,10 @@
  * previous snapshot and compares. An installed snapshot must be the one that the leader took at that index.
  */
 
-import { createMarkSet } from "../../../beam/base/index.ts";
-import type { Node, Term } from "../../../beam/kernel/index.ts";
-import { sameTerm } from "../../../beam/otp/index.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
+import { createMarkSet } from "#beam/base/index.ts";
+import type { Node, Term } from "#beam/kernel/index.ts";
+import { sameTerm } from "#beam/otp/index.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
 import type { Snapshot } from "../entry.ts";
 import { entryAt } from "../log.ts";
 import type { RaftState } from "../raft-state.ts";

@@ -3,9 +3,9 @@
  * has seen it, so a server is held only to its durable writes.
  */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
 import { META_KEY } from "../disk-keys.ts";
 import { CHANGE } from "./change-bits.ts";
 import { raftChecker } from "./raft-checker.ts";

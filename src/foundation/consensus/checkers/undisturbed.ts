@@ -6,8 +6,8 @@
  * had really lost its majority when another server began to campaign, and has regained it since, as after a pause.
  */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import { quorumIndex } from "../quorum.ts";
 import type { RaftState } from "../raft-state.ts";
 import { readServer } from "../readings/cluster.ts";

@@ -1,7 +1,7 @@
 /** R4: a vote goes only to a candidate whose log is at least as up to date as the voter's. */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import { AppendMap } from "../../../beam/world/checkers/memory/append-map.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { AppendMap } from "#beam/world/checkers/memory/append-map.ts";
 import { lastIndexOf, lastTermOf } from "../log.ts";
 import type { RaftState } from "../raft-state.ts";
 import { CHANGE } from "./change-bits.ts";

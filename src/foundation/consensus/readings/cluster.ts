@@ -1,7 +1,7 @@
 /** Reads the leader and each node's log position from the consensus processes, cheaply enough for every frame. */
 
-import type { Node, Process } from "../../../beam/kernel/index.ts";
-import type { World } from "../../../beam/world/world.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 import type { Configuration } from "../entry.ts";
 import { lastIndexOf } from "../log.ts";
 import { leaderOf } from "../raft-state.ts";

@@ -1,6 +1,6 @@
 /** The committed entries that a node still has in its log, for pages. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import type { LogEntry } from "../entry.ts";
 import { entryAt } from "../log.ts";
 import { consensusStateOf } from "../state-of.ts";

@@ -3,7 +3,7 @@
  * disk.
  */
 
-import type { Node } from "../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { COMMIT_KEY, entryKey } from "../disk-keys.ts";
 import { lastIndexOf, termAt } from "../log.ts";
 import { consensusStateOf } from "../state-of.ts";

@@ -1,6 +1,6 @@
 /** Which servers can still form a quorum. A leader needs a direct two-way link to each; an indirect path does not help. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { isQuorum, majorityOf } from "../quorum.ts";
 import { readConfiguration, readLeader, readServer } from "./cluster.ts";
 

@@ -1,6 +1,6 @@
 /** The code of a test cluster with locks and barriers. */
 
-import type { Module } from "../../../beam/kernel/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
 import { BARRIER_MACHINE } from "../barrier-machine.ts";
 import { composeMachines } from "../composite.ts";
 import { LOCK_MACHINE } from "../lock-machine.ts";

@@ -1,7 +1,7 @@
 /** Registry backends as code modules that the server looks up by name, so a scenario loads only those it uses. */
 
-import { mistake } from "../../../beam/base/index.ts";
-import type { Code, Module, Term } from "../../../beam/kernel/index.ts";
+import { mistake } from "#beam/base/index.ts";
+import type { Code, Module, Term } from "#beam/kernel/index.ts";
 import type { RegistryBackend } from "../backend.ts";
 
 export type BackendName = keyof typeof MODULES;

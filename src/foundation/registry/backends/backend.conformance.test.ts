@@ -1,20 +1,13 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import {
-  type Blocking,
-  type Context,
-  createCode,
-  Node,
-  Pid,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { OTP_MODULES, startLink } from "../../../beam/otp/index.ts";
-import { COUNTERS_TABLE, optimisedBackend, partitionedBackend } from "../switching/index.ts";
-import { replicatedBackend } from "./replicated/index.ts";
+import { type Blocking, type Context, createCode, Node, Pid, type Term } from "#beam/kernel/index.ts";
+import { OTP_MODULES, startLink } from "#beam/otp/index.ts";
 import type { Place, RegistryBackend } from "../backend.ts";
 import type { Metadata, MetadataValue, RegistryEntry } from "../entry.ts";
+import { COUNTERS_TABLE, optimisedBackend, partitionedBackend } from "../switching/index.ts";
 import { mapBackend } from "./map-backend.ts";
 import { registryTablesModule, TABLE_HOLDER } from "./registry-tables.ts";
+import { replicatedBackend } from "./replicated/index.ts";
 import { tableBackend } from "./table-backend.ts";
 
 const BACKENDS = [

@@ -11,13 +11,8 @@
  * A migration is spared the loss of metadata: what it writes here keeps it, and `restoreMetadata` brings back what was dropped.
  */
 
-import {
-  type Blocking,
-  type Context,
-  type Node,
-  type Pid,
-  receiveWithin,
-} from "../../../beam/kernel/index.ts";
+import { type Blocking, type Context, type Node, type Pid, receiveWithin } from "#beam/kernel/index.ts";
+import { SERVICE_NAMES } from "../../service-discovery/index.ts";
 import {
   hasMetadata,
   isHeld,
@@ -26,10 +21,9 @@ import {
   type RegistryBackend,
   type RegistryEntry,
 } from "../index.ts";
-import { SERVICE_NAMES } from "../../service-discovery/index.ts";
 import { observerOf } from "../switching/observer.ts";
-import { bySerial, createPartitionedBackend, namespacesOf } from "./partitioned-backend.ts";
 import { getRoute } from "../switching/route.ts";
+import { bySerial, createPartitionedBackend, namespacesOf } from "./partitioned-backend.ts";
 
 /** Seeded bug: a migration writes to the native store as a registration does. */
 const MIGRATION_DROPS_METADATA = "registry_migration_drops_metadata";

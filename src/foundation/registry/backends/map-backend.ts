@@ -4,7 +4,7 @@
  * Its entries are lost when the server exits, and every read is a call to it.
  */
 
-import type { Module } from "../../../beam/kernel/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
 import type { RegistryBackend } from "../backend.ts";
 import { hasMetadata, type RegistryEntry } from "../entry.ts";
 import { backendModule } from "./backend-module.ts";

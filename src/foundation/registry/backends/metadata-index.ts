@@ -5,7 +5,7 @@
  * entries share costs a copy of that row's keys per change.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { indexRow, indexRowsOf, type MetadataValue, type RegistryEntry } from "../entry.ts";
 
 /** The prefix keeps apart the namespaces that share a table. */

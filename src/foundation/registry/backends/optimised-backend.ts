@@ -5,7 +5,7 @@
  * not how stale an answer can be. Misses are not cached, so the cache is never larger than the registry.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import {
   enterIndex,
   indexedKeys,
@@ -15,8 +15,8 @@ import {
   type RegistryBackend,
   type RegistryEntry,
 } from "../index.ts";
-import { bySerial, createPartitionedBackend } from "./partitioned-backend.ts";
 import { increment } from "../switching/route.ts";
+import { bySerial, createPartitionedBackend } from "./partitioned-backend.ts";
 
 /** Seeded bug: writes leave the cache as it is. */
 const STALE_CACHE = "registry_stale_cache";

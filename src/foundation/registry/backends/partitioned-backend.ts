@@ -1,7 +1,7 @@
 /** The backend that spreads entries over several tables by a hash of the name. Lists and searches scan all partitions. */
 
-import { createLanes, mixString } from "../../../beam/base/index.ts";
-import type { Context, Node } from "../../../beam/kernel/index.ts";
+import { createLanes, mixString } from "#beam/base/index.ts";
+import type { Context, Node } from "#beam/kernel/index.ts";
 import { hasMetadata, type Place, type RegistryBackend, type RegistryEntry } from "../index.ts";
 
 /** As many as a node of the platform has schedulers. */

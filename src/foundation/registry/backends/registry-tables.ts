@@ -4,8 +4,8 @@
  * A table dies with its owner, so the owner is a process that does nothing that could crash it.
  */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
-import { type CallResult, defineServer, reply, started } from "../../../beam/otp/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { type CallResult, defineServer, reply, started } from "#beam/otp/index.ts";
 
 /** Module and local name of the holder. */
 export const TABLE_HOLDER = "registry_tables";

@@ -6,8 +6,8 @@
  * so that the end of the server loses nothing: its successor finds the entries and watches their holders again.
  */
 
-import type { Blocking, Context, Module, Node } from "../../../beam/kernel/index.ts";
-import { call } from "../../../beam/otp/index.ts";
+import type { Blocking, Context, Module, Node } from "#beam/kernel/index.ts";
+import { call } from "#beam/otp/index.ts";
 import type { RegistryBackend } from "../backend.ts";
 import type { RegistryEntry } from "../entry.ts";
 import { backendModule } from "./backend-module.ts";

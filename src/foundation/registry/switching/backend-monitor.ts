@@ -4,8 +4,8 @@
  * It only casts, and what it learns is in the route, so it never waits for the registry and loses nothing when it restarts.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
-import { cast, defineServer, noreply, started } from "../../../beam/otp/index.ts";
+import { type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { cast, defineServer, noreply, started } from "#beam/otp/index.ts";
 import { changedFlags, subscribeToFlags } from "../../feature-flags/index.ts";
 import { PROCESS_REGISTRY } from "../index.ts";
 import type { Order } from "./commands.ts";

@@ -1,10 +1,11 @@
 /** The invariants of a managed registry, checked whenever its server's state changes and when the server starts or ends. */
 
-import type { Node, Pid } from "../../../beam/kernel/index.ts";
-import { sameTerm } from "../../../beam/otp/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
+import type { Node, Pid } from "#beam/kernel/index.ts";
+import { sameTerm } from "#beam/otp/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
 import { registryChanges, serviceChecker } from "../../checkers/index.ts";
+import { type Replica, replicaViolationOf } from "../backends/replicated/index.ts";
 import {
   backendNamed,
   isHeld,
@@ -13,7 +14,6 @@ import {
   type RegistryState,
   readRegistry,
 } from "../index.ts";
-import { type Replica, replicaViolationOf } from "../backends/replicated/index.ts";
 import { observerOf } from "./observer.ts";
 import { readReplicas } from "./replicated-target.ts";
 import { ROUTE_TABLE, readLastRemoval, readRoute } from "./route.ts";

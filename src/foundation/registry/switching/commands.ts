@@ -1,6 +1,6 @@
 /** What the monitor and callers cast to the server of a managed registry. */
 
-import type { Context, Pid, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Pid, Term } from "#beam/kernel/index.ts";
 import { record } from "../../telemetry/index.ts";
 import {
   addPlace,

@@ -1,5 +1,8 @@
 /** A process registry whose backend is monitored and can be switched under load, and the backends to switch between. */
 
+export { backupOwner, countLegacyNames } from "../backends/legacy-backend.ts";
+export { optimisedBackend } from "../backends/optimised-backend.ts";
+export { partitionedBackend } from "../backends/partitioned-backend.ts";
 export { BACKEND_MONITOR, orderMessage } from "./backend-monitor.ts";
 export {
   copiesMatchOwner,
@@ -10,10 +13,7 @@ export {
 } from "./checkers.ts";
 export type { Order } from "./commands.ts";
 export { MANAGED_REGISTRY_EVENTS } from "./events.ts";
-export { backupOwner, countLegacyNames } from "../backends/legacy-backend.ts";
 export { cleanUpNamespace, namespaceCleanupModule } from "./namespace-cleanup.ts";
-export { optimisedBackend } from "../backends/optimised-backend.ts";
-export { partitionedBackend } from "../backends/partitioned-backend.ts";
 export { COUNTERS_TABLE } from "./route.ts";
 export type { RegistryStatus } from "./status.ts";
 export { readClusterNames, readRegistryStatus } from "./status.ts";

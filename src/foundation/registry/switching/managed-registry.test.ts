@@ -1,11 +1,11 @@
 // The parts of the managed registry that need no cluster. scenarios/platform/scenarios/registry.test.ts tests it in use.
 
 import { expect, test } from "vitest";
-import { type Context, createCode, Node, receive, receiveWithin } from "../../../beam/kernel/index.ts";
-import { nextHealth } from "./commands.ts";
-import { observerOf } from "./observer.ts";
+import { type Context, createCode, Node, receive, receiveWithin } from "#beam/kernel/index.ts";
 import { CACHE_TTL_US, optimisedBackend } from "../backends/optimised-backend.ts";
 import { partitionedBackend } from "../backends/partitioned-backend.ts";
+import { nextHealth } from "./commands.ts";
+import { observerOf } from "./observer.ts";
 import { COUNTERS_TABLE, getCounter, HEALTHY_BACKEND } from "./route.ts";
 
 function observe(script: (ctx: Context) => Iterable<unknown> | undefined): Context {

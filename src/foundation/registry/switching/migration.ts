@@ -5,11 +5,11 @@
  * Invariant: a backend answers reads only while it has every entry. A backend that is not in use is empty.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { reportRefused } from "../../../beam/world/outcomes.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { reportRefused } from "#beam/world/outcomes.ts";
 import { record } from "../../telemetry/index.ts";
-import { type BackendName, backendNamed, isHeld, type RegistryEntry } from "../index.ts";
 import { restoreMetadata } from "../backends/legacy-backend.ts";
+import { type BackendName, backendNamed, isHeld, type RegistryEntry } from "../index.ts";
 import {
   COUNTERS_TABLE,
   getCounter,

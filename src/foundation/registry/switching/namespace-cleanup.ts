@@ -1,12 +1,6 @@
 /** Stopping every process of a namespace, as a test does when it ends. A helper does the work, because a process may take its time. */
 
-import {
-  type Blocking,
-  type Context,
-  type Module,
-  type Pid,
-  receiveWithin,
-} from "../../../beam/kernel/index.ts";
+import { type Blocking, type Context, type Module, type Pid, receiveWithin } from "#beam/kernel/index.ts";
 import { defineHelper, isUnsupervised, RUN, startHelper } from "../../spawn-sites/index.ts";
 import { listEntries } from "../index.ts";
 

@@ -1,6 +1,6 @@
 /** Lets checkers and views run a backend's own read functions on a node. */
 
-import type { Context, Node, Pid, TableKey } from "../../../beam/kernel/index.ts";
+import type { Context, Node, Pid, TableKey } from "#beam/kernel/index.ts";
 
 /** A context with only the calls that reads use. Writes are dropped, so a read neither fills a cache nor is counted. */
 export function observerOf(node: Node): Context {

@@ -6,14 +6,8 @@
  * cluster-wide namespace sees all replicas that are present, and gets the best claim.
  */
 
-import type { Context, Node, Term } from "../../../beam/kernel/index.ts";
-import {
-  hasMetadata,
-  type LostName,
-  type RegistryBackend,
-  type RegistryEntry,
-  type RegistryReads,
-} from "../index.ts";
+import type { Context, Node, Term } from "#beam/kernel/index.ts";
+import { namespacesOf } from "../backends/partitioned-backend.ts";
 import {
   bestClaim,
   hearPeer,
@@ -24,7 +18,13 @@ import {
   standingClaims,
   writeChange,
 } from "../backends/replicated/index.ts";
-import { namespacesOf } from "../backends/partitioned-backend.ts";
+import {
+  hasMetadata,
+  type LostName,
+  type RegistryBackend,
+  type RegistryEntry,
+  type RegistryReads,
+} from "../index.ts";
 import { ROUTE_TABLE, type Route, shadowOf } from "./route.ts";
 
 /** Seeded bug: a removal changes the own replica, but neither its version nor the copies. */

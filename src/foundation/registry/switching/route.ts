@@ -3,7 +3,7 @@
  * the server and the monitor share one copy and a restart of the server does not interrupt a migration.
  */
 
-import type { Context, Node, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Node, Term } from "#beam/kernel/index.ts";
 import type { Access, BackendName, RegistryEntry } from "../index.ts";
 
 export const ROUTE_TABLE = "registry_route";

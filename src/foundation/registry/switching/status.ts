@@ -1,11 +1,11 @@
 /** A managed registry as observers see it. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { partitionedBackend } from "../backends/partitioned-backend.ts";
 import { type BackendName, backendsIn, type RegistryEntry, readRegistry } from "../index.ts";
 import { COMPARE_US, ROLLBACK_WINDOW_US } from "./migration.ts";
 import { observerOf } from "./observer.ts";
-import { partitionedBackend } from "../backends/partitioned-backend.ts";
 import { clusterReads, readReplicas } from "./replicated-target.ts";
 import { getCounter, type Migration, type Route, readRoute } from "./route.ts";
 

@@ -1,7 +1,10 @@
 /** The code and the supervisor of a managed registry: the tables' owner, the server, then the monitor (rest_for_one). */
 
-import type { Module, Term } from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor } from "../../../beam/otp/index.ts";
+import type { Module, Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor } from "#beam/otp/index.ts";
+import { legacyBackend } from "../backends/legacy-backend.ts";
+import { optimisedBackend } from "../backends/optimised-backend.ts";
+import { partitionedBackend } from "../backends/partitioned-backend.ts";
 import {
   backendModule,
   backendNamed,
@@ -11,9 +14,6 @@ import {
 } from "../index.ts";
 import { BACKEND_MONITOR, backendMonitorModule } from "./backend-monitor.ts";
 import { handleCommand } from "./commands.ts";
-import { legacyBackend } from "../backends/legacy-backend.ts";
-import { optimisedBackend } from "../backends/optimised-backend.ts";
-import { partitionedBackend } from "../backends/partitioned-backend.ts";
 import { replicatedTarget } from "./replicated-target.ts";
 import { createSwitchableBackend, type RegistryPolicy } from "./switchable-backend.ts";
 

@@ -4,9 +4,11 @@
  * Invariant: while two backends are written, only the server writes, so both see the same writes in the same order.
  */
 
-import { prefixed } from "../../../beam/base/index.ts";
-import type { Blocking, Context, Term } from "../../../beam/kernel/index.ts";
-import { cast, sameTerm } from "../../../beam/otp/index.ts";
+import { prefixed } from "#beam/base/index.ts";
+import type { Blocking, Context, Term } from "#beam/kernel/index.ts";
+import { cast, sameTerm } from "#beam/otp/index.ts";
+import { insertInTwoSteps } from "../backends/legacy-backend.ts";
+import { bySerial } from "../backends/partitioned-backend.ts";
 import {
   type Access,
   type BackendName,
@@ -22,8 +24,6 @@ import {
   type TableState,
   tableBackend,
 } from "../index.ts";
-import { insertInTwoSteps } from "../backends/legacy-backend.ts";
-import { bySerial } from "../backends/partitioned-backend.ts";
 import { clusterReads } from "./replicated-target.ts";
 import {
   COUNTERS_TABLE,

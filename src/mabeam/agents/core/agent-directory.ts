@@ -10,7 +10,7 @@
  * - Incarnations of an agent only grow, and survive the node: they are on its disk.
  */
 
-import { err, type Result } from "../../../beam/base/index.ts";
+import { err, type Result } from "#beam/base/index.ts";
 import {
   type Context,
   getDoubleWritten,
@@ -20,7 +20,7 @@ import {
   putDoubleWritten,
   type Ref,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   type CallResult,
   defineServer,
@@ -29,10 +29,10 @@ import {
   noreply,
   reply,
   started,
-} from "../../../beam/otp/index.ts";
-import { reportError } from "../../../foundation/errors/index.ts";
-import { writeUnlessRefused } from "../../../foundation/service/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
+} from "#beam/otp/index.ts";
+import { reportError } from "#foundation/errors/index.ts";
+import { writeUnlessRefused } from "#foundation/service/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { FORGETS_INCARNATION } from "../../variables/index.ts";
 import type { AgentSpec } from "./agent-spec.ts";
 import { type AgentEvent, type AgentStatus, nextStatus } from "./lifecycle.ts";

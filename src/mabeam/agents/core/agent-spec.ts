@@ -1,6 +1,6 @@
 /** What an agent is, as data: enough to register it, start it, and start it again after its node was lost. */
 
-import type { ChildSpec, RestartType } from "../../../beam/otp/index.ts";
+import type { ChildSpec, RestartType } from "#beam/otp/index.ts";
 import type { LearnerConfig } from "./learner-config.ts";
 
 /** What an agent can do, for those who look for one. */

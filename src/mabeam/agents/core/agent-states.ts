@@ -16,7 +16,7 @@ import {
   isTagged,
   type Module,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   type CallResult,
   cast,
@@ -26,12 +26,12 @@ import {
   noreply,
   reply,
   started,
-} from "../../../beam/otp/index.ts";
-import { reportError } from "../../../foundation/errors/index.ts";
-import { tryPersist, writeUnlessRefused } from "../../../foundation/service/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
+} from "#beam/otp/index.ts";
+import { reportError } from "#foundation/errors/index.ts";
+import { tryPersist, writeUnlessRefused } from "#foundation/service/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
+import type { BatchCursor, PackedModel } from "#ml/learning/index.ts";
 import type { AppliedValue } from "../../coordination/index.ts";
-import type { BatchCursor, PackedModel } from "../../../ml/learning/index.ts";
 import type { Plain } from "./plain.ts";
 
 /** Name of the module, of the registered process and of its table. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { Team } from "../../../testing/testkit/agents/team.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { Team } from "#testing/testkit/agents/team.ts";
 import { readDirectory } from "./read-agent.ts";
 
 const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;

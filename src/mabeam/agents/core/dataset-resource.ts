@@ -3,9 +3,9 @@
  * checkpoint or hash ever visits it.
  */
 
-import { assert, mistake } from "../../../beam/base/index.ts";
-import type { Context, Module } from "../../../beam/kernel/index.ts";
-import { type Dataset, shard } from "../../../ml/learning/index.ts";
+import { assert, mistake } from "#beam/base/index.ts";
+import type { Context, Module } from "#beam/kernel/index.ts";
+import { type Dataset, shard } from "#ml/learning/index.ts";
 import { currentRows, type DataReader } from "./drift.ts";
 
 const PREFIX = "dataset:";

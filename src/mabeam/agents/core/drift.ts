@@ -3,9 +3,9 @@
  * message, and also holds on a node that was down or cut off at the time.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
-import type { Dataset } from "../../../ml/learning/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
+import type { Dataset } from "#ml/learning/index.ts";
 
 /** A process's context, or a node. */
 export type DataReader = Pick<Context, "code" | "condition">;

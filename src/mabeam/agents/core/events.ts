@@ -1,7 +1,7 @@
 /** Domain events about agents. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../../beam/otp/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/otp/index.ts";
 
 export const AGENT_EVENTS = {
   "agent.started": {
@@ -66,6 +66,6 @@ export const AGENT_EVENTS = {
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof AGENT_EVENTS, { loss: number | null }> {}
 }

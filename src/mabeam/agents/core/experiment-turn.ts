@@ -18,10 +18,10 @@ import {
   type Pid,
   receive,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { taskStart } from "../../../beam/otp/index.ts";
-import { lookupNow, PROCESS_REGISTRY, register } from "../../../foundation/registry/index.ts";
-import { countOnNode, shouldBypass } from "../../../foundation/service/index.ts";
+} from "#beam/kernel/index.ts";
+import { taskStart } from "#beam/otp/index.ts";
+import { lookupNow, PROCESS_REGISTRY, register } from "#foundation/registry/index.ts";
+import { countOnNode, shouldBypass } from "#foundation/service/index.ts";
 
 /** Namespace of the turns; the key is the variable. */
 export const EXPERIMENTS = "experiments";

@@ -7,9 +7,9 @@
  * A missing reply is normal (the peer is dead, busy or partitioned). A reply counts only until the next task begins.
  */
 
-import type { Context, Pid, RemoteName, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Pid, RemoteName, Term } from "#beam/kernel/index.ts";
+import { areWeightsOf, averageWithPeer, shapeOfWeights } from "#ml/learning/index.ts";
 import { localView } from "../../coordination/index.ts";
-import { areWeightsOf, averageWithPeer, shapeOfWeights } from "../../../ml/learning/index.ts";
 import { agentsUp, type VariablesState } from "../../variables/index.ts";
 import type { LearnerState } from "./learner-state.ts";
 import { isEnrolled } from "./presence.ts";

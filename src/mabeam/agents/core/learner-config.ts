@@ -1,6 +1,6 @@
 /** How a learning agent works: its data, its model, its pace. Plain data, part of the agent's specification. */
 
-import type { ModelShape, Optimiser } from "../../../ml/learning/index.ts";
+import type { ModelShape, Optimiser } from "#ml/learning/index.ts";
 import type { Plain } from "./plain.ts";
 
 export type NetworkSettings = { readonly optimiser: Optimiser; readonly hiddenUnits: number };

@@ -1,8 +1,7 @@
 /** State of a learning agent's process: plain data. What is worth keeping is saved elsewhere after every task. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Context, Term } from "../../../beam/kernel/index.ts";
-import type { AgentVote, AppliedValue } from "../../coordination/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import {
   initModel,
   isSameShape,
@@ -13,7 +12,8 @@ import {
   type StepOptions,
   startBatches,
   type Training,
-} from "../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
+import type { AgentVote, AppliedValue } from "../../coordination/index.ts";
 import type { AgentSpec } from "./agent-spec.ts";
 import type { SavedAgent } from "./agent-states.ts";
 import { getDataset } from "./dataset-resource.ts";

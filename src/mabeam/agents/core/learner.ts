@@ -9,7 +9,7 @@
  * - It is in the process registry of its node from before it is ready until it ends.
  */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -17,7 +17,7 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   call,
   cast,
@@ -27,8 +27,8 @@ import {
   noreply,
   started,
   stopInit,
-} from "../../../beam/otp/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
+} from "#beam/otp/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { type AgentHealth, type AgentJoin, type AppliedValue, VARIABLES } from "../../coordination/index.ts";
 import { KEEPS_OLD_VERSION, type Proposal } from "../../variables/index.ts";
 import { AGENT_DIRECTORY } from "./agent-directory.ts";

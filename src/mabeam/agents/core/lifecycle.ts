@@ -11,7 +11,7 @@
  * nobody sets it.
  */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 
 export type AgentStatus =
   | "registered"

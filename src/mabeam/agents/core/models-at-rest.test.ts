@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { Team } from "../../../testing/testkit/agents/team.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Process } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Process } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { Team } from "#testing/testkit/agents/team.ts";
 import { AGENT_STATES, type SavedAgent } from "./agent-states.ts";
 import { LEARNER } from "./learner.ts";
 import type { LearnerState } from "./learner-state.ts";

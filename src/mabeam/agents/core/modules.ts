@@ -1,7 +1,7 @@
 /** All modules of the agent layer, for a scenario's code list (datasets come on top, OTP's own below). */
 
-import type { Module } from "../../../beam/kernel/index.ts";
-import { consensusModule } from "../../../foundation/consensus/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
+import { consensusModule } from "#foundation/consensus/index.ts";
 import { variablesModule } from "../../coordination/index.ts";
 import { VARIABLES_MACHINES } from "../../variables/index.ts";
 import { agentDirectoryModule } from "./agent-directory.ts";

@@ -13,7 +13,7 @@
  * The variables server follows the consensus server by a monitor, so the two may be restarted independently.
  */
 
-import type { Blocking, Context, Module, Term } from "../../../beam/kernel/index.ts";
+import type { Blocking, Context, Module, Term } from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineSupervisor,
@@ -22,8 +22,8 @@ import {
   type StartResult,
   type SupervisorInit,
   startLink,
-} from "../../../beam/otp/index.ts";
-import { CONSENSUS, type ConsensusArgs } from "../../../foundation/consensus/index.ts";
+} from "#beam/otp/index.ts";
+import { CONSENSUS, type ConsensusArgs } from "#foundation/consensus/index.ts";
 import { VARIABLES, type VariablesArgs } from "../../coordination/index.ts";
 import { machineNameFor } from "../../variables/index.ts";
 import { AGENT_DIRECTORY, listAgents } from "./agent-directory.ts";

@@ -3,7 +3,7 @@
  * interfaces, so this type maps the same data to anonymous types, recursively.
  */
 
-import type { TypedField } from "../../../beam/kernel/index.ts";
+import type { TypedField } from "#beam/kernel/index.ts";
 
 export type Plain<T> = T extends TypedField
   ? T

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { Team, type TeamOptions } from "../../../testing/testkit/agents/team.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { REGISTRY_MODULES, readRegistry, registryChild } from "../../../foundation/registry/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { REGISTRY_MODULES, readRegistry, registryChild } from "#foundation/registry/index.ts";
+import { Team, type TeamOptions } from "#testing/testkit/agents/team.ts";
 import { EXPERIMENTS } from "./experiment-turn.ts";
 import { AGENT_NAMES } from "./presence.ts";
 

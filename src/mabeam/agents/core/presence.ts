@@ -7,16 +7,11 @@
  * On a node without a registry, agents skip registration.
  */
 
-import { ok } from "../../../beam/base/index.ts";
-import type { Blocking, Context, Module, Pid } from "../../../beam/kernel/index.ts";
-import { taskStart } from "../../../beam/otp/index.ts";
-import {
-  lookupNow,
-  PROCESS_REGISTRY,
-  type Registration,
-  register,
-} from "../../../foundation/registry/index.ts";
-import { shouldBypass } from "../../../foundation/service/index.ts";
+import { ok } from "#beam/base/index.ts";
+import type { Blocking, Context, Module, Pid } from "#beam/kernel/index.ts";
+import { taskStart } from "#beam/otp/index.ts";
+import { lookupNow, PROCESS_REGISTRY, type Registration, register } from "#foundation/registry/index.ts";
+import { shouldBypass } from "#foundation/service/index.ts";
 import type { AgentSpec } from "./agent-spec.ts";
 import type { LearnerState } from "./learner-state.ts";
 

@@ -1,7 +1,7 @@
 /** What observers read of an agent and of a node's directory without asking them. */
 
-import type { Node, Process } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
 import type { AppliedValue } from "../../coordination/index.ts";
 import { AGENT_DIRECTORY, type AgentEntry } from "./agent-directory.ts";
 import { LEARNER } from "./learner.ts";

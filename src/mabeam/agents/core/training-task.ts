@@ -6,10 +6,10 @@
  * that is killed in between has lost the task.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
-import { evaluate, flopsOfForward, trainSteps, virtualDurationUs } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
+import { evaluate, flopsOfForward, trainSteps, virtualDurationUs } from "#ml/learning/index.ts";
 import { saveAgent } from "./agent-states.ts";
 import { getDataset } from "./dataset-resource.ts";
 import { askPeer } from "./gossip.ts";

@@ -5,10 +5,10 @@
  * A factor that has helped is tried again; otherwise the next one is tried. After failures the agent backs off.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
+import { verdictOf } from "#ml/learning/index.ts";
 import { localView, proposeAsync } from "../../coordination/index.ts";
-import { verdictOf } from "../../../ml/learning/index.ts";
 import {
   changeOf,
   isUndecidedOrPending,

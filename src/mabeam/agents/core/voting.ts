@@ -3,18 +3,18 @@
  * and one with the proposed value, and compares them on held-out rows. It accepts only what it has measured to be better.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Context, Term } from "../../../beam/kernel/index.ts";
-import { cast } from "../../../beam/otp/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
-import { type AgentVote, VARIABLES } from "../../coordination/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { cast } from "#beam/otp/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import {
   type Comparison,
   compareValues,
   type StepOptions,
   verdictOf,
   virtualDurationUs,
-} from "../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
+import { type AgentVote, VARIABLES } from "../../coordination/index.ts";
 import type { Decision, Proposal } from "../../variables/index.ts";
 import { getDataset } from "./dataset-resource.ts";
 import { type LearnerState, optionsOf, optionsWith, VOTES_KEPT } from "./learner-state.ts";

@@ -1,11 +1,6 @@
 /** Records the crashes that the callbacks of a user's own agents cause. It uses `ctx.observe`, so the run does not change. */
 
-import {
-  type Context,
-  type Node,
-  type ObservationLog,
-  readObservations,
-} from "../../../beam/kernel/index.ts";
+import { type Context, type Node, type ObservationLog, readObservations } from "#beam/kernel/index.ts";
 
 const CRASHES_KEPT = 6;
 

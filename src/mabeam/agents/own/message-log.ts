@@ -12,12 +12,12 @@ import {
   type ObservationLog,
   readObservations,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import type { WorldView } from "../../../beam/world/checkers/checker.ts";
+} from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { WorldView } from "#beam/world/checkers/checker.ts";
+import { readServerState } from "../../platform/readings/team.ts";
 import type { AgentState } from "../agent-state.ts";
 import { MEMBERS_MAX } from "../roster.ts";
-import { readServerState } from "../../platform/readings/team.ts";
 import { messageSlot } from "./message-state.ts";
 import { type Envelope, envelopeIn, indexOfAgent } from "./messages.ts";
 import { ownTeamOf } from "./team.ts";

@@ -5,8 +5,8 @@
  * that the network has duplicated, or that a later one has overtaken, is dropped.
  */
 
-import { memoizeByName, memoizeByObject } from "../../../beam/base/index.ts";
-import { type Context, isTagged, type Term } from "../../../beam/kernel/index.ts";
+import { memoizeByName, memoizeByObject } from "#beam/base/index.ts";
+import { type Context, isTagged, type Term } from "#beam/kernel/index.ts";
 import { localView } from "../../coordination/index.ts";
 import { agentOf, type VariablesState } from "../../variables/index.ts";
 import { agentName } from "../roster.ts";

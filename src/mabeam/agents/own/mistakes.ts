@@ -8,10 +8,10 @@ import {
   type ObservationLog,
   readObservations,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { watch } from "../../../beam/world/checkers/watch.ts";
+} from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
 
 const EXIT_TAG = "callback_failed";
 

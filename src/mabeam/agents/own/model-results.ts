@@ -5,16 +5,16 @@
  * Invariant: what is recorded depends only on the run's events, and not on when a page or a command reads it.
  */
 
-import { memoizeByObject, SECOND_US } from "../../../beam/base/index.ts";
-import type { Node, Term } from "../../../beam/kernel/index.ts";
-import { MODEL_RESULT_PREFIX, type RunResult } from "../../../beam/world/run-result.ts";
-import type { World } from "../../../beam/world/world.ts";
+import { memoizeByObject, SECOND_US } from "#beam/base/index.ts";
+import type { Node, Term } from "#beam/kernel/index.ts";
+import { MODEL_RESULT_PREFIX, type RunResult } from "#beam/world/run-result.ts";
+import type { World } from "#beam/world/world.ts";
 import type { PlatformFeature } from "../../platform/features/feature.ts";
 import { featureMeasure } from "../../platform/features/readers.ts";
+import { readServerState } from "../../platform/readings/team.ts";
 import type { AgentState } from "../agent-state.ts";
 import { AGENT_MANAGER } from "../requests.ts";
 import { agentName } from "../roster.ts";
-import { readServerState } from "../../platform/readings/team.ts";
 import { stateIn } from "./readings.ts";
 import { readFirstState, readStateChanges } from "./state-log.ts";
 import { type DeclaredResult, type OwnTeam, ownTeamOf, sizeOf } from "./team.ts";

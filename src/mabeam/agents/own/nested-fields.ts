@@ -1,6 +1,6 @@
 /** Turns a small nested value of an agent's state, such as a table of Q-values, into further fields: `q.a`, `weights.0`. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Fields } from "./team.ts";
 
 /**

@@ -3,8 +3,8 @@
  * run's seed, so every node computes the same one without messages. It does not limit to whom an agent can send.
  */
 
-import { createPrng, memoizeByObject, type Prng } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
+import { createPrng, memoizeByObject, type Prng } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { agentName } from "../roster.ts";
 import { type Link, type OwnTeam, ownTeamOf, sizeOf, type Topology } from "./team.ts";
 

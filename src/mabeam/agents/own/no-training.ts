@@ -1,9 +1,9 @@
 /** The constants that stand in for a learning task and its parameters, for a team that does not train. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { definedMetrics, type MetricDefinition } from "../../../foundation/telemetry/index.ts";
-import type { Dataset } from "../../../ml/learning/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { definedMetrics, type MetricDefinition } from "#foundation/telemetry/index.ts";
+import type { Dataset } from "#ml/learning/index.ts";
 import { isTraining, TRAINING_METRICS } from "../../platform/features/training-need.ts";
 import { TUNING_PARAMETER } from "../../platform/setup/parameters.ts";
 import { DATA_PARAMETERS, type LearningTask } from "../../platform/setup/task.ts";

@@ -3,7 +3,7 @@
  * A note is written with `ctx.observe`, so it is rewound with the run, and changes neither the run nor its exit code.
  */
 
-import { type Context, type ObservationLog, readObservations } from "../../../beam/kernel/index.ts";
+import { type Context, type ObservationLog, readObservations } from "#beam/kernel/index.ts";
 import { listResultFailures, type MeasuredCluster } from "./model-results.ts";
 
 const NOTES_MAX = 5;

@@ -3,12 +3,7 @@
  * rewinds the output.
  */
 
-import {
-  type Context,
-  type Node,
-  type ObservationLog,
-  readObservations,
-} from "../../../beam/kernel/index.ts";
+import { type Context, type Node, type ObservationLog, readObservations } from "#beam/kernel/index.ts";
 
 const [LINES_KEPT, LINE_LENGTH_MAX] = [100, 500];
 

@@ -1,10 +1,10 @@
 /** The states of a user's own agents, as fields that pages, exports and the summary show. */
 
-import { formatTerm, type Node, type Term } from "../../../beam/kernel/index.ts";
-import type { AgentState, Checkpoint } from "../agent-state.ts";
-import { AGENT_REPLICAS, isNewer } from "../replicas.ts";
+import { formatTerm, type Node, type Term } from "#beam/kernel/index.ts";
 import { type AgentReading, readAgents } from "../../platform/readings/agents.ts";
 import { readServerState } from "../../platform/readings/team.ts";
+import type { AgentState, Checkpoint } from "../agent-state.ts";
+import { AGENT_REPLICAS, isNewer } from "../replicas.ts";
 import { indexOfAgent } from "./messages.ts";
 import { type FieldEntry, flattenField, isRecord, NESTED_VALUES_MAX, PrintedValue } from "./nested-fields.ts";
 import { type AgentKind, type Fields, kindAt, type OwnTeam, ownTeamOf } from "./team.ts";

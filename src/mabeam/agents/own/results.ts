@@ -1,10 +1,10 @@
 /** What a run keeps of a user's own agents for every second, their results, and their section of the summary. */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { type RunResult, TEAM_MESSAGES_RESULT, TEXT_VALUES_MAX } from "../../../beam/world/run-result.ts";
-import type { SummaryInput } from "../../../beam/world/scenario.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { type RunResult, TEAM_MESSAGES_RESULT, TEXT_VALUES_MAX } from "#beam/world/run-result.ts";
+import type { SummaryInput } from "#beam/world/scenario.ts";
 import type { PlatformFeature } from "../../platform/features/feature.ts";
 import { featureSample } from "../../platform/features/readers.ts";
 import { type AgentCrash, readCrashes } from "./crashes.ts";

@@ -1,7 +1,7 @@
 /** The platform's scenario for a user's own team: without the parameters, actions and results of training. */
 
-import type { EventMessages } from "../../../beam/world/messages.ts";
-import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
+import type { EventMessages } from "#beam/world/messages.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
 import { DATA_ACTIONS } from "../../platform/calls/actions.ts";
 import type { PlatformFeature } from "../../platform/features/feature.ts";
 import { hasService } from "../../platform/features/layout.ts";

@@ -9,7 +9,7 @@ import {
   type ObservationLog,
   readObservations,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import { MEMBERS_MAX } from "../roster.ts";
 import { indexOfAgent } from "./messages.ts";
 

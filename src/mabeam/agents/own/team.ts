@@ -1,8 +1,8 @@
 /** A team of a user's own agents, which replaces the learning one. Its agents have kinds, and never train. */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 
 /** What pages and exports show of an agent's state, by name. */
 export type Fields = Readonly<Record<string, number | string | boolean>>;

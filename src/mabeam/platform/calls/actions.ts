@@ -1,15 +1,10 @@
 /** Making the outside data service slow or failing. */
 
-import {
-  type ActionSpec,
-  type Affected,
-  defineAction,
-  numberField,
-} from "../../../beam/world/faults/action-spec.ts";
-import { deployFlags, takesFlags } from "../../../foundation/feature-flags/index.ts";
+import { type ActionSpec, type Affected, defineAction, numberField } from "#beam/world/faults/action-spec.ts";
+import { deployFlags, takesFlags } from "#foundation/feature-flags/index.ts";
 import { DATA_ERROR_PERCENT, DATA_LATENCY_MS, USUAL_LATENCY_MS } from "./names.ts";
 
-declare module "../../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     delay_data_service: { readonly ms: number };
     fail_data_service: { readonly percent: number };

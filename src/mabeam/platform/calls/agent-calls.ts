@@ -1,20 +1,20 @@
 /** What an agent asks of other processes around a task: its data, a peer's models, its backups and the event store. */
 
-import type { Blocking, Context, RemoteName, Term } from "../../../beam/kernel/index.ts";
-import { taskStart } from "../../../beam/otp/index.ts";
-import { traceBegin, traceCall } from "../../../foundation/call-trace/index.ts";
-import { isStoreAvailable, type StoreEvent, storeEvents } from "../../../foundation/event-store/index.ts";
-import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
-import { shouldBypass } from "../../../foundation/service/index.ts";
-import { recordMetrics } from "../../../foundation/telemetry/index.ts";
-import { choosePeer } from "../../agents/core/index.ts";
-import { type AsyncResult, COMMS, notify, requestAsync, runAsync } from "../../comms/index.ts";
-import { localView } from "../../coordination/index.ts";
-import type { VariablesState } from "../../variables/index.ts";
+import type { Blocking, Context, RemoteName, Term } from "#beam/kernel/index.ts";
+import { taskStart } from "#beam/otp/index.ts";
+import { traceBegin, traceCall } from "#foundation/call-trace/index.ts";
+import { isStoreAvailable, type StoreEvent, storeEvents } from "#foundation/event-store/index.ts";
+import { isFlagOff } from "#foundation/feature-flags/index.ts";
+import { shouldBypass } from "#foundation/service/index.ts";
+import { recordMetrics } from "#foundation/telemetry/index.ts";
 import type { AgentState } from "../../agents/agent-state.ts";
+import { choosePeer } from "../../agents/core/index.ts";
 import { backupsOf, checkpointKey } from "../../agents/replicas.ts";
 import { mayShareModel, roleOf } from "../../agents/role.ts";
 import { afterAveraging, MODELS, mergeModels, startTask } from "../../agents/training.ts";
+import { type AsyncResult, COMMS, notify, requestAsync, runAsync } from "../../comms/index.ts";
+import { localView } from "../../coordination/index.ts";
+import type { VariablesState } from "../../variables/index.ts";
 import { CALL_BUGS } from "./bugs.ts";
 import { DIRECT_LOAD, LOAD_TIMEOUT_US } from "./data-service.ts";
 import { arriveAtBarrier, hasGossipBarrier, takeRelease } from "./gossip-barrier.ts";

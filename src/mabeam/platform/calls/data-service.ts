@@ -4,7 +4,7 @@
  * No process carries rows in its state, so a load delivers the right to read further rows of the agent's shard.
  */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -12,12 +12,12 @@ import {
   type Pid,
   receiveWithin,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { flagValue } from "../../../foundation/feature-flags/index.ts";
-import { afterRateCheck, type GuardConfig } from "../../../foundation/guard/index.ts";
-import { withSlot } from "../../../foundation/pool/index.ts";
-import { checkRate } from "../../../foundation/rate-limiter/index.ts";
-import { shouldBypass } from "../../../foundation/service/index.ts";
+} from "#beam/kernel/index.ts";
+import { flagValue } from "#foundation/feature-flags/index.ts";
+import { afterRateCheck, type GuardConfig } from "#foundation/guard/index.ts";
+import { withSlot } from "#foundation/pool/index.ts";
+import { checkRate } from "#foundation/rate-limiter/index.ts";
+import { shouldBypass } from "#foundation/service/index.ts";
 import { hotCall, type Operation } from "./hot-call.ts";
 import { DATA_ERROR_PERCENT, DATA_LATENCY_MS, DATA_POOL, DATA_SERVICE, USUAL_LATENCY_MS } from "./names.ts";
 

@@ -1,7 +1,7 @@
 /** Events of the hot calls and of data loading. They are frequent, so they feed metrics only. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../../foundation/telemetry/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { Catalogue } from "#foundation/telemetry/index.ts";
 
 export const CALL_EVENTS = {
   "hot_call.finished": {
@@ -18,6 +18,6 @@ export const CALL_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof CALL_EVENTS> {}
 }

@@ -7,15 +7,9 @@
  * task at most.
  */
 
-import {
-  type Blocking,
-  type Context,
-  isTagged,
-  type RemoteName,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, namedServer, started } from "../../../beam/otp/index.ts";
-import { traceBegin, traceEnd } from "../../../foundation/call-trace/index.ts";
+import { type Blocking, type Context, isTagged, type RemoteName, type Term } from "#beam/kernel/index.ts";
+import { defineServer, namedServer, started } from "#beam/otp/index.ts";
+import { traceBegin, traceEnd } from "#foundation/call-trace/index.ts";
 import { listAgents } from "../../agents/core/index.ts";
 import type { ClusterExtension } from "../features/feature.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";

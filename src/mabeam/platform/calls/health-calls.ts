@@ -1,6 +1,6 @@
 /** The health monitor's two hot calls: listing the agents, and probing. */
 
-import type { HealthCalls, WatchedAgent } from "../../../foundation/health/index.ts";
+import type { HealthCalls, WatchedAgent } from "#foundation/health/index.ts";
 import { listAgents } from "../../agents/core/index.ts";
 import { searchConditions } from "../foundation/search-watch.ts";
 import { CALL_BUGS } from "./bugs.ts";

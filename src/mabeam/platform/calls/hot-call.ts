@@ -1,6 +1,6 @@
 /** Runs an operation as a blocking call or as its cure, whichever its flag says now, and measures both alike. */
 
-import { ok, type Result } from "../../../beam/base/index.ts";
+import { ok, type Result } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -8,11 +8,11 @@ import {
   isTagged,
   type Module,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { type From, reply, type ServerCallbacks, tryCall } from "../../../beam/otp/index.ts";
-import { traceCall } from "../../../foundation/call-trace/index.ts";
-import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
-import { recordMetrics } from "../../../foundation/telemetry/index.ts";
+} from "#beam/kernel/index.ts";
+import { type From, reply, type ServerCallbacks, tryCall } from "#beam/otp/index.ts";
+import { traceCall } from "#foundation/call-trace/index.ts";
+import { isFlagOff } from "#foundation/feature-flags/index.ts";
+import { recordMetrics } from "#foundation/telemetry/index.ts";
 import { HOT_CALLS, type HotCallId } from "../stages/call-flags.ts";
 import { CALL_BUGS } from "./bugs.ts";
 

@@ -1,15 +1,11 @@
 /** The protocol engine's hot call: starting a session, and asking for its status. */
 
-import type { Module } from "../../../beam/kernel/index.ts";
-import {
-  createCoordinationMonitor,
-  type SessionStatus,
-  sessionStatus,
-} from "../../coordination/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
+import { createCoordinationMonitor, type SessionStatus, sessionStatus } from "../../coordination/index.ts";
 import { createProtocolModules } from "../../protocols/index.ts";
+import { awaitedTrial } from "../../tuning/processes/node/view.ts";
 import { variableOf } from "../../variables/index.ts";
 import { MAX_LEARNING_RATE } from "../model/hyperparameters.ts";
-import { awaitedTrial } from "../../tuning/processes/node/view.ts";
 import { hotCall, type Operation, waitUnlessCured } from "./hot-call.ts";
 
 export const SESSION_STATUS: Operation<number, SessionStatus | undefined> = {

@@ -1,17 +1,12 @@
 /** The hot calls, Comms and the data guard of a running cluster. */
 
-import type { Node, Process } from "../../../beam/kernel/index.ts";
-import { quantiles, sumBy } from "../../../beam/numeric/index.ts";
-import { readCallTrace } from "../../../foundation/call-trace/index.ts";
-import { breakerOn } from "../../../foundation/circuit-breaker/index.ts";
-import { readFlag } from "../../../foundation/feature-flags/index.ts";
-import type { PoolState } from "../../../foundation/pool/index.ts";
-import {
-  type MetricReading,
-  mergeMetrics,
-  quantilesOf,
-  readMetrics,
-} from "../../../foundation/telemetry/index.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import { quantiles, sumBy } from "#beam/numeric/index.ts";
+import { readCallTrace } from "#foundation/call-trace/index.ts";
+import { breakerOn } from "#foundation/circuit-breaker/index.ts";
+import { readFlag } from "#foundation/feature-flags/index.ts";
+import type { PoolState } from "#foundation/pool/index.ts";
+import { type MetricReading, mergeMetrics, quantilesOf, readMetrics } from "#foundation/telemetry/index.ts";
 import { COMMS, type HubState, REQUEST_DURATION } from "../../comms/index.ts";
 import { readServerState } from "../readings/team.ts";
 import { HOT_CALLS, type HotCall } from "../stages/call-flags.ts";

@@ -1,20 +1,14 @@
 /** What a node of the platform runs for Comms, the data guard and the hot calls. */
 
-import type { Module } from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, namedSupervisor } from "../../../beam/otp/index.ts";
-import { CIRCUIT_EVENTS, circuitChild, circuitModule } from "../../../foundation/circuit-breaker/index.ts";
-import { type PoolConfig, poolModule } from "../../../foundation/pool/index.ts";
-import { RATE_LIMITS, rateLimiterChild, rateLimiterModule } from "../../../foundation/rate-limiter/index.ts";
-import type { ServiceSpec } from "../../../foundation/service/index.ts";
-import type { Catalogue, DeclaredMetric, MetricDefinition } from "../../../foundation/telemetry/index.ts";
-import {
-  COMMS,
-  COMMS_EVENTS,
-  COMMS_MODULES,
-  commsChild,
-  REQUEST_DURATION,
-} from "../../comms/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedSupervisor } from "#beam/otp/index.ts";
+import { CIRCUIT_EVENTS, circuitChild, circuitModule } from "#foundation/circuit-breaker/index.ts";
+import { type PoolConfig, poolModule } from "#foundation/pool/index.ts";
+import { RATE_LIMITS, rateLimiterChild, rateLimiterModule } from "#foundation/rate-limiter/index.ts";
+import type { ServiceSpec } from "#foundation/service/index.ts";
+import type { Catalogue, DeclaredMetric, MetricDefinition } from "#foundation/telemetry/index.ts";
 import { READ_STATUS } from "../../agents/roster-server.ts";
+import { COMMS, COMMS_EVENTS, COMMS_MODULES, commsChild, REQUEST_DURATION } from "../../comms/index.ts";
 import { NEEDS_SNAPSHOT } from "../model/variable-events.ts";
 import { AGENT_OPERATIONS } from "./agent-calls.ts";
 import { CHECK_RATE, dataServiceModule, FETCH } from "./data-service.ts";

@@ -1,11 +1,11 @@
 /** Makes one scenario of the platform and a list of features. */
 
-import { assert, err, mistake, ok, type Result } from "../../../beam/base/index.ts";
-import type { Mfa, Node } from "../../../beam/kernel/index.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { LinkBetween } from "../../../beam/world/link-state.ts";
-import { defaultsOf } from "../../../beam/world/parameter-defaults.ts";
-import type { RunResult } from "../../../beam/world/run-result.ts";
+import { assert, err, mistake, ok, type Result } from "#beam/base/index.ts";
+import type { Mfa, Node } from "#beam/kernel/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { LinkBetween } from "#beam/world/link-state.ts";
+import { defaultsOf } from "#beam/world/parameter-defaults.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
 import {
   type ParameterSpec,
   type Parameters,
@@ -13,15 +13,15 @@ import {
   type Scenario,
   type ScenarioVariable,
   variablesIn,
-} from "../../../beam/world/scenario.ts";
-import type { ScenarioSummary } from "../../../beam/world/scenario-summary.ts";
-import { RANGES_PARAMETER, variablesOfFeatures } from "../../tuning/model/index.ts";
+} from "#beam/world/scenario.ts";
+import type { ScenarioSummary } from "#beam/world/scenario-summary.ts";
 import { whyNotWithOwnTeam, withoutTraining } from "../../agents/own/scenario.ts";
+import { RANGES_PARAMETER, variablesOfFeatures } from "../../tuning/model/index.ts";
+import { targetOf } from "../../tuning/processes/targets.ts";
+import { hasRangesParameter, hasTuningParameter } from "../../tuning/processes/wiring.ts";
 import { withReport } from "../readings/table-scores.ts";
 import { clusterCode, whyVariablesMisfit } from "../setup/cluster.ts";
 import { type PlatformParameters, TUNING_PARAMETER } from "../setup/parameters.ts";
-import { targetOf } from "../../tuning/processes/targets.ts";
-import { hasRangesParameter, hasTuningParameter } from "../../tuning/processes/wiring.ts";
 import { outsideSupervisor } from "./deployment.ts";
 import { withMonitor } from "./extra-node-monitor.ts";
 import type { FeatureLayout, PlatformFeature } from "./feature.ts";
@@ -30,7 +30,7 @@ import { keepHiddenDefaults, removeHiddenNames } from "./own-names.ts";
 import { composeReaders, composeResults } from "./readers.ts";
 import { featureIdsIn, WITH_PARAMETER, whyInConflict } from "./summary.ts";
 
-declare module "../../../beam/world/scenario.ts" {
+declare module "#beam/world/scenario.ts" {
   interface Scenario {
     /** The platform features that it runs, in their order. */
     readonly features?: readonly PlatformFeature[];

@@ -3,9 +3,9 @@
  * and which nodes may get traffic. A service says when a node is ready, and what to finish before it stops.
  */
 
-import type { Blocking, Context, Module, Node } from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor } from "../../../beam/otp/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+import type { Blocking, Context, Module, Node } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor } from "#beam/otp/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 
 type Where = Pick<Context, "code">;
 

@@ -1,25 +1,25 @@
 /** Collects what a run's features add to the code and the supervision tree of the nodes. */
 
-import { mistake } from "../../../beam/base/index.ts";
-import type { Resources } from "../../../beam/world/scenario.ts";
-import { type HookValue, hookModules, valuesOf } from "../../../foundation/hooks/index.ts";
+import { mistake } from "#beam/base/index.ts";
+import type { Resources } from "#beam/world/scenario.ts";
+import { type HookValue, hookModules, valuesOf } from "#foundation/hooks/index.ts";
+import type { AgentState, Candidate } from "../../agents/agent-state.ts";
+import { NO_TASK } from "../../agents/own/no-training.ts";
+import { OWN_TEAM, type OwnTeam, TEAM_TUNES } from "../../agents/own/team.ts";
+import type { AgentRole } from "../../agents/role.ts";
 import {
   type DeclaredInterests,
   FEATURE_VARIABLES,
   type FeatureVariable,
   variablesOfFeatures,
 } from "../../tuning/model/index.ts";
-import type { AgentState, Candidate } from "../../agents/agent-state.ts";
-import type { AgentRole } from "../../agents/role.ts";
+import { applyRanges, startSettings, tuningHooks } from "../../tuning/processes/wiring.ts";
 import { MACHINE_GUARDS, type MachineGuard } from "../model/team-machine.ts";
-import { NO_TASK } from "../../agents/own/no-training.ts";
-import { OWN_TEAM, type OwnTeam, TEAM_TUNES } from "../../agents/own/team.ts";
 import { handwritingHooks } from "../setup/handwriting.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 import { type LearningTask, learningTaskOf } from "../setup/task.ts";
 import { SERVICE_LEVEL_OBJECTIVES, type ServiceLevelObjective } from "../slo/objective.ts";
 import { SLO_MONITORING, withObjectiveHooks } from "../slo/wiring.ts";
-import { applyRanges, startSettings, tuningHooks } from "../../tuning/processes/wiring.ts";
 import { ADDED_OUTSIDE_NODE, outsideSupervisor } from "./deployment.ts";
 import { EXTRA_NODE_MONITORING } from "./extra-node-monitor.ts";
 import { EXTRA_NODES } from "./extra-nodes.ts";

@@ -5,8 +5,8 @@
  * Invariant: an extra node that does not report is unhealthy, and its monitor is restarted like any other silent server.
  */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import { type Context, isTagged, type Mfa, Pid, type Term } from "../../../beam/kernel/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { type Context, isTagged, type Mfa, Pid, type Term } from "#beam/kernel/index.ts";
 import {
   cast,
   defineServer,
@@ -15,7 +15,7 @@ import {
   namedSupervisor,
   noreply,
   started,
-} from "../../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import {
   HEALTH_SETTINGS,
   isOverdue,
@@ -24,9 +24,9 @@ import {
   REPORT_TTL_INTERVALS,
   RESTART_WINDOW_US,
   timesOf,
-} from "../../../foundation/health/index.ts";
-import { asService, CONFIG_SERVER, type Condition, HEALTHY } from "../../../foundation/service/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
+} from "#foundation/health/index.ts";
+import { asService, CONFIG_SERVER, type Condition, HEALTHY } from "#foundation/service/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { connectedMembers, EXTRA_NODE_MONITOR, EXTRA_NODES } from "./extra-nodes.ts";
 import type { ClusterExtension } from "./feature.ts";
 

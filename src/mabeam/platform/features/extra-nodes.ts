@@ -1,7 +1,7 @@
 /** Finds the extra nodes of a run from any node's code, whichever other features have one. */
 
-import type { Context, Node } from "../../../beam/kernel/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+import type { Context, Node } from "#beam/kernel/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 
 type Where = Pick<Context, "code">;
 

@@ -5,14 +5,14 @@
  * lists them does not matter.
  */
 
-import type { Mfa, Module, Node, Term } from "../../../beam/kernel/index.ts";
-import type { ChildSpec } from "../../../beam/otp/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import type { Action } from "../../../beam/world/faults/action.ts";
-import type { ActionSpec } from "../../../beam/world/faults/action-spec.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { EventMessages, Messages } from "../../../beam/world/messages.ts";
-import type { RunResult } from "../../../beam/world/run-result.ts";
+import type { Mfa, Module, Node, Term } from "#beam/kernel/index.ts";
+import type { ChildSpec } from "#beam/otp/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { EventMessages, Messages } from "#beam/world/messages.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
 import type {
   ParameterSpec,
   Parameters,
@@ -20,19 +20,19 @@ import type {
   Scenario,
   ScenarioVariable,
   SummaryInput,
-} from "../../../beam/world/scenario.ts";
-import type { World } from "../../../beam/world/world.ts";
-import type { ConfigSchema } from "../../../foundation/config/index.ts";
-import type { StateMachine } from "../../../foundation/consensus/index.ts";
-import type { Hook, HookValue } from "../../../foundation/hooks/index.ts";
-import type { ServiceSpec } from "../../../foundation/service/index.ts";
-import type { Catalogue, MetricDefinition } from "../../../foundation/telemetry/index.ts";
-import type { ReadTrainedModel } from "../../../ml/learning/index.ts";
+} from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
+import type { ConfigSchema } from "#foundation/config/index.ts";
+import type { StateMachine } from "#foundation/consensus/index.ts";
+import type { Hook, HookValue } from "#foundation/hooks/index.ts";
+import type { ServiceSpec } from "#foundation/service/index.ts";
+import type { Catalogue, MetricDefinition } from "#foundation/telemetry/index.ts";
+import type { ReadTrainedModel } from "#ml/learning/index.ts";
+import type { AgentSettings } from "../../agents/agent-state.ts";
+import type { OwnTeamIn } from "../../agents/own/team.ts";
+import type { AgentRole } from "../../agents/role.ts";
 import type { Interest, VariableDefinition } from "../../variable-definition/index.ts";
 import type { Operation } from "../calls/hot-call.ts";
-import type { AgentSettings } from "../../agents/agent-state.ts";
-import type { AgentRole } from "../../agents/role.ts";
-import type { OwnTeamIn } from "../../agents/own/team.ts";
 import type { OwnService } from "../readings/client-figures.ts";
 import type { LearningTask } from "../setup/task.ts";
 import type { FeatureSummary } from "./summary.ts";

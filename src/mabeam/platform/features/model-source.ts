@@ -11,9 +11,9 @@
  * ```
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import { defineHook, type Hook } from "../../../foundation/hooks/index.ts";
-import type { Predictor } from "../../../ml/learning/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { defineHook, type Hook } from "#foundation/hooks/index.ts";
+import type { Predictor } from "#ml/learning/index.ts";
 
 export interface ModelOffer<Artifact extends Term = Term> {
   /** Differs between any two models of the source, such as "global model of round 12". */

@@ -6,8 +6,8 @@
  * it under a prefixed name.
  */
 
-import { defaultsOf } from "../../../beam/world/parameter-defaults.ts";
-import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
+import { defaultsOf } from "#beam/world/parameter-defaults.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
 import { TUNING_PARAMETER } from "../setup/parameters.ts";
 import type { PlatformFeature } from "./feature.ts";
 

@@ -1,8 +1,8 @@
 /** The samples, measurements, results and summary of the platform with its features. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { RunResult } from "../../../beam/world/run-result.ts";
-import type { Scenario, SummaryInput } from "../../../beam/world/scenario.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
+import type { Scenario, SummaryInput } from "#beam/world/scenario.ts";
 import { goalResults, objectiveResults, requestResults } from "../readings/results.ts";
 import { memberNodes } from "./extra-nodes.ts";
 import type { PlatformFeature } from "./feature.ts";

@@ -1,6 +1,6 @@
 /** What is known of a platform feature before its code is loaded, and which features can run together. */
 
-import { namesIn } from "../../../beam/world/scenario.ts";
+import { namesIn } from "#beam/world/scenario.ts";
 
 export interface FeatureSummary {
   /** The name that `--with` takes. */

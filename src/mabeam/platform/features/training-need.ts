@@ -1,9 +1,9 @@
 /** Decides whether the built-in agents train their classifier. Beside a user's service they do so only if the run has a use for it. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
-import type { LiveMetric } from "../../variable-definition/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import type { DeclaredInterests, FeatureVariable } from "../../tuning/model/index.ts";
+import type { LiveMetric } from "../../variable-definition/index.ts";
 import { PARAMETERS, type PlatformParameters } from "../setup/parameters.ts";
 import { TRAINING_PARAMETERS } from "../setup/training-parameters.ts";
 import type { PlatformFeature } from "./feature.ts";

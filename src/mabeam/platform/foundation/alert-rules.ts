@@ -1,8 +1,8 @@
 /** The alerts on coordination. Each rule fires on the health monitor's condition with the same id. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import type { AlertRule } from "../../../foundation/alerts/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import type { AlertRule } from "#foundation/alerts/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 
 /** Further rules. Each fires on the `conditions` with its id in a service's health check; `conditionRule` makes one. */
 export const ADDED_ALERT_RULES = defineHook<AlertRule>("alert_rules");

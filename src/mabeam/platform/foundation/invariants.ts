@@ -1,18 +1,18 @@
 /** The invariants of the Foundation's services. */
 
-import { readSupervisor, type SupervisorView } from "../../../beam/otp/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { ALERT_CHECKERS } from "../../../foundation/alerts/index.ts";
-import { serviceChanges, serviceChecker } from "../../../foundation/checkers/index.ts";
-import { configIsValid, configSurvivesRestart } from "../../../foundation/config/index.ts";
-import { storeIsContiguous } from "../../../foundation/event-store/index.ts";
-import { silenceIsUnhealthy } from "../../../foundation/health/index.ts";
+import { readSupervisor, type SupervisorView } from "#beam/otp/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { ALERT_CHECKERS } from "#foundation/alerts/index.ts";
+import { serviceChanges, serviceChecker } from "#foundation/checkers/index.ts";
+import { configIsValid, configSurvivesRestart } from "#foundation/config/index.ts";
+import { storeIsContiguous } from "#foundation/event-store/index.ts";
+import { silenceIsUnhealthy } from "#foundation/health/index.ts";
 import {
   failsOverOnlyWhenSick,
   losesNoEntry,
   oneSourceOfTruth,
-} from "../../../foundation/registry/switching/index.ts";
-import { readyServicesAreAlive } from "../../../foundation/service-discovery/index.ts";
+} from "#foundation/registry/switching/index.ts";
+import { readyServicesAreAlive } from "#foundation/service-discovery/index.ts";
 import { childIdOf, FOUNDATION, FOUNDATION_SERVICES } from "./supervisor.ts";
 
 const startsInDependencyOrder = serviceChecker<SupervisorView>(

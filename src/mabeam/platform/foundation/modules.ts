@@ -1,22 +1,22 @@
 /** The code of the Foundation, and the health checks that make the platform's existing servers services. */
 
-import type { Module, Term } from "../../../beam/kernel/index.ts";
-import { createAlertsModule } from "../../../foundation/alerts/index.ts";
-import { configServerModule } from "../../../foundation/config/index.ts";
-import { CONSENSUS, type ConsensusState, leaderOf } from "../../../foundation/consensus/index.ts";
-import { eventStoreService } from "../../../foundation/event-store/index.ts";
-import { createHealthMonitor, healthAlertsSource } from "../../../foundation/health/index.ts";
-import { PROCESS_REGISTRY, REGISTRY_MODULES } from "../../../foundation/registry/index.ts";
-import { serviceRegistryModule } from "../../../foundation/service-discovery/index.ts";
-import { asService, HEALTHY, type ServiceHooks } from "../../../foundation/service/index.ts";
-import { FLAGGED_SERVER_MODULES } from "../../../foundation/spawn-sites/index.ts";
-import { telemetryModule } from "../../../foundation/telemetry/index.ts";
+import type { Module, Term } from "#beam/kernel/index.ts";
+import { createAlertsModule } from "#foundation/alerts/index.ts";
+import { configServerModule } from "#foundation/config/index.ts";
+import { CONSENSUS, type ConsensusState, leaderOf } from "#foundation/consensus/index.ts";
+import { eventStoreService } from "#foundation/event-store/index.ts";
+import { createHealthMonitor, healthAlertsSource } from "#foundation/health/index.ts";
+import { PROCESS_REGISTRY, REGISTRY_MODULES } from "#foundation/registry/index.ts";
+import { asService, HEALTHY, type ServiceHooks } from "#foundation/service/index.ts";
+import { serviceRegistryModule } from "#foundation/service-discovery/index.ts";
+import { FLAGGED_SERVER_MODULES } from "#foundation/spawn-sites/index.ts";
+import { telemetryModule } from "#foundation/telemetry/index.ts";
 import { AGENT_DIRECTORY, AGENT_STATES } from "../../agents/core/index.ts";
 import { type CoordinatorState, VARIABLES } from "../../coordination/index.ts";
+import { isBeingMeasured } from "../../tuning/processes/progress.ts";
 import { isUndecidedOrPending } from "../../variables/index.ts";
 import { HEALTH_CALLS } from "../calls/health-calls.ts";
 import { MANAGED_REGISTRY_MODULES } from "../registry/modules.ts";
-import { isBeingMeasured } from "../../tuning/processes/progress.ts";
 import { foundationSupervisor } from "./supervisor.ts";
 
 const consensusHooks: ServiceHooks<ConsensusState> = {

@@ -1,6 +1,6 @@
 /** The platform's alert rules as a Prometheus rules file. */
 
-import type { AlertRule } from "../../../foundation/alerts/index.ts";
+import type { AlertRule } from "#foundation/alerts/index.ts";
 import { ALERT_RULES } from "./alert-rules.ts";
 
 export const RULES_FILE_NAME = "mabeam-platform.rules.yml";

@@ -1,7 +1,7 @@
 /** The alerts of all nodes as one history. Several nodes may see the same trouble; as in Alertmanager, it is one alert. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { readAlertBook } from "../../../foundation/health/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { readAlertBook } from "#foundation/health/index.ts";
 import { alertRulesIn } from "./alert-rules.ts";
 
 export interface AlertRecord {

@@ -1,8 +1,8 @@
 /** The settings of the cluster and the totals of its clients' fallback, for the Services page and the summary. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { configStateOf, type SettingSpec } from "../../../foundation/config/index.ts";
-import { CONFIG_SERVER, readNodeCounter, type SettingValue } from "../../../foundation/service/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { configStateOf, type SettingSpec } from "#foundation/config/index.ts";
+import { CONFIG_SERVER, readNodeCounter, type SettingValue } from "#foundation/service/index.ts";
 import { stateOn } from "./read-health.ts";
 
 export interface ConfigReading {

@@ -1,8 +1,8 @@
 /** The event stores of all nodes as one list, for the Events page and the summary. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { type EventQuery, readEvents, type StoredEvent } from "../../../foundation/event-store/index.ts";
-import { readNodeCounter } from "../../../foundation/service/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type EventQuery, readEvents, type StoredEvent } from "#foundation/event-store/index.ts";
+import { readNodeCounter } from "#foundation/service/index.ts";
 
 export type NodeEvent = StoredEvent & { readonly node: string };
 

@@ -1,6 +1,6 @@
 /** Health and services for the dashboard. The health is what the monitors computed, not a second opinion. */
 
-import type { Node, Process } from "../../../beam/kernel/index.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
 import {
   type ClusterHealth,
   HEALTH_MONITOR,
@@ -10,8 +10,8 @@ import {
   type NodeHealth,
   type ServiceHealth,
   statusOfScore,
-} from "../../../foundation/health/index.ts";
-import { HEALTHY, type HealthStatus, readRestarts } from "../../../foundation/service/index.ts";
+} from "#foundation/health/index.ts";
+import { HEALTHY, type HealthStatus, readRestarts } from "#foundation/service/index.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
 
 export interface HealthReading {

@@ -5,13 +5,13 @@
  * Agents note their failed attempts in a public table, and the health monitor reads it in each round.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { CONSENSUS } from "../../../foundation/consensus/index.ts";
-import type { NodeHealth } from "../../../foundation/health/index.ts";
-import type { Condition } from "../../../foundation/service/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
+import type { NodeHealth } from "#foundation/health/index.ts";
+import type { Condition } from "#foundation/service/index.ts";
 import { localView, VARIABLES } from "../../coordination/index.ts";
-import { isUndecidedOrPending } from "../../variables/index.ts";
 import { isBeingMeasured } from "../../tuning/processes/progress.ts";
+import { isUndecidedOrPending } from "../../variables/index.ts";
 import { SEARCH_STALLED } from "./alert-rules.ts";
 
 const TABLE = "search_watch";

@@ -1,11 +1,11 @@
 /** The supervisor of a node's Foundation: its services, their dependencies and their settings. */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, namedServer } from "../../../beam/otp/index.ts";
-import { ALERT_EVENTS, ALERTS, alertsChild } from "../../../foundation/alerts/index.ts";
-import { FOUNDATION_EVENTS } from "../../../foundation/catalogue.ts";
-import { CACHE_TTL, CONFIG_EVENTS, type ConfigSchema } from "../../../foundation/config/index.ts";
-import { CONSENSUS } from "../../../foundation/consensus/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "#beam/otp/index.ts";
+import { ALERT_EVENTS, ALERTS, alertsChild } from "#foundation/alerts/index.ts";
+import { FOUNDATION_EVENTS } from "#foundation/catalogue.ts";
+import { CACHE_TTL, CONFIG_EVENTS, type ConfigSchema } from "#foundation/config/index.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
 import {
   createEventTable,
   EVENT_RETENTION,
@@ -13,10 +13,10 @@ import {
   eventStoreChild,
   HOT_LIMIT,
   STORED_EVENT_METRICS,
-} from "../../../foundation/event-store/index.ts";
-import { HEALTH_EVENTS, HEALTH_MONITOR, HEALTH_SETTINGS } from "../../../foundation/health/index.ts";
-import { MANAGED_REGISTRY_EVENTS, managedRegistryChild } from "../../../foundation/registry/switching/index.ts";
-import { PROCESS_REGISTRY, REGISTRY_SUPERVISOR } from "../../../foundation/registry/index.ts";
+} from "#foundation/event-store/index.ts";
+import { HEALTH_EVENTS, HEALTH_MONITOR, HEALTH_SETTINGS } from "#foundation/health/index.ts";
+import { PROCESS_REGISTRY, REGISTRY_SUPERVISOR } from "#foundation/registry/index.ts";
+import { MANAGED_REGISTRY_EVENTS, managedRegistryChild } from "#foundation/registry/switching/index.ts";
 import {
   CONFIG_SERVER,
   createServiceTable,
@@ -24,8 +24,8 @@ import {
   SERVICE_REGISTRY,
   type ServiceSpec,
   startOrder,
-} from "../../../foundation/service/index.ts";
-import { type FlaggedServer, flaggedServersChild, withFlags } from "../../../foundation/spawn-sites/index.ts";
+} from "#foundation/service/index.ts";
+import { type FlaggedServer, flaggedServersChild, withFlags } from "#foundation/spawn-sites/index.ts";
 import {
   type Catalogue,
   composeCatalogue,
@@ -33,7 +33,7 @@ import {
   STANDARD_METRICS,
   TELEMETRY,
   telemetryChild,
-} from "../../../foundation/telemetry/index.ts";
+} from "#foundation/telemetry/index.ts";
 import { AGENT_DIRECTORY, AGENT_STATES } from "../../agents/core/index.ts";
 import { VARIABLES } from "../../coordination/index.ts";
 import { alertRulesIn } from "./alert-rules.ts";

@@ -1,10 +1,10 @@
 /** Users' requests that the log defers, because they would fail or do harm now and will fit the state shortly. */
 
-import { childOf } from "../../../foundation/distributed-supervision/index.ts";
+import { childOf } from "#foundation/distributed-supervision/index.ts";
 import { nextStatus } from "../../agents/core/index.ts";
-import { agentOf, agentsUp, type VariablesState } from "../../variables/index.ts";
 import type { LifecycleRequest } from "../../agents/requests.ts";
 import { memberOf, statusOf, type TeamState } from "../../agents/roster.ts";
+import { agentOf, agentsUp, type VariablesState } from "../../variables/index.ts";
 
 /** The agent is still carrying out an earlier request, or the move would cost it its vote. */
 export function isPremature(state: TeamState, request: LifecycleRequest): boolean {

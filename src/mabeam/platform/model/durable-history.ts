@@ -5,20 +5,20 @@
  * node crashes, is written again: by an agent from its checkpoint, and by the agent manager from the Raft log.
  */
 
-import type { Context, Module } from "../../../beam/kernel/index.ts";
+import type { Context, Module } from "#beam/kernel/index.ts";
 import {
   COMPACTION,
   compactedEvents,
   isStoreAvailable,
   type StoreEvent,
-} from "../../../foundation/event-store/index.ts";
-import { hookModules } from "../../../foundation/hooks/index.ts";
+} from "#foundation/event-store/index.ts";
+import { hookModules } from "#foundation/hooks/index.ts";
+import type { Checkpoint } from "../../agents/agent-state.ts";
+import { AGENT_MANAGER } from "../../agents/requests.ts";
 import { localView } from "../../coordination/index.ts";
 import { variablesOf } from "../../variables/index.ts";
 import { connectedMembers } from "../features/extra-nodes.ts";
-import type { Checkpoint } from "../../agents/agent-state.ts";
 import type { Publication } from "./publish.ts";
-import { AGENT_MANAGER } from "../../agents/requests.ts";
 import { rebuildHistory, SNAPSHOT, snapshotOf, VERSION_CREATED } from "./variable-events.ts";
 
 const ROSTER_SNAPSHOT = "roster.snapshot";

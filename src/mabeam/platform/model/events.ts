@@ -1,7 +1,7 @@
 /** Domain events that the platform adds to those of learners and variables. */
 
-import type { EventsOf, Term } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../../foundation/telemetry/index.ts";
+import type { EventsOf, Term } from "#beam/kernel/index.ts";
+import type { Catalogue } from "#foundation/telemetry/index.ts";
 
 export const PLATFORM_EVENTS = {
   "agent.trial_finished": {
@@ -31,6 +31,6 @@ export const PLATFORM_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof PLATFORM_EVENTS, { value: Term }> {}
 }

@@ -1,6 +1,6 @@
 /** The universal variables of the platform: their bounds, who may change them, and how conflicts are resolved. */
 
-import { OPTIMISERS, type Optimiser } from "../../../ml/learning/index.ts";
+import { OPTIMISERS, type Optimiser } from "#ml/learning/index.ts";
 import type { VariableSpec } from "../../variables/index.ts";
 
 /** The values that the team starts with and the control keeps. */

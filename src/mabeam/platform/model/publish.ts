@@ -1,9 +1,9 @@
 /** How agents and the agent manager write to the event store, and which correlation id an event gets. */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
-import { traceBegin } from "../../../foundation/call-trace/index.ts";
-import { createEvent, type EventBuffer, holdEvent, offerEvent } from "../../../foundation/event-store/index.ts";
-import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { traceBegin } from "#foundation/call-trace/index.ts";
+import { createEvent, type EventBuffer, holdEvent, offerEvent } from "#foundation/event-store/index.ts";
+import { isFlagOff } from "#foundation/feature-flags/index.ts";
 import { CALL_BUGS } from "../calls/bugs.ts";
 import { recordHotCall } from "../calls/hot-call.ts";
 

@@ -1,12 +1,12 @@
 /** What the platform's replicated state must show once the log has granted a user's request. */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import type { Action } from "../../../beam/world/input.ts";
-import { lastRequestWins } from "../../../foundation/consensus/index.ts";
-import { variableOf } from "../../variables/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import type { Action } from "#beam/world/input.ts";
+import { lastRequestWins } from "#foundation/consensus/index.ts";
 import { type Member, memberOf, type TeamState } from "../../agents/roster.ts";
+import { variableOf } from "../../variables/index.ts";
 
 const DESIRED: Partial<Record<Action["kind"], Member["desired"]>> = {
   start_agent: "running",

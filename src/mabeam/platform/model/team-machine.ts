@@ -4,22 +4,26 @@
  * A lifecycle command changes the roster and the placement in the same entry, so the two never disagree.
  */
 
-import { err, nodeName, ok, type Result } from "../../../beam/base/index.ts";
-import { isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
-import {
-  type Applied,
-  type AppliedEntry,
-  DEFERRED,
-  type StateMachine,
-} from "../../../foundation/consensus/index.ts";
+import { err, nodeName, ok, type Result } from "#beam/base/index.ts";
+import { isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { type Applied, type AppliedEntry, DEFERRED, type StateMachine } from "#foundation/consensus/index.ts";
 import {
   type ClusterChild,
   initialPlacements,
   PLACEMENT,
   PLACEMENT_MACHINE,
-} from "../../../foundation/distributed-supervision/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+} from "#foundation/distributed-supervision/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import { nextStatus } from "../../agents/core/index.ts";
+import { type LifecycleRequest, ROSTER } from "../../agents/requests.ts";
+import {
+  agentName,
+  MEMBERS_MAX,
+  type Member,
+  memberOf,
+  statusOf,
+  type TeamState,
+} from "../../agents/roster.ts";
 import {
   type ConclusionReview,
   createVariablesMachine,
@@ -30,8 +34,6 @@ import {
   type VariableValue,
 } from "../../variables/index.ts";
 import { isElectorMoving, isPremature } from "./deferrals.ts";
-import { type LifecycleRequest, ROSTER } from "../../agents/requests.ts";
-import { agentName, MEMBERS_MAX, type Member, memberOf, statusOf, type TeamState } from "../../agents/roster.ts";
 
 /**
  * Wraps the whole replicated state machine: it sees every command first, and may keep fields of its own in the state. What it

@@ -5,8 +5,8 @@
  * crashes, so that node also keeps a snapshot of the whole history among its recent events.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { queryEvents, type StoreEvent } from "../../../foundation/event-store/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { queryEvents, type StoreEvent } from "#foundation/event-store/index.ts";
 import {
   type Notice,
   type Proposal,

@@ -1,13 +1,9 @@
 /** Cancelling a proposal, and making an agent or the coordinator Byzantine. */
 
-import {
-  type ActionSpec,
-  type Affected,
-  choiceField,
-  defineAction,
-} from "../../../beam/world/faults/action-spec.ts";
-import { unknownName } from "../../../beam/world/faults/unknown-name.ts";
-import { deployFlags, takesFlags } from "../../../foundation/feature-flags/index.ts";
+import { type ActionSpec, type Affected, choiceField, defineAction } from "#beam/world/faults/action-spec.ts";
+import { unknownName } from "#beam/world/faults/unknown-name.ts";
+import { deployFlags, takesFlags } from "#foundation/feature-flags/index.ts";
+import type { TeamState } from "../../agents/roster.ts";
 import {
   AGENT_BEHAVIOURS,
   BALLOT_HANDLINGS,
@@ -17,10 +13,9 @@ import {
   handlingFlags,
 } from "../../protocols/index.ts";
 import { readVariables, variablesService } from "../../variables/index.ts";
-import type { TeamState } from "../../agents/roster.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 
-declare module "../../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     cancel_decision: NoFields;
     set_agent_behaviour: { readonly behaviour: Behaviour };

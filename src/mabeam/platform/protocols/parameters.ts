@@ -1,6 +1,6 @@
 /** The parameters that choose how the agents decide. */
 
-import type { ParameterSpec } from "../../../beam/world/scenario.ts";
+import type { ParameterSpec } from "#beam/world/scenario.ts";
 import { CONVERGENCE_METHODS, PROTOCOLS, type ProtocolSettings } from "../../protocols/index.ts";
 import type { PlatformParameters } from "../setup/parameters.ts";
 

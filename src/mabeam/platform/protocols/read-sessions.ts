@@ -1,7 +1,7 @@
 /** The decisions of the agents as sessions, under any protocol, and what they cost. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { median } from "../../../beam/numeric/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { median } from "#beam/numeric/index.ts";
 import { readSessionTrace, SESSIONS_TRACED, type SessionTrace } from "../../coordination/index.ts";
 import { type ProposalReading, readProposals } from "../readings/proposals.ts";
 

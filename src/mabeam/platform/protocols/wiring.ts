@@ -1,6 +1,6 @@
 /** Adds the protocol engine to the nodes of a run that needs one. */
 
-import { CONSENSUS } from "../../../foundation/consensus/index.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
 import { VARIABLES } from "../../coordination/index.ts";
 import {
   PROTOCOL_ENGINE,

@@ -1,7 +1,7 @@
 /** Each agent's recorded steps, from all the nodes that it has run on. */
 
-import { memoizeByObject } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { getDataset } from "../../agents/core/index.ts";
 import { agentName } from "../../agents/roster.ts";
 import { AGENT_STEPS, type StepRecord, type TimedStep } from "../../agents/step-record.ts";

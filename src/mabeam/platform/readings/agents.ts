@@ -1,10 +1,10 @@
 /** Each agent's status and metrics. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { AgentStatus } from "../../agents/core/index.ts";
-import type { VariableValue } from "../../variables/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import type { AgentState } from "../../agents/agent-state.ts";
+import type { AgentStatus } from "../../agents/core/index.ts";
 import { statusOf } from "../../agents/roster.ts";
+import type { VariableValue } from "../../variables/index.ts";
 import { readVotes, type VoteReading } from "./proposals.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 

@@ -1,9 +1,9 @@
 /** What clients outside the cluster get, for pages that would otherwise show only what the nodes measure of it. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { Action } from "../../../beam/world/input.ts";
-import type { World } from "../../../beam/world/world.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Action } from "#beam/world/input.ts";
+import type { World } from "#beam/world/world.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import type { LiveStudy } from "../../tuning/model/index.ts";
 import { hasOwnOutsideClients } from "../features/deployment.ts";
 

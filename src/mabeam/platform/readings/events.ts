@@ -1,6 +1,6 @@
 /** The agents' stored events as sentences. */
 
-import type { StoreEvent } from "../../../foundation/event-store/index.ts";
+import type { StoreEvent } from "#foundation/event-store/index.ts";
 import type { Evaluation } from "../../agents/agent-state.ts";
 import type { Version } from "../model/variable-events.ts";
 import { type AgentEventType, isDescribedAgentEvent } from "./event-types.ts";

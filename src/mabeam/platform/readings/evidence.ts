@@ -1,8 +1,7 @@
 /** The evidence of one trial as a forest plot shows it: what each node or agent has measured, and the pooled result. */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { RELATIVE_COST } from "../../variables/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { findInterest, studySeenBy } from "../../tuning/interests/index.ts";
 import { ownEstimate } from "../../tuning/judge/index.ts";
 import {
@@ -34,6 +33,7 @@ import {
   type Verdict,
   type Window,
 } from "../../tuning/model/index.ts";
+import { RELATIVE_COST } from "../../variables/index.ts";
 import { loopOn } from "./proposals.ts";
 import { type Quantity, quantityOf } from "./quantity.ts";
 import { quotedQuantile } from "./quoted-quantile.ts";

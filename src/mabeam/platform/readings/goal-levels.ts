@@ -4,7 +4,7 @@
  * without tuning. The history reaches ten minutes back.
  */
 
-import { type Node, readObservations } from "../../../beam/kernel/index.ts";
+import { type Node, readObservations } from "#beam/kernel/index.ts";
 import { ROUND_US } from "../../tuning/log/index.ts";
 import {
   type BreachRounds,
@@ -15,7 +15,13 @@ import {
 } from "../../tuning/measure/index.ts";
 import { type Goal, goalText, type Loop } from "../../tuning/model/index.ts";
 import { readFacts } from "../../tuning/processes/evidence-log.ts";
-import { GOAL_LOG, GOAL_TOTALS, type GoalFact, goalId, watchedGoals } from "../../tuning/processes/goal-log.ts";
+import {
+  GOAL_LOG,
+  GOAL_TOTALS,
+  type GoalFact,
+  goalId,
+  watchedGoals,
+} from "../../tuning/processes/goal-log.ts";
 import { isBeyondLimit } from "./goal-wording.ts";
 import { loopOn } from "./proposals.ts";
 import { quantityOf } from "./quantity.ts";

@@ -1,16 +1,6 @@
 /** The agents' interests, and the ballots on a proposal by interest. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import {
-  countedVotes,
-  type Decision,
-  isVeto,
-  type Priority,
-  type Proposal,
-  type StanceCause,
-  type VariableMetric,
-  verdictByStakes,
-} from "../../variables/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import {
   findInterest,
   interestOf,
@@ -28,6 +18,16 @@ import {
   NO_TUNING,
   TUNING,
 } from "../../tuning/model/index.ts";
+import {
+  countedVotes,
+  type Decision,
+  isVeto,
+  type Priority,
+  type Proposal,
+  type StanceCause,
+  type VariableMetric,
+  verdictByStakes,
+} from "../../variables/index.ts";
 import { readClientFigures } from "./client-figures.ts";
 import { withRatioTitle } from "./metric-titles.ts";
 import { readTeam } from "./team.ts";

@@ -1,7 +1,7 @@
 /** The name of a ratio on pages. The loop calls it by its metrics' ids, and that text is hashed. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import type { Goal } from "../../tuning/model/index.ts";
 
 /** The titles of users' metrics. Only observers read it. */

@@ -1,8 +1,8 @@
 /** The objective of a live or a measured variable over time. */
 
-import { memoizeByObject } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { ROUND_US } from "../../tuning/log/index.ts";
 import type { Window } from "../../tuning/model/index.ts";
 import {

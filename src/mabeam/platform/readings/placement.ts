@@ -1,6 +1,6 @@
 /** Where the agents run: every instance, including stale copies, and the agents that have none. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { type AgentReading, readAgents } from "./agents.ts";
 
 export interface AgentInstance {

@@ -1,8 +1,8 @@
 /** What an agent predicted at its last validation, beside the true values. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Dataset } from "#ml/learning/index.ts";
 import { getDataset } from "../../agents/core/index.ts";
-import type { Dataset } from "../../../ml/learning/index.ts";
 import { readAgentStates } from "./team.ts";
 
 /** For regression, `label` and `predicted` are values in the target's units. */

@@ -1,6 +1,9 @@
 /** Variables, proposals with each agent's evaluation and vote, and decision times. */
 
-import { type Node, readObservations } from "../../../beam/kernel/index.ts";
+import { type Node, readObservations } from "#beam/kernel/index.ts";
+import type { AgentState, Evaluation } from "../../agents/agent-state.ts";
+import type { Timing } from "../../agents/roster-server.ts";
+import { CAST_VOTES, type CastVote, VOTE_TIMINGS } from "../../agents/vote-record.ts";
 import {
   keyOfValues,
   type ProtocolName,
@@ -8,6 +11,18 @@ import {
   resultOf,
   valuesOf,
 } from "../../protocols/index.ts";
+import {
+  LOOP,
+  type Loop,
+  type LoopView,
+  nameOf,
+  type Source,
+  sourceOfAll,
+  specOfSetting,
+  TUNING,
+  whyNotProposable,
+} from "../../tuning/model/index.ts";
+import { memberOf } from "../../tuning/processes/agent/state.ts";
 import {
   type Change,
   type Decision,
@@ -20,21 +35,6 @@ import {
   type VariableValue,
   whyWithoutVote,
 } from "../../variables/index.ts";
-import {
-  LOOP,
-  type Loop,
-  type LoopView,
-  nameOf,
-  type Source,
-  sourceOfAll,
-  specOfSetting,
-  TUNING,
-  whyNotProposable,
-} from "../../tuning/model/index.ts";
-import type { AgentState, Evaluation } from "../../agents/agent-state.ts";
-import type { Timing } from "../../agents/roster-server.ts";
-import { CAST_VOTES, type CastVote, VOTE_TIMINGS } from "../../agents/vote-record.ts";
-import { memberOf } from "../../tuning/processes/agent/state.ts";
 import { type InterestVote, interestVoteOn } from "./interests.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 

@@ -1,9 +1,9 @@
 /** The name and the unit under which pages show a live metric. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { VariableMetric } from "../../variables/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { isLogarithmic } from "../../tuning/measure/index.ts";
 import { type Goal, goalText } from "../../tuning/model/index.ts";
+import type { VariableMetric } from "../../variables/index.ts";
 import { withRatioTitle } from "./metric-titles.ts";
 
 /** A metric with its unit, as the axis of a plot shows it. */

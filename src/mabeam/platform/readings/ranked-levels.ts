@@ -1,7 +1,7 @@
 /** The levels of a whole run by which Measure's search ranks values. They are not among the run's results, which lack the interests. */
 
-import { type Node, readObservations } from "../../../beam/kernel/index.ts";
-import type { RunResult } from "../../../beam/world/run-result.ts";
+import { type Node, readObservations } from "#beam/kernel/index.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
 import { limitOf } from "../../tuning/interests/index.ts";
 import { levelOfTallies, type Tally } from "../../tuning/measure/index.ts";
 import { goalText, type LoopView, NO_TUNING, TUNING } from "../../tuning/model/index.ts";

@@ -1,11 +1,11 @@
 /** The invariant of the event replay. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { EVENT_STORE } from "../../../foundation/event-store/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { EVENT_STORE } from "#foundation/event-store/index.ts";
+import type { AgentState } from "../../agents/agent-state.ts";
 import { AGENT_DIRECTORY } from "../../agents/core/index.ts";
 import { variablesChecker } from "../../checkers/index.ts";
-import type { AgentState } from "../../agents/agent-state.ts";
 import { readAgents } from "./agents.ts";
 import { type Difference, readStoredHistory } from "./stored-history.ts";
 import { readAgentStates } from "./team.ts";

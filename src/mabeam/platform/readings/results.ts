@@ -1,7 +1,7 @@
 /** The results of a run on the platform that belong to no one feature: what its clients got, what is tuned, and its objectives. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { RunResult } from "../../../beam/world/run-result.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
 import { objectivesIn } from "../slo/objective.ts";
 import { readOutcomeTotals } from "../slo/totals.ts";
 import { TRAINING_OBJECTIVES } from "../slo/training.ts";

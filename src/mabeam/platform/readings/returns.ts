@@ -1,6 +1,6 @@
 /** Tells a return to earlier values from a step to new ones. It reads the variables' histories. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { findProposal, variableOf } from "../../variables/index.ts";
 import { readTeam } from "./team.ts";
 import { readSource } from "./trials.ts";

@@ -1,9 +1,9 @@
 /** The platform's figures at one moment. A run keeps one for every virtual second, in `Sample.custom`. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { evaluate, type Metric, metricOf } from "#ml/learning/index.ts";
 import { getDataset, initialModelOf } from "../../agents/core/index.ts";
-import { evaluate, type Metric, metricOf } from "../../../ml/learning/index.ts";
 import { isTraining } from "../features/training-need.ts";
 import { MODEL_NAME, VALIDATION_SET } from "../setup/cluster.ts";
 import { shapeFor } from "../setup/task.ts";

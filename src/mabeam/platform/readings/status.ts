@@ -8,15 +8,15 @@
  * - The score lies in the range of the word.
  */
 
-import { nodeName, percentText } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { type Reach, readQuorumStatus } from "../../../foundation/consensus/index.ts";
-import { readAlertBook } from "../../../foundation/health/index.ts";
+import { nodeName, percentText } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type Reach, readQuorumStatus } from "#foundation/consensus/index.ts";
+import { readAlertBook } from "#foundation/health/index.ts";
+import { ROLLED_BACK } from "../../tuning/processes/node/server.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
 import { readHealth, readServices, SEARCH_STALLED, type ServiceRow } from "../foundation/index.ts";
 import { objectivesIn } from "../slo/objective.ts";
 import { readObjectives, readTroubles, type Trouble } from "../slo/read-objectives.ts";
-import { ROLLED_BACK } from "../../tuning/processes/node/server.ts";
 import { hasClientsOnNodes, readClientFigures, readOwnService } from "./client-figures.ts";
 import { readCurrentGoals } from "./goal-levels.ts";
 import { breachText } from "./goal-wording.ts";

@@ -1,8 +1,8 @@
 /** The history of the variables and agents as the event stores tell it, compared with the live state. */
 
-import { groupBy, nodeName } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { type CompactedEvent, readCompactedEvents } from "../../../foundation/event-store/index.ts";
+import { groupBy, nodeName } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type CompactedEvent, readCompactedEvents } from "#foundation/event-store/index.ts";
 import { type VariableValue, variablesOf } from "../../variables/index.ts";
 import { type NodeEvent, readStoredEvents } from "../foundation/index.ts";
 import { stoppedAgentsIn } from "../model/durable-history.ts";

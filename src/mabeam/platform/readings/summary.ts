@@ -1,17 +1,12 @@
 /** What `run platform --summary --json` prints. The field names are a public format. */
 
-import type { Node, Term } from "../../../beam/kernel/index.ts";
-import { readTree } from "../../../beam/world/read-tree.ts";
-import { type ErrorReading, readErrors } from "../../../foundation/errors/index.ts";
-import type { ProtocolResult } from "../../protocols/index.ts";
-import {
-  decodeValue,
-  type Priority,
-  type ProposalState,
-  type VariableValue,
-} from "../../variables/index.ts";
-import { readAlertHistory, readConfig, readEventTotals } from "../foundation/index.ts";
+import type { Node, Term } from "#beam/kernel/index.ts";
+import { readTree } from "#beam/world/read-tree.ts";
+import { type ErrorReading, readErrors } from "#foundation/errors/index.ts";
 import { mistakeText, readMistake } from "../../agents/own/mistakes.ts";
+import type { ProtocolResult } from "../../protocols/index.ts";
+import { decodeValue, type Priority, type ProposalState, type VariableValue } from "../../variables/index.ts";
+import { readAlertHistory, readConfig, readEventTotals } from "../foundation/index.ts";
 import { NO_OUTCOMES } from "../slo/burn-rate.ts";
 import { type ObjectiveReading, readObjectives } from "../slo/read-objectives.ts";
 import type { Outcomes } from "../slo/report.ts";

@@ -1,11 +1,11 @@
 /** What all readers start from: the replicated state, and the states of named servers. Reading never changes a run. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import { NO_PLACEMENTS } from "../../../foundation/distributed-supervision/index.ts";
-import { readVariables } from "../../variables/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { NO_PLACEMENTS } from "#foundation/distributed-supervision/index.ts";
 import type { AgentState } from "../../agents/agent-state.ts";
 import type { TeamState } from "../../agents/roster.ts";
+import { readVariables } from "../../variables/index.ts";
 
 /** As the most advanced Raft server has it; empty while none is running. */
 export function readTeam(nodes: readonly Node[]): TeamState {

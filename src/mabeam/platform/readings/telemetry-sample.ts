@@ -1,6 +1,6 @@
 /** The nodes and variables at one moment, as the Telemetry page draws them. */
 
-import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
+import { readQuorumStatus } from "#foundation/consensus/index.ts";
 import { type VariableValue, variablesOf } from "../../variables/index.ts";
 import { type NodeState, nodeStatesOf, type Observed } from "./status.ts";
 import { readTeam } from "./team.ts";

@@ -1,6 +1,6 @@
 /** What each tried value of a live variable gives each interest, and the names under which the pages show those figures. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { metricText } from "../../tuning/interests/index.ts";
 import { mergeAll, sampleOf } from "../../tuning/measure/index.ts";
 import {

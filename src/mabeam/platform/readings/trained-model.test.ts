@@ -3,11 +3,11 @@
 import { unzipSync } from "fflate";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { columnFeeds, expectClose, pixelFeeds, runOnnx } from "../../../testing/testkit/onnx-oracle.ts";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
-import { openOnTable } from "../../../testing/testkit/sim/run-on-table.ts";
-import { exportOf } from "../../../worker/run-export.ts";
-import { applyLayers, emptyPredictions, evaluate, softmax } from "../../../ml/learning/index.ts";
+import { applyLayers, emptyPredictions, evaluate, softmax } from "#ml/learning/index.ts";
+import { columnFeeds, expectClose, pixelFeeds, runOnnx } from "#testing/testkit/onnx-oracle.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
+import { exportOf } from "#worker/run-export.ts";
 import { learningTaskOf } from "../setup/task.ts";
 import { readAgentStates } from "./team.ts";
 

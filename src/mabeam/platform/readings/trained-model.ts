@@ -1,6 +1,6 @@
 /** The model that the ONNX and MLflow exports write. */
 
-import { err, ok, pluralize } from "../../../beam/base/index.ts";
+import { err, ok, pluralize } from "#beam/base/index.ts";
 import {
   evaluate,
   layersOf,
@@ -8,7 +8,7 @@ import {
   type ReadTrainedModel,
   shapeOfWeights,
   type TrainedModel,
-} from "../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 import { currentTaskOf } from "../setup/handwriting.ts";
 import { type LearningTask, shapeFor } from "../setup/task.ts";
 import { readAgentStates } from "./team.ts";

@@ -1,6 +1,6 @@
 /** The result of an ended trial as pages tell it: with units, and without figures that could pass for another measure. */
 
-import type { Node, Term } from "../../../beam/kernel/index.ts";
+import type { Node, Term } from "#beam/kernel/index.ts";
 import { resultText } from "../../tuning/processes/node/narrate.ts";
 import { readEvidence } from "./evidence.ts";
 import { loopOn } from "./proposals.ts";

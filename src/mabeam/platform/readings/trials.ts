@@ -1,9 +1,8 @@
 /** The trials and rollbacks of the tuning loop, as the most advanced replica has them. */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { hasLease } from "../../../foundation/config/index.ts";
-import { findProposal } from "../../variables/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { hasLease } from "#foundation/config/index.ts";
 import {
   criteriaOf,
   goalText,
@@ -21,7 +20,13 @@ import {
   type Verdict,
   valuesOf,
 } from "../../tuning/model/index.ts";
-import { changeText, missedShareText, resultText, suggestedSettleMs } from "../../tuning/processes/node/narrate.ts";
+import {
+  changeText,
+  missedShareText,
+  resultText,
+  suggestedSettleMs,
+} from "../../tuning/processes/node/narrate.ts";
+import { findProposal } from "../../variables/index.ts";
 import { loopOn } from "./proposals.ts";
 import { quantityOf } from "./quantity.ts";
 import { withQuotedFigures } from "./quoted-quantile.ts";

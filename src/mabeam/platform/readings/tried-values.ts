@@ -1,7 +1,7 @@
 /** The values that a live or a measured variable's study knows, now or at the moment of a past decision. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { varianceOf } from "../../../beam/numeric/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { varianceOf } from "#beam/numeric/index.ts";
 import {
   CORRELATION,
   excessOf,

@@ -1,9 +1,9 @@
 /** Leaves the agents' own model, the digit classifier, out of what a run about a user's system reports. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { ownTeamOf } from "../../agents/own/team.ts";
 import { isAboutOwnSystem, isTraining, TRAINING_METRICS } from "../features/training-need.ts";
 import { MAX_LEARNING_RATE } from "../model/hyperparameters.ts";
-import { ownTeamOf } from "../../agents/own/team.ts";
 import { TRAINING_OBJECTIVES } from "../slo/training.ts";
 import { readOwnService } from "./client-figures.ts";
 import type { PlatformSummary } from "./summary.ts";

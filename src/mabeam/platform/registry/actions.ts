@@ -1,20 +1,15 @@
 /** Users' actions on the process registries: switching the backend, making it sick, and the jobs of the test bench. */
 
-import { type Node, sendFromOutside } from "../../../beam/kernel/index.ts";
-import type { ByEvent } from "../../../beam/world/domain-log.ts";
-import {
-  type ActionSpec,
-  type Affected,
-  choiceField,
-  defineAction,
-} from "../../../beam/world/faults/action-spec.ts";
-import { nodeNamed } from "../../../beam/world/faults/node-actions.ts";
-import { BACKEND_MONITOR, type Order, orderMessage } from "../../../foundation/registry/switching/index.ts";
+import { type Node, sendFromOutside } from "#beam/kernel/index.ts";
+import type { ByEvent } from "#beam/world/domain-log.ts";
+import { type ActionSpec, type Affected, choiceField, defineAction } from "#beam/world/faults/action-spec.ts";
+import { nodeNamed } from "#beam/world/faults/node-actions.ts";
+import { BACKEND_MONITOR, type Order, orderMessage } from "#foundation/registry/switching/index.ts";
 import type { Job } from "./bench.ts";
 import { DRILL_TITLES, LEGACY_FAULTS, type LegacyFault, SWITCHABLE_BACKENDS } from "./faults.ts";
 import { REGISTRY_BENCH } from "./fixture.ts";
 
-declare module "../../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     switch_registry: { readonly backend: (typeof SWITCHABLE_BACKENDS)[number] };
     roll_back_registry: NoFields;

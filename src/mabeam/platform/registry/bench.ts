@@ -1,24 +1,11 @@
 /** The gen_server "registry_bench": runs drills, lookup storms and clean-ups on request, and keeps their latest results. */
 
-import {
-  type Blocking,
-  type Context,
-  isTagged,
-  type Module,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import {
-  defineServer,
-  type NoreplyResult,
-  noreply,
-  started,
-  startLink,
-  taskStart,
-} from "../../../beam/otp/index.ts";
-import { reportRefused } from "../../../beam/world/outcomes.ts";
-import { cleanUpNamespace } from "../../../foundation/registry/switching/index.ts";
-import { startLinkVia } from "../../../foundation/registry/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
+import { type Blocking, type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { defineServer, type NoreplyResult, noreply, started, startLink, taskStart } from "#beam/otp/index.ts";
+import { reportRefused } from "#beam/world/outcomes.ts";
+import { startLinkVia } from "#foundation/registry/index.ts";
+import { cleanUpNamespace } from "#foundation/registry/switching/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { DRILL } from "./drills.ts";
 import type { LegacyFault } from "./faults.ts";
 import { FIXTURE, REGISTRY_BENCH, report } from "./fixture.ts";

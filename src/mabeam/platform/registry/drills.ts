@@ -1,14 +1,7 @@
 /** Drills that try to reproduce the faults of the legacy registry. They use only the public API, so they run on any backend. */
 
-import {
-  type Blocking,
-  type Context,
-  type Module,
-  type Pid,
-  receiveWithin,
-} from "../../../beam/kernel/index.ts";
-import { startLink, taskAsync, taskAwaitMany } from "../../../beam/otp/index.ts";
-import { backupOwner } from "../../../foundation/registry/switching/index.ts";
+import { type Blocking, type Context, type Module, type Pid, receiveWithin } from "#beam/kernel/index.ts";
+import { startLink, taskAsync, taskAwaitMany } from "#beam/otp/index.ts";
 import {
   findByMetadata,
   findEntries,
@@ -17,10 +10,11 @@ import {
   lookup,
   register,
   unregister,
-} from "../../../foundation/registry/index.ts";
-import { SERVICE_NAMES } from "../../../foundation/service-discovery/index.ts";
-import { SERVICE_REGISTRY } from "../../../foundation/service/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
+} from "#foundation/registry/index.ts";
+import { backupOwner } from "#foundation/registry/switching/index.ts";
+import { SERVICE_REGISTRY } from "#foundation/service/index.ts";
+import { SERVICE_NAMES } from "#foundation/service-discovery/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { drillResultOf, type LegacyFault } from "./faults.ts";
 import { FIXTURE, report } from "./fixture.ts";
 

@@ -1,7 +1,7 @@
 /** Domain events of the registry's test bench. `summary` is the result as a sentence. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../../foundation/telemetry/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { Catalogue } from "#foundation/telemetry/index.ts";
 
 export const BENCH_EVENTS = {
   "registry.drill_finished": {
@@ -25,6 +25,6 @@ export const BENCH_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof BENCH_EVENTS, { isReproduced: boolean }> {}
 }

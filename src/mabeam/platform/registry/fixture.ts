@@ -1,7 +1,7 @@
 /** What the jobs of the registry's test bench share: a process to register, and the way to report. */
 
-import type { Context, Module } from "../../../beam/kernel/index.ts";
-import { cast, defineServer, noreply, started } from "../../../beam/otp/index.ts";
+import type { Context, Module } from "#beam/kernel/index.ts";
+import { cast, defineServer, noreply, started } from "#beam/otp/index.ts";
 
 /** Module and registered name of the server that runs the jobs. */
 export const REGISTRY_BENCH = "registry_bench";

@@ -4,8 +4,8 @@
  * The storm is the only writer of its names, so it knows every right answer and checks each one.
  */
 
-import type { Blocking, Context, Module } from "../../../beam/kernel/index.ts";
-import { defineServer, type NoreplyResult, noreply, started, stop } from "../../../beam/otp/index.ts";
+import type { Blocking, Context, Module } from "#beam/kernel/index.ts";
+import { defineServer, type NoreplyResult, noreply, started, stop } from "#beam/otp/index.ts";
 import {
   findByMetadata,
   listEntries,
@@ -14,8 +14,8 @@ import {
   registerAll,
   unregister,
   updateMetadata,
-} from "../../../foundation/registry/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
+} from "#foundation/registry/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { report } from "./fixture.ts";
 
 /** Module and registered name, so that one storm runs at a time. */

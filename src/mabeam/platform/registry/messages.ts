@@ -1,7 +1,7 @@
 /** Sentences for the events of the managed registry and its test bench. */
 
-import type { MessagesFor } from "../../../beam/world/messages.ts";
-import type { MANAGED_REGISTRY_EVENTS } from "../../../foundation/registry/switching/index.ts";
+import type { MessagesFor } from "#beam/world/messages.ts";
+import type { MANAGED_REGISTRY_EVENTS } from "#foundation/registry/switching/index.ts";
 import type { BENCH_EVENTS } from "./events.ts";
 import { DRILL_RESULTS } from "./faults.ts";
 

@@ -1,8 +1,8 @@
 /** The code of the platform's registry: which backend the flags ask for, and the test bench. */
 
-import type { Module } from "../../../beam/kernel/index.ts";
-import { isFlagOff, isFlagOn } from "../../../foundation/feature-flags/index.ts";
-import { managedRegistryModules, namespaceCleanupModule } from "../../../foundation/registry/switching/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
+import { isFlagOff, isFlagOn } from "#foundation/feature-flags/index.ts";
+import { managedRegistryModules, namespaceCleanupModule } from "#foundation/registry/switching/index.ts";
 import { AGENT_NAMES } from "../../agents/core/index.ts";
 import { benchModule } from "./bench.ts";
 import { drillModule } from "./drills.ts";

@@ -1,17 +1,12 @@
 /** The code and the supervision tree of the platform's nodes. src/mabeam/platform/README.md has the diagram. */
 
-import type { Context, Mfa, Module, Term } from "../../../beam/kernel/index.ts";
-import {
-  type ChildSpec,
-  defineSupervisor,
-  namedServer,
-  PLATFORM_MODULES,
-} from "../../../beam/otp/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { Parameters, Resources } from "../../../beam/world/scenario.ts";
-import type { ConfigSchema } from "../../../foundation/config/index.ts";
-import { installPins } from "../../../foundation/config/index.ts";
-import { CONSENSUS } from "../../../foundation/consensus/index.ts";
+import type { Context, Mfa, Module, Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { Parameters, Resources } from "#beam/world/scenario.ts";
+import type { ConfigSchema } from "#foundation/config/index.ts";
+import { installPins } from "#foundation/config/index.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
 import {
   type ClusterChild,
   DISTRIBUTED_SUPERVISION_MODULES,
@@ -19,16 +14,15 @@ import {
   distributedSupervisionChild,
   EPOCH_PLACEHOLDER,
   type SupervisionConfig,
-} from "../../../foundation/distributed-supervision/index.ts";
-import { flagServerChild, flagServerModule, installFlags } from "../../../foundation/feature-flags/index.ts";
-import { defineHook, hookModules } from "../../../foundation/hooks/index.ts";
-import type { ServiceSpec } from "../../../foundation/service/index.ts";
-import { HELPER_MODULES, helperSupervisorChild } from "../../../foundation/spawn-sites/index.ts";
-import {
-  type MetricDefinition,
-  PLATFORM_METRICS,
-  STANDARD_METRICS,
-} from "../../../foundation/telemetry/index.ts";
+} from "#foundation/distributed-supervision/index.ts";
+import { flagServerChild, flagServerModule, installFlags } from "#foundation/feature-flags/index.ts";
+import { defineHook, hookModules } from "#foundation/hooks/index.ts";
+import type { ServiceSpec } from "#foundation/service/index.ts";
+import { HELPER_MODULES, helperSupervisorChild } from "#foundation/spawn-sites/index.ts";
+import { type MetricDefinition, PLATFORM_METRICS, STANDARD_METRICS } from "#foundation/telemetry/index.ts";
+import { DIGITS_SHAPE, flopsOfForward } from "#ml/learning/index.ts";
+import { agentModule } from "../../agents/agent.ts";
+import type { PlatformAgentSpec } from "../../agents/agent-state.ts";
 import {
   AGENT_DIRECTORY,
   AGENT_MODULES,
@@ -39,6 +33,15 @@ import {
   createShardModules,
   LEARNER,
 } from "../../agents/core/index.ts";
+import { modelSelectionModule } from "../../agents/model-selection.ts";
+import { withTrainingOff } from "../../agents/own/no-training.ts";
+import { kindAt, type OwnTeam, ownTeamOf, sizeOf } from "../../agents/own/team.ts";
+import { AGENT_REPLICAS, replicaBarrierModule, replicasModule } from "../../agents/replicas.ts";
+import { AGENT_MANAGER } from "../../agents/requests.ts";
+import { roleModule } from "../../agents/role.ts";
+import type { Member } from "../../agents/roster.ts";
+import { agentManagerModule } from "../../agents/roster-server.ts";
+import { initialSettings, settingsSchema, trialPauseTasks } from "../../agents/settings.ts";
 import {
   COORDINATION_HELPERS,
   COORDINATION_MONITOR,
@@ -48,8 +51,8 @@ import {
   VARIABLES,
   type VariablesArgs,
 } from "../../coordination/index.ts";
-import { DIGITS_SHAPE, flopsOfForward } from "../../../ml/learning/index.ts";
 import { FEATURE_VARIABLES } from "../../tuning/model/index.ts";
+import { RangesError, withLoop } from "../../tuning/processes/wiring.ts";
 import { withGossipBarrier } from "../calls/gossip-barrier.ts";
 import { withHotCalls } from "../calls/hot-call.ts";
 import { coordinationMonitorModule } from "../calls/protocol-calls.ts";
@@ -65,20 +68,9 @@ import {
 } from "../foundation/index.ts";
 import { installSearchWatch } from "../foundation/search-watch.ts";
 import { foundationSettings } from "../foundation/supervisor.ts";
-import { agentModule } from "../../agents/agent.ts";
-import type { PlatformAgentSpec } from "../../agents/agent-state.ts";
 import { DURABLE_HISTORY_MODULES } from "../model/durable-history.ts";
 import { variableSpecs } from "../model/hyperparameters.ts";
-import { modelSelectionModule } from "../../agents/model-selection.ts";
-import { AGENT_REPLICAS, replicaBarrierModule, replicasModule } from "../../agents/replicas.ts";
-import { AGENT_MANAGER } from "../../agents/requests.ts";
-import { roleModule } from "../../agents/role.ts";
-import type { Member } from "../../agents/roster.ts";
-import { agentManagerModule } from "../../agents/roster-server.ts";
-import { initialSettings, settingsSchema, trialPauseTasks } from "../../agents/settings.ts";
 import { createTeamMachines } from "../model/team-machine.ts";
-import { withTrainingOff } from "../../agents/own/no-training.ts";
-import { kindAt, type OwnTeam, ownTeamOf, sizeOf } from "../../agents/own/team.ts";
 import { reviewFor, withProtocolEngine } from "../protocols/wiring.ts";
 import { REGISTRY_BENCH } from "../registry/fixture.ts";
 import { BENCH_MODULES } from "../registry/modules.ts";
@@ -88,7 +80,6 @@ import { PLACEHOLDER_MODULES, withPlaceholders } from "../stages/placeholders.ts
 import { BENCHMARK_SAMPLES } from "../test-suites/operations.ts";
 import { TEST_RUNNER } from "../test-suites/result.ts";
 import { TEST_MODULES } from "../test-suites/runner.ts";
-import { RangesError, withLoop } from "../../tuning/processes/wiring.ts";
 import { CLUSTER_EVENTS } from "./events.ts";
 import { MAX_VOTERS, SUPERVISION_SETTINGS, VARIABLES_SETTINGS } from "./hooks.ts";
 import { type BootParameters, initialValuesOf, typed } from "./parameters.ts";

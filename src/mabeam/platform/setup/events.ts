@@ -1,7 +1,7 @@
 /** The platform's event catalogue. */
 
-import { PLACEMENT_EVENTS } from "../../../foundation/distributed-supervision/index.ts";
-import type { Catalogue } from "../../../foundation/telemetry/index.ts";
+import { PLACEMENT_EVENTS } from "#foundation/distributed-supervision/index.ts";
+import type { Catalogue } from "#foundation/telemetry/index.ts";
 import { AGENT_EVENTS } from "../../agents/core/index.ts";
 import { COORDINATION_HEALTH_EVENTS } from "../../coordination/index.ts";
 import { PROTOCOL_EVENTS } from "../../protocols/index.ts";

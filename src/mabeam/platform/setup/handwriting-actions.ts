@@ -1,11 +1,11 @@
 /** Changing the handwriting of the digits, and changing it back. */
 
-import { setCondition } from "../../../beam/kernel/index.ts";
-import { type ActionSpec, type Affected, defineAction } from "../../../beam/world/faults/action-spec.ts";
+import { setCondition } from "#beam/kernel/index.ts";
+import { type ActionSpec, type Affected, defineAction } from "#beam/world/faults/action-spec.ts";
 import { DRIFTED } from "../../agents/core/index.ts";
 import type { PlatformParameters } from "./parameters.ts";
 
-declare module "../../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     change_handwriting: NoFields;
     restore_handwriting: NoFields;

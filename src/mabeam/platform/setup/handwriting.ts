@@ -1,9 +1,9 @@
 /** The change of handwriting: the drift that the platform's digits can have. */
 
-import { memoizeByObject } from "../../../beam/base/index.ts";
-import type { HookValue } from "../../../foundation/hooks/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import type { HookValue } from "#foundation/hooks/index.ts";
+import { type Dataset, slanted } from "#ml/learning/index.ts";
 import { currentRows, type DataReader, DRIFT, hasDrifted } from "../../agents/core/index.ts";
-import { type Dataset, slanted } from "../../../ml/learning/index.ts";
 import { whyHandwritingIsFixed } from "./handwriting-actions.ts";
 import type { PlatformParameters } from "./parameters.ts";
 import { type LearningTask, taskOf } from "./task.ts";

@@ -1,7 +1,7 @@
 /** The hooks by which features change how the cluster is set up. */
 
-import type { SupervisionConfig } from "../../../foundation/distributed-supervision/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+import type { SupervisionConfig } from "#foundation/distributed-supervision/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import type { VariablesArgs } from "../../coordination/index.ts";
 
 /** At most so many of the first nodes vote in Raft; the others are learners. The lowest value counts. */

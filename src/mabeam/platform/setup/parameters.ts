@@ -1,6 +1,7 @@
 /** The parameters of the `platform` scenario, and their values as typed data. */
 
-import type { ParameterSpec, Parameters, ParametersOf } from "../../../beam/world/scenario.ts";
+import type { ParameterSpec, Parameters, ParametersOf } from "#beam/world/scenario.ts";
+import { TASK_INTERVAL_MS, TRIAL_EVERY_TASKS } from "../../agents/settings.ts";
 import { WITH_PARAMETER } from "../features/summary.ts";
 import {
   BATCH_SIZE_RANGE,
@@ -8,7 +9,6 @@ import {
   LEARNING_RATE_RANGE,
   MOMENTUM_RANGE,
 } from "../model/hyperparameters.ts";
-import { TASK_INTERVAL_MS, TRIAL_EVERY_TASKS } from "../../agents/settings.ts";
 import { PROTOCOL_PARAMETERS } from "../protocols/parameters.ts";
 import { STAGE_PARAMETERS } from "../stages/parameters.ts";
 import { DATA_PARAMETERS } from "./task.ts";

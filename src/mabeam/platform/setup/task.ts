@@ -1,9 +1,9 @@
 /** What the agents learn: the digits, or the user's table. */
 
-import { mistake, type Result } from "../../../beam/base/index.ts";
-import type { Context, Module } from "../../../beam/kernel/index.ts";
-import { givenNameOf } from "../../../beam/world/attachments.ts";
-import type { ParameterSpec, Parameters, Resources } from "../../../beam/world/scenario.ts";
+import { mistake, type Result } from "#beam/base/index.ts";
+import type { Context, Module } from "#beam/kernel/index.ts";
+import { givenNameOf } from "#beam/world/attachments.ts";
+import type { ParameterSpec, Parameters, Resources } from "#beam/world/scenario.ts";
 import {
   type Dataset,
   DIGITS_SHAPE,
@@ -17,7 +17,7 @@ import {
   type TaskDescription,
   tableTaskOf,
   UNRECORDED_READER,
-} from "../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 import type { PlatformParameters } from "./parameters.ts";
 
 export const DATA_PARAMETERS = [

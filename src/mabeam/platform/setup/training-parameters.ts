@@ -1,9 +1,9 @@
 /** The parameters that choose the network, its optimiser, and how agents train and validate it. */
 
-import { memoizeByObject } from "../../../beam/base/index.ts";
-import type { ParameterSpec } from "../../../beam/world/scenario.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import type { ParameterSpec } from "#beam/world/scenario.ts";
+import { DIGITS_SHAPE, OPTIMISERS } from "#ml/learning/index.ts";
 import type { NetworkSettings } from "../../agents/core/index.ts";
-import { DIGITS_SHAPE, OPTIMISERS } from "../../../ml/learning/index.ts";
 import { HIDDEN_UNITS_RANGE } from "../model/hyperparameters.ts";
 
 const DEFAULTS = {

@@ -1,11 +1,11 @@
 /** An outside observer: it reads agents, breakers and disks themselves, and never the monitors' counts. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { Checker, WorldView } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { serviceChanges, serviceChecker } from "../../../foundation/checkers/index.ts";
-import { breakerOn } from "../../../foundation/circuit-breaker/index.ts";
-import { HEALTH_MONITOR, healthStateOf } from "../../../foundation/health/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker, WorldView } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { serviceChanges, serviceChecker } from "#foundation/checkers/index.ts";
+import { breakerOn } from "#foundation/circuit-breaker/index.ts";
+import { HEALTH_MONITOR, healthStateOf } from "#foundation/health/index.ts";
 import { DATA_SERVICE } from "../calls/names.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
 import { isTraining } from "../features/training-need.ts";

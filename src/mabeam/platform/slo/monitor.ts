@@ -5,10 +5,10 @@
  * Invariant: it judges only by messages and by its own node's tables.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
-import { cast, defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { openCircuits } from "../../../foundation/circuit-breaker/index.ts";
-import { asService, type Condition, HEALTHY, isDiskRefusing } from "../../../foundation/service/index.ts";
+import { type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { cast, defineServer, noreply, started } from "#beam/otp/index.ts";
+import { openCircuits } from "#foundation/circuit-breaker/index.ts";
+import { asService, type Condition, HEALTHY, isDiskRefusing } from "#foundation/service/index.ts";
 import { evaluated, NO_OUTCOMES, newTrack, type Track, withReport } from "./burn-rate.ts";
 import { type Batch, countHere, merged } from "./node-outcomes.ts";
 import { OUTCOME_SAMPLERS, objectivesIn } from "./objective.ts";

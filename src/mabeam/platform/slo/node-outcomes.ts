@@ -3,8 +3,8 @@
  * them, so only a run whose tuning follows requests has the table.
  */
 
-import type { Context, Module } from "../../../beam/kernel/index.ts";
-import { cast } from "../../../beam/otp/index.ts";
+import type { Context, Module } from "#beam/kernel/index.ts";
+import { cast } from "#beam/otp/index.ts";
 import { addOutcomes, NO_OUTCOMES } from "./burn-rate.ts";
 import { type Outcomes, SLO_MONITOR } from "./report.ts";
 

@@ -7,8 +7,8 @@
  * ```
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import type { Outcomes } from "./report.ts";
 
 export interface ServiceLevelObjective {

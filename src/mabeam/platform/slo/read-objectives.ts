@@ -1,7 +1,7 @@
 /** The objectives for pages and the summary, as the monitors judge them. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { readAlertBook, readConditions } from "../../../foundation/health/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { readAlertBook, readConditions } from "#foundation/health/index.ts";
 import { memberNodes } from "../features/extra-nodes.ts";
 import { alertRulesIn } from "../foundation/alert-rules.ts";
 import { readServerState } from "../readings/team.ts";

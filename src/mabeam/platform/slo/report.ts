@@ -1,7 +1,7 @@
 /** How measurements reach the nodes that evaluate the objectives. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { cast } from "../../../beam/otp/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { cast } from "#beam/otp/index.ts";
 import { connectedMembers, EXTRA_NODES, isExtraNode } from "../features/extra-nodes.ts";
 import { observeOutcomes } from "./totals.ts";
 

@@ -1,6 +1,6 @@
 /** The alert rules on outcomes. Each fires on the SLO monitor's condition with the same id. */
 
-import type { AlertRule } from "../../../foundation/alerts/index.ts";
+import type { AlertRule } from "#foundation/alerts/index.ts";
 import { conditionRule } from "../foundation/alert-rules.ts";
 import type { ServiceLevelObjective } from "./objective.ts";
 

@@ -3,12 +3,7 @@
  * hash, and a crash or a partition loses none.
  */
 
-import {
-  type Context,
-  type Node,
-  type ObservationLog,
-  readObservations,
-} from "../../../beam/kernel/index.ts";
+import { type Context, type Node, type ObservationLog, readObservations } from "#beam/kernel/index.ts";
 
 /** By objective. One without events is absent. */
 export type OutcomeTotals = { readonly [objective: string]: { readonly good: number; readonly bad: number } };

@@ -3,9 +3,9 @@
  * One event is one agent at one sample, so neither objective depends on how often agents train or validate.
  */
 
-import type { Context, Pid } from "../../../beam/kernel/index.ts";
-import { getOriginalDataset, listAgents, optionsOf } from "../../agents/core/index.ts";
+import type { Context, Pid } from "#beam/kernel/index.ts";
 import type { AgentState } from "../../agents/agent-state.ts";
+import { getOriginalDataset, listAgents, optionsOf } from "../../agents/core/index.ts";
 import { roleOf } from "../../agents/role.ts";
 import type { ServiceLevelObjective } from "./objective.ts";
 import type { Outcomes } from "./report.ts";

@@ -1,11 +1,11 @@
 /** What a cluster needs for its health to follow outcomes. */
 
-import { assert } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { namedServer } from "../../../beam/otp/index.ts";
-import { installCircuitWatch } from "../../../foundation/circuit-breaker/index.ts";
-import { type HookValue, valuesOf } from "../../../foundation/hooks/index.ts";
-import { installDiskWatch } from "../../../foundation/service/index.ts";
+import { assert } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { namedServer } from "#beam/otp/index.ts";
+import { installCircuitWatch } from "#foundation/circuit-breaker/index.ts";
+import { type HookValue, valuesOf } from "#foundation/hooks/index.ts";
+import { installDiskWatch } from "#foundation/service/index.ts";
 import type { ClusterExtension } from "../features/feature.ts";
 import { ADDED_ALERT_RULES, ALERT_RULES } from "../foundation/alert-rules.ts";
 import { sloMonitorModule } from "./monitor.ts";

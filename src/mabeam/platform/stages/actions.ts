@@ -6,12 +6,12 @@ import {
   choiceField,
   defineAction,
   numberField,
-} from "../../../beam/world/faults/action-spec.ts";
-import { deployFlags, takesFlags } from "../../../foundation/feature-flags/index.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { deployFlags, takesFlags } from "#foundation/feature-flags/index.ts";
 import { LAST_STAGE } from "./flag.ts";
 import { FLAGS, flagsAtStage, STAGE } from "./flags.ts";
 
-declare module "../../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     apply_stage: { readonly stage: number };
     switch_flag: { readonly flag: string; readonly to: "on" | "off" };

@@ -1,7 +1,7 @@
 /** The stage and the flags as parameters of a run. */
 
-import type { ParameterSpec, Parameters } from "../../../beam/world/scenario.ts";
-import type { FlagValues } from "../../../foundation/feature-flags/index.ts";
+import type { ParameterSpec, Parameters } from "#beam/world/scenario.ts";
+import type { FlagValues } from "#foundation/feature-flags/index.ts";
 import { LAST_STAGE } from "./flag.ts";
 import { FLAGS, flagsAtStage, STAGE } from "./flags.ts";
 

@@ -3,10 +3,10 @@
  * hold as data, so with its flag on it is not spawned, and those that exist end.
  */
 
-import type { Context, Module, Term } from "../../../beam/kernel/index.ts";
-import type { ServerCallbacks } from "../../../beam/otp/index.ts";
-import { isFlagOff, subscribeToFlags } from "../../../foundation/feature-flags/index.ts";
-import { defineHelper, RUN, spawnBare } from "../../../foundation/spawn-sites/index.ts";
+import type { Context, Module, Term } from "#beam/kernel/index.ts";
+import type { ServerCallbacks } from "#beam/otp/index.ts";
+import { isFlagOff, subscribeToFlags } from "#foundation/feature-flags/index.ts";
+import { defineHelper, RUN, spawnBare } from "#foundation/spawn-sites/index.ts";
 import type { AgentState, PlatformAgentSpec } from "../../agents/agent-state.ts";
 
 const ASSIGNMENT = "assignment_placeholder";

@@ -1,8 +1,8 @@
 /** The stage and the flags of a running cluster. */
 
-import { pluralize } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { readFlag, readWasOff } from "../../../foundation/feature-flags/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { readFlag, readWasOff } from "#foundation/feature-flags/index.ts";
 import { FLAGS, STAGE } from "./flags.ts";
 
 export interface StageReading {

@@ -1,12 +1,8 @@
 /** How much of the cluster is supervised, and what its coordination monitors have found. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { readSupervision, supervisorsOf } from "../../../beam/world/read-tree.ts";
-import {
-  COORDINATION_MONITOR,
-  type MonitorState,
-  type ProposalHealth,
-} from "../../coordination/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { readSupervision, supervisorsOf } from "#beam/world/read-tree.ts";
+import { COORDINATION_MONITOR, type MonitorState, type ProposalHealth } from "../../coordination/index.ts";
 import { readServerState } from "../readings/team.ts";
 
 export interface Census {

@@ -1,17 +1,12 @@
 /** Running a test suite on a node of the running platform. */
 
-import { type Node, sendFromOutside } from "../../../beam/kernel/index.ts";
-import {
-  type ActionSpec,
-  type Affected,
-  choiceField,
-  defineAction,
-} from "../../../beam/world/faults/action-spec.ts";
-import { nodeIndexOf } from "../../../beam/world/faults/targets.ts";
+import { type Node, sendFromOutside } from "#beam/kernel/index.ts";
+import { type ActionSpec, type Affected, choiceField, defineAction } from "#beam/world/faults/action-spec.ts";
+import { nodeIndexOf } from "#beam/world/faults/targets.ts";
 import { hasRoomForTests } from "./read-tests.ts";
 import { SUITES, TEST_RUNNER } from "./result.ts";
 
-declare module "../../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     run_tests: { readonly suite: string };
   }

@@ -1,6 +1,6 @@
 /** Benchmarks of every service of the node, and of the cost of starting a task under a supervisor. */
 
-import { ok } from "../../../beam/base/index.ts";
+import { ok } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -9,10 +9,10 @@ import {
   type Pid,
   receive,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { stopServer, taskAwait, taskSupervisor } from "../../../beam/otp/index.ts";
-import { isFlagOn } from "../../../foundation/feature-flags/index.ts";
-import { listEntries } from "../../../foundation/registry/index.ts";
+} from "#beam/kernel/index.ts";
+import { stopServer, taskAwait, taskSupervisor } from "#beam/otp/index.ts";
+import { isFlagOn } from "#foundation/feature-flags/index.ts";
+import { listEntries } from "#foundation/registry/index.ts";
 import { pidOf } from "./fixtures.ts";
 import { answersHealthCheck, BENCHMARKS, CLUSTER_SERVICES, SERVICE_OPERATIONS } from "./operations.ts";
 import { concurrently, report, type SuiteOptions } from "./result.ts";

@@ -1,7 +1,7 @@
 /** The event of the test runner. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../../foundation/telemetry/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { Catalogue } from "#foundation/telemetry/index.ts";
 
 export const TEST_EVENTS = {
   "test.finished": {
@@ -12,6 +12,6 @@ export const TEST_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof TEST_EVENTS> {}
 }

@@ -8,7 +8,7 @@ import {
   type Module,
   type Pid,
   receive,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   defineServer,
   dynamicSupervisor,
@@ -17,10 +17,10 @@ import {
   start,
   started,
   stopServer,
-} from "../../../beam/otp/index.ts";
-import { readCurrent, subscribe } from "../../../foundation/consensus/index.ts";
-import { isFlagOn } from "../../../foundation/feature-flags/index.ts";
-import { lookup, register } from "../../../foundation/registry/index.ts";
+} from "#beam/otp/index.ts";
+import { readCurrent, subscribe } from "#foundation/consensus/index.ts";
+import { isFlagOn } from "#foundation/feature-flags/index.ts";
+import { lookup, register } from "#foundation/registry/index.ts";
 import { concurrently, report } from "./result.ts";
 
 const FIXTURE = "test_fixture";

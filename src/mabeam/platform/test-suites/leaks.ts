@@ -1,8 +1,8 @@
 /** The leak test: cycles of starting and stopping a server, once correct and once with a planted slow leak. */
 
-import type { Blocking, Context, Module } from "../../../beam/kernel/index.ts";
-import { dynamicSupervisor, stopServer } from "../../../beam/otp/index.ts";
-import { isFlagOn } from "../../../foundation/feature-flags/index.ts";
+import type { Blocking, Context, Module } from "#beam/kernel/index.ts";
+import { dynamicSupervisor, stopServer } from "#beam/otp/index.ts";
+import { isFlagOn } from "#foundation/feature-flags/index.ts";
 import { pidOf, startFixture } from "./fixtures.ts";
 import { report, sleep } from "./result.ts";
 import { slopeOf } from "./statistics.ts";

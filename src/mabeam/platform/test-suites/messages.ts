@@ -1,6 +1,6 @@
 /** The sentence for the test runner's event. */
 
-import type { MessagesFor } from "../../../beam/world/messages.ts";
+import type { MessagesFor } from "#beam/world/messages.ts";
 import type { TEST_EVENTS } from "./events.ts";
 
 export const TEST_MESSAGES = {

@@ -1,6 +1,6 @@
 /** What a benchmark does with each service: the work that its clients need of it, up to the moment when the result is visible. */
 
-import { ok } from "../../../beam/base/index.ts";
+import { ok } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -8,30 +8,30 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../../beam/kernel/index.ts";
-import { cast, tryCall } from "../../../beam/otp/index.ts";
-import { ALERTS } from "../../../foundation/alerts/index.ts";
-import { createConfigClient, readSettings } from "../../../foundation/config/index.ts";
-import { CONSENSUS, readCurrent } from "../../../foundation/consensus/index.ts";
-import { DISTRIBUTED_SUPERVISOR, whichChildren } from "../../../foundation/distributed-supervision/index.ts";
-import { createEvent, EVENT_STORE, queryEvents, storeEvents } from "../../../foundation/event-store/index.ts";
-import { HEALTH_MONITOR, type NodeHealth } from "../../../foundation/health/index.ts";
-import { withSlot } from "../../../foundation/pool/index.ts";
-import { checkRate, RATE_LIMITS } from "../../../foundation/rate-limiter/index.ts";
-import { lookup, PROCESS_REGISTRY, register, unregister } from "../../../foundation/registry/index.ts";
-import { awaitService, lookupService } from "../../../foundation/service-discovery/index.ts";
-import { CONFIG_SERVER, SERVICE_REGISTRY, tellService } from "../../../foundation/service/index.ts";
-import { feedEvent, type MetricDefinition, seriesHere, TELEMETRY } from "../../../foundation/telemetry/index.ts";
+} from "#beam/kernel/index.ts";
+import { cast, tryCall } from "#beam/otp/index.ts";
+import { ALERTS } from "#foundation/alerts/index.ts";
+import { createConfigClient, readSettings } from "#foundation/config/index.ts";
+import { CONSENSUS, readCurrent } from "#foundation/consensus/index.ts";
+import { DISTRIBUTED_SUPERVISOR, whichChildren } from "#foundation/distributed-supervision/index.ts";
+import { createEvent, EVENT_STORE, queryEvents, storeEvents } from "#foundation/event-store/index.ts";
+import { HEALTH_MONITOR, type NodeHealth } from "#foundation/health/index.ts";
+import { withSlot } from "#foundation/pool/index.ts";
+import { checkRate, RATE_LIMITS } from "#foundation/rate-limiter/index.ts";
+import { lookup, PROCESS_REGISTRY, register, unregister } from "#foundation/registry/index.ts";
+import { CONFIG_SERVER, SERVICE_REGISTRY, tellService } from "#foundation/service/index.ts";
+import { awaitService, lookupService } from "#foundation/service-discovery/index.ts";
+import { feedEvent, type MetricDefinition, seriesHere, TELEMETRY } from "#foundation/telemetry/index.ts";
 import { ACCURACIES, AGENT_DIRECTORY, AGENT_STATES, listAgents } from "../../agents/core/index.ts";
-import { COMMS, runAsync, takeResult } from "../../comms/index.ts";
-import { COORDINATION_MONITOR, read, VARIABLES } from "../../coordination/index.ts";
-import { TUNER, TUNING } from "../../tuning/model/index.ts";
-import { DATA_POOL } from "../calls/names.ts";
 import { AGENT_REPLICAS, replicasHere } from "../../agents/replicas.ts";
 import { AGENT_MANAGER } from "../../agents/requests.ts";
 import { desiredStatus } from "../../agents/roster-server.ts";
-import { SLO_MONITOR } from "../slo/report.ts";
+import { COMMS, runAsync, takeResult } from "../../comms/index.ts";
+import { COORDINATION_MONITOR, read, VARIABLES } from "../../coordination/index.ts";
+import { TUNER, TUNING } from "../../tuning/model/index.ts";
 import { loopView } from "../../tuning/processes/node/view.ts";
+import { DATA_POOL } from "../calls/names.ts";
+import { SLO_MONITOR } from "../slo/report.ts";
 import { sleep } from "./result.ts";
 
 /** The module, and the name under which its operations leave their traces. */

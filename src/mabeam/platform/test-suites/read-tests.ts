@@ -1,7 +1,7 @@
 /** What a node's test runner is doing. Apart from the runner, so that the list of actions loads no suite. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
 import { type Suite, TEST_RUNNER, type TestResult } from "./result.ts";
 
 export const QUEUE_MAX = 12;

@@ -1,13 +1,7 @@
 /** The platform's test suites, and how a suite reports to the runner of its node. */
 
-import {
-  type Blocking,
-  type Context,
-  type Mfa,
-  receiveWithin,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { taskAsync, taskAwait } from "../../../beam/otp/index.ts";
+import { type Blocking, type Context, type Mfa, receiveWithin, type Term } from "#beam/kernel/index.ts";
+import { taskAsync, taskAwait } from "#beam/otp/index.ts";
 
 /** Module and registered name. */
 export const TEST_RUNNER = "test_runner";

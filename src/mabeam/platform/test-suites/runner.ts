@@ -1,14 +1,7 @@
 /** The test runner of a node: idle until a user asks for a suite, then runs one suite at a time and keeps the results. */
 
-import {
-  type Context,
-  emit,
-  isTagged,
-  type Module,
-  type Pid,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
+import { type Context, emit, isTagged, type Module, type Pid, type Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
 import { benchmarks } from "./benchmarks.ts";
 import { fixtureServer, fixtureTests } from "./fixtures.ts";
 import { leakTests } from "./leaks.ts";

@@ -1,6 +1,6 @@
 /** Summaries of timings, the p99 regression gate, and the slope of a series. */
 
-import { meanInterval, quantileOfSorted, sortedCopy } from "../../../beam/numeric/index.ts";
+import { meanInterval, quantileOfSorted, sortedCopy } from "#beam/numeric/index.ts";
 
 /** The gate allows a p99 this many times that of the baseline. */
 const REGRESSION_MAX = 1.05;

@@ -8,9 +8,9 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../../beam/kernel/index.ts";
-import { CONSENSUS, readCurrentAsync } from "../../../foundation/consensus/index.ts";
-import { isFlagOn } from "../../../foundation/feature-flags/index.ts";
+} from "#beam/kernel/index.ts";
+import { CONSENSUS, readCurrentAsync } from "#foundation/consensus/index.ts";
+import { isFlagOn } from "#foundation/feature-flags/index.ts";
 import { concurrently, report, sleep } from "./result.ts";
 
 const WAITING = "waiting_tests";

@@ -1,6 +1,6 @@
 /** The effect of a trial's candidate on every interest, and whether that is known well enough for a vote. */
 
-import { varianceOf } from "../../../beam/numeric/index.ts";
+import { varianceOf } from "#beam/numeric/index.ts";
 import {
   attributableRounds,
   type Case,

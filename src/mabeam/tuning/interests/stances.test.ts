@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ln } from "../../../beam/numeric/index.ts";
+import { ln } from "#beam/numeric/index.ts";
 import { stanceText } from "./stance-text.ts";
 import { causeOf, isResolved, NOTHING_UNNOTICED, stakesOf, unnoticedAfter } from "./stances.ts";
 

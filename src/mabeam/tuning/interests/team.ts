@@ -1,7 +1,7 @@
 /** Who speaks for which interest, and with which limit. */
 
-import { memoizeByObject } from "../../../beam/base/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import {
   type Interest,
   type InterestState,

@@ -6,14 +6,7 @@
  * train for the same loss, so there an extreme result counts only if more agents report it than can be liars.
  */
 
-import {
-  addToMoments,
-  EMPTY_MOMENTS,
-  median,
-  mergeMoments,
-  sumBy,
-  varianceOf,
-} from "../../../beam/numeric/index.ts";
+import { addToMoments, EMPTY_MOMENTS, median, mergeMoments, sumBy, varianceOf } from "#beam/numeric/index.ts";
 import { type Estimate, testGain, withFewValues, Z_95 } from "../measure/index.ts";
 import type { Report } from "../model/index.ts";
 import {

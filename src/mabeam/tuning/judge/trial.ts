@@ -3,7 +3,7 @@
  * others; it must keep the constraints; it wins if it repairs either; and only then does the objective decide.
  */
 
-import { exp } from "../../../beam/numeric/index.ts";
+import { exp } from "#beam/numeric/index.ts";
 import {
   badShare,
   changeOnNodes,

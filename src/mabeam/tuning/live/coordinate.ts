@@ -1,8 +1,8 @@
 /** The coordinator's part in live trials: it chooses their nodes, writes the nodes' windows to the log, and reports what has changed. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { shuffledIndices } from "../../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { shuffledIndices } from "#beam/numeric/index.ts";
 import { mainGoalOf } from "../judge/index.ts";
 import { leaseSize, ROUND_US } from "../log/index.ts";
 import {

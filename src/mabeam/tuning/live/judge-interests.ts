@@ -1,6 +1,6 @@
 /** How interests bear on the judging of a trial: by whose metric, and for how long. */
 
-import { sumBy } from "../../../beam/numeric/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { agentsUp, findProposal, servesLimit } from "../../variables/index.ts";
 import type { Position } from "../interests/index.ts";
 import {

@@ -1,7 +1,7 @@
 /** What the search needs to know of a scene: which variables are worth a trial, what was found around a point, and what is still open. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import type { VariableValue } from "../../variables/index.ts";
 import { excessOverLimit, interestStateOf, limitOf, trendsOf } from "../interests/index.ts";
 import { GAIN_MIN } from "../judge/index.ts";

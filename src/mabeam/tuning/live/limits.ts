@@ -1,7 +1,7 @@
 /** Watches which interests are past their limits, and applies an operator's changes of limits and speakers. */
 
-import { listed } from "../../../beam/base/index.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
+import { listed } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { agentOf, closeAsStale } from "../../variables/index.ts";
 import { excessOverLimit, findInterest, interestStateOf, LIMIT_MARGIN, limitOf } from "../interests/index.ts";
 import { adopt, revise, reviseStudy } from "../log/index.ts";

@@ -3,7 +3,7 @@
  * limit, and only then look for a gain.
  */
 
-import { ln, sumBy } from "../../../beam/numeric/index.ts";
+import { ln, sumBy } from "#beam/numeric/index.ts";
 import type { FloatSpec, IntegerSpec } from "../../variables/index.ts";
 import {
   crossesLimit,

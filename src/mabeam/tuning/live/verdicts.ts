@@ -1,6 +1,6 @@
 /** Chooses the judge of a running trial, and records its verdict in the study's evidence and memory. */
 
-import { ln } from "../../../beam/numeric/index.ts";
+import { ln } from "#beam/numeric/index.ts";
 import { variableOf } from "../../variables/index.ts";
 import { effectsOf, interpolatedLoss, isJudgedFor, studySeenBy } from "../interests/index.ts";
 import {

@@ -1,6 +1,6 @@
 /** The replicated state while one log entry is applied to it, and the steps that all of the loop's commands share. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import {
   agentsUp,
   endProbation,

@@ -3,9 +3,9 @@
  * so a new leader goes on with every trial and probation where the last one stopped.
  */
 
-import { isTagged, type Term } from "../../../beam/kernel/index.ts";
-import { checkUpdate, isNewer, settingsOf } from "../../../foundation/config/index.ts";
-import { type AppliedEntry, DEFERRED, type StateMachine } from "../../../foundation/consensus/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
+import { checkUpdate, isNewer, settingsOf } from "#foundation/config/index.ts";
+import { type AppliedEntry, DEFERRED, type StateMachine } from "#foundation/consensus/index.ts";
 import {
   agentOf,
   awaitsProbation,

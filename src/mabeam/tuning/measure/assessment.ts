@@ -1,6 +1,6 @@
 /** How the agreed values of a study do, from the nodes' newest windows: their load, their level and the SLOs that they miss. */
 
-import { median, sumBy } from "../../../beam/numeric/index.ts";
+import { median, sumBy } from "#beam/numeric/index.ts";
 import type { Goal, LiveStudy, Misses, NodeLoads, Reading, Sample, Slo } from "../model/index.ts";
 import { sampleIn, varianceOverTime } from "./effects.ts";
 import {

@@ -4,7 +4,7 @@
  * the verdict on a value near the limit does not flicker.
  */
 
-import { ln, sumBy } from "../../../beam/numeric/index.ts";
+import { ln, sumBy } from "#beam/numeric/index.ts";
 import type { Goal } from "../model/index.ts";
 import { isLogarithmic } from "./samples.ts";
 import { rankOf, type Tally } from "./tallies.ts";

@@ -1,7 +1,7 @@
 /** Calls a feature's `measure`. The result depends only on the variables and a `Sampling`, so another process can repeat it. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { momentsOf, sumBy, varianceOf } from "../../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { momentsOf, sumBy, varianceOf } from "#beam/numeric/index.ts";
 import type { TuningContext } from "../../variable-definition/index.ts";
 import { decodeValue, type VariableValue, variableOf, variablesOf } from "../../variables/index.ts";
 import type { FeatureVariable, Measurement, Sampling } from "../model/index.ts";

@@ -12,7 +12,7 @@ import {
   rankTestP,
   sumBy,
   varianceOf,
-} from "../../../beam/numeric/index.ts";
+} from "#beam/numeric/index.ts";
 import type { Goal, NodeEvidence, Reading, Round, Sample, Samples, Trial } from "../model/index.ts";
 import { scaledHistogram } from "./histograms.ts";
 import { byNode } from "./outcomes.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { EMPTY_HISTOGRAM, recordValue } from "../../../beam/numeric/index.ts";
+import { EMPTY_HISTOGRAM, recordValue } from "#beam/numeric/index.ts";
 import { LATENCY } from "../testkit/index.ts";
 import { improvedBy, sampleIn } from "./effects.ts";
 import { toLogHistogram } from "./histograms.ts";

@@ -3,7 +3,7 @@
  * that scaling a sample only shifts its buckets.
  */
 
-import { barsOf, exp, type Histogram, ln, sumBy } from "../../../beam/numeric/index.ts";
+import { barsOf, exp, type Histogram, ln, sumBy } from "#beam/numeric/index.ts";
 import type { LogHistogram } from "../model/index.ts";
 
 /** The logarithm of the ratio of two neighbouring buckets. They are finer than those of telemetry, and so add little error. */

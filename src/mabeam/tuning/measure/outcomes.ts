@@ -1,6 +1,6 @@
 /** Tests on the good and bad events of service-level objectives. They are likelihood-ratio tests, which hold for small counts. */
 
-import { ln, sumBy } from "../../../beam/numeric/index.ts";
+import { ln, sumBy } from "#beam/numeric/index.ts";
 import type { Outcomes, Reading, Slo } from "../model/index.ts";
 
 /** Twice the log-likelihood ratio at which a difference counts: 3.2 and 4 standard errors. */

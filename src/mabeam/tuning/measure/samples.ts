@@ -1,6 +1,6 @@
 /** The values of a goal in several windows as one sample of losses, and the comparison of two such samples. */
 
-import { EMPTY_MOMENTS, exp, ln, mergeMoments, varianceOf } from "../../../beam/numeric/index.ts";
+import { EMPTY_MOMENTS, exp, ln, mergeMoments, varianceOf } from "#beam/numeric/index.ts";
 import type { Goal, Sample, Samples, Trial } from "../model/index.ts";
 import { mergeLogHistograms, quantileOf } from "./histograms.ts";
 import { type Estimate, withFewValues, Z_95 } from "./sequential.ts";

@@ -1,6 +1,6 @@
 /** When pooled evidence is enough for a verdict: a truncated sequential test that may be looked at after every round. */
 
-import { logLikelihoodRatio, studentT975, waldBounds } from "../../../beam/numeric/index.ts";
+import { logLikelihoodRatio, studentT975, waldBounds } from "#beam/numeric/index.ts";
 
 /** A gain, and its standard error; the error is null while it is unknown. */
 export interface Estimate {

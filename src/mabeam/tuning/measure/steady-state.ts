@@ -1,6 +1,6 @@
 /** Finds the rounds of a trial that show a candidate's lasting effect: without its warm-up, and without requests that began earlier. */
 
-import { median, sumBy, varianceOf } from "../../../beam/numeric/index.ts";
+import { median, sumBy, varianceOf } from "#beam/numeric/index.ts";
 import type { Goal, Outcomes, Reading, Round, Tail } from "../model/index.ts";
 import { logGain, readingsIn, sampleIn } from "./effects.ts";
 import { byNode, hasMoreBad } from "./outcomes.ts";

@@ -3,7 +3,7 @@
  * means or quantiles.
  */
 
-import { barsOf, sumBy } from "../../../beam/numeric/index.ts";
+import { barsOf, sumBy } from "#beam/numeric/index.ts";
 import type { Goal, LogHistogram } from "../model/index.ts";
 import { mergeLogHistograms, quantileOf, toLogHistogram } from "./histograms.ts";
 import { isLogarithmic } from "./samples.ts";

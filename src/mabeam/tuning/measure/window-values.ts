@@ -7,7 +7,7 @@ import {
   quantileOfHistogram,
   subtractHistogram,
   sumBy,
-} from "../../../beam/numeric/index.ts";
+} from "#beam/numeric/index.ts";
 import type { Goal, Reading, Tail, Values, Window } from "../model/index.ts";
 import { toLogHistogram } from "./histograms.ts";
 import { isLogarithmic } from "./samples.ts";

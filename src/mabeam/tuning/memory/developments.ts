@@ -1,6 +1,6 @@
 /** Compares the nodes' newest windows with what a study remembers, and names the first thing that has changed. */
 
-import { ln, sumBy } from "../../../beam/numeric/index.ts";
+import { ln, sumBy } from "#beam/numeric/index.ts";
 import {
   byNode,
   eventsIn,

@@ -1,6 +1,6 @@
 /** How a study's memory changes with new agreed values, and with the end of a trial. */
 
-import { sumBy } from "../../../beam/numeric/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { byNode } from "../measure/index.ts";
 import {
   type Failure,

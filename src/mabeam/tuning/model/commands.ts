@@ -1,6 +1,6 @@
 /** The measurements that travel to the coordinator as messages, and the commands in which it writes them to the log. */
 
-import type { Override } from "../../../foundation/config/index.ts";
+import type { Override } from "#foundation/config/index.ts";
 import type { Assessment, Development } from "./memory.ts";
 import type { Reading } from "./readings.ts";
 import type { Audit, Observation, TrialChange, Values, Versions } from "./state.ts";

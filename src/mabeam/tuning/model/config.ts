@@ -1,11 +1,11 @@
 /** What a run's tuning loop works on: its variables and settings, and the live metrics that judge them. Part of the nodes' code. */
 
-import { mistake, nearestName } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
-import { type ConfigSchema, checkSetting, type SettingSpec } from "../../../foundation/config/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
-import type { MetricDefinition } from "../../../foundation/telemetry/index.ts";
+import { mistake, nearestName } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { type ConfigSchema, checkSetting, type SettingSpec } from "#foundation/config/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
+import type { MetricDefinition } from "#foundation/telemetry/index.ts";
 import type {
   Constraint,
   Interest as InterestDefinition,

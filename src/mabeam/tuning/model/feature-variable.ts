@@ -1,9 +1,9 @@
 /** A feature's variable as the platform runs it: its specification, and its functions on values as the log holds them. */
 
-import { err, mistake, nearestName, ok, type Result } from "../../../beam/base/index.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+import { err, mistake, nearestName, ok, type Result } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import type { TuningContext, VariableDefinition } from "../../variable-definition/index.ts";
 import {
   checkValue,

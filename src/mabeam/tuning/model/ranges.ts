@@ -5,8 +5,8 @@
  * A range binds only the agents. The log keeps the variable's own limits, so a person can still choose any value.
  */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import type { ParameterSpec } from "../../../beam/world/scenario.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { ParameterSpec } from "#beam/world/scenario.ts";
 import type { VariableDefinition } from "../../variable-definition/index.ts";
 import { checkValue, type VariableSpec, type VariableValue } from "../../variables/index.ts";
 import type { FeatureVariable } from "./feature-variable.ts";

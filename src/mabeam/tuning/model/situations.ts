@@ -1,6 +1,6 @@
 /** What the log, the coordinator and an agent each know when they take a step of the loop. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { VariablesState } from "../../variables/index.ts";
 import type { HasDefect } from "./bugs.ts";
 import type { Sampling, TrialRequest, Window } from "./commands.ts";

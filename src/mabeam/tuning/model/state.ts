@@ -4,7 +4,7 @@
  * Bounded: the newest `TRIALS_KEPT` trials and rollbacks, and `OBSERVATIONS_KEPT` observations of each study.
  */
 
-import type { Override } from "../../../foundation/config/index.ts";
+import type { Override } from "#foundation/config/index.ts";
 import {
   type Change,
   type Stakes,
@@ -39,7 +39,7 @@ export type Samples = { readonly [goal: string]: Sample };
 /** Where evidence comes from: a feature's `measure`, training copies of the model, or the running nodes' metrics. */
 export type Source = "measure" | "training" | "live";
 
-declare module "../../../beam/world/faults/action-spec.ts" {
+declare module "#beam/world/faults/action-spec.ts" {
   interface ActionSpec<A> {
     /** The variables whose best values this action moves. The pages turn to them. */
     readonly retunes?: Source;

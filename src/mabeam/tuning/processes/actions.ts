@@ -5,11 +5,11 @@ import {
   type Affected,
   defineAction,
   type FieldSpec,
-} from "../../../beam/world/faults/action-spec.ts";
-import { requestsTo } from "../../../beam/world/faults/request-action.ts";
+} from "#beam/world/faults/action-spec.ts";
+import { requestsTo } from "#beam/world/faults/request-action.ts";
 import { INTERESTS, type InterestOrder, TUNER } from "../model/index.ts";
 
-declare module "../../../beam/world/faults/action.ts" {
+declare module "#beam/world/faults/action.ts" {
   interface ActionsByKind {
     move_to_interest: { readonly interest: ProposalValue };
     set_limit: { readonly interest: ProposalValue; readonly limit: number };

@@ -5,12 +5,13 @@
  * current value's measurement.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { meanInterval, sum } from "../../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { meanInterval, sum } from "#beam/numeric/index.ts";
+import { type Comparison, SCORE_MAX } from "#ml/learning/index.ts";
+import type { AgentState, MeasuredComparison } from "../../agents/agent-state.ts";
 import { measureProposal } from "../../agents/core/index.ts";
 import { localView } from "../../coordination/index.ts";
-import { type Comparison, SCORE_MAX } from "../../../ml/learning/index.ts";
 import type { TuningContext } from "../../variable-definition/index.ts";
 import {
   type Change,
@@ -21,7 +22,6 @@ import {
   variablesOf,
 } from "../../variables/index.ts";
 import { COST_US, FEATURE_VARIABLES, type FeatureVariable, SAMPLES } from "../model/index.ts";
-import type { AgentState, MeasuredComparison } from "../../agents/agent-state.ts";
 
 const MILLIONTHS = 1_000_000;
 /** A smaller share of the measurement is taken for rounding error. */

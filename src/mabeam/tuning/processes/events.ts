@@ -1,7 +1,7 @@
 /** Domain events of the tuning loop. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../../foundation/telemetry/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { Catalogue } from "#foundation/telemetry/index.ts";
 
 export const TUNING_EVENTS = {
   "tuning.trial_started": {
@@ -51,6 +51,6 @@ export const TUNING_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof TUNING_EVENTS> {}
 }

@@ -3,7 +3,8 @@
  * cannot change a decision. Each node keeps the newest of its own.
  */
 
-import type { Context, Node, ObservationLog, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Node, ObservationLog, Term } from "#beam/kernel/index.ts";
+import type { Candidate, MeasuredComparison, TrialResult } from "../../agents/agent-state.ts";
 import {
   agreedValues,
   type LoopView,
@@ -13,7 +14,6 @@ import {
   TUNING,
   type Values,
 } from "../model/index.ts";
-import type { Candidate, MeasuredComparison, TrialResult } from "../../agents/agent-state.ts";
 
 /** A node's `Window`s, by the time of their end. */
 export const WINDOW_LOG: ObservationLog = { name: "tuning_windows", keysKept: 64 };

@@ -3,9 +3,11 @@
  * It only reads the run. The real vote draws other samples and comes a moment later, so it may end otherwise.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { type Comparison, compareValues } from "#ml/learning/index.ts";
+import type { AgentState } from "../../agents/agent-state.ts";
 import {
   getDataset,
   optionsOf,
@@ -13,7 +15,9 @@ import {
   roundTo2Digits,
   TRAINING_COMPARISON,
 } from "../../agents/core/index.ts";
-import { type Comparison, compareValues } from "../../../ml/learning/index.ts";
+import { MEMBERS_MAX } from "../../agents/roster.ts";
+import { scaleHorizon } from "../../agents/search.ts";
+import { readAgentStates, readTeam } from "../../platform/readings/team.ts";
 import {
   checkValue,
   decodeValue,
@@ -24,10 +28,6 @@ import {
 import { INDEPENDENT_AGENTS_MAX } from "../judge/index.ts";
 import { FEATURE_VARIABLES } from "../model/index.ts";
 import { stepFrom } from "../search/index.ts";
-import type { AgentState } from "../../agents/agent-state.ts";
-import { MEMBERS_MAX } from "../../agents/roster.ts";
-import { scaleHorizon } from "../../agents/search.ts";
-import { readAgentStates, readTeam } from "../../platform/readings/team.ts";
 import { comparePaired } from "./compare.ts";
 
 export interface Forecast {

@@ -3,10 +3,10 @@
  * optimise or must keep within a limit. Pages and reports read the log, and simulated code never does.
  */
 
-import type { Context, ObservationLog } from "../../../beam/kernel/index.ts";
+import type { Context, ObservationLog } from "#beam/kernel/index.ts";
+import { CLIENT_FIGURES } from "../../platform/readings/client-figures.ts";
 import { mergeTallies, type Tally, tallyIn } from "../measure/index.ts";
 import { type Goal, type LiveStudy, type Loop, type LoopView, TUNING } from "../model/index.ts";
-import { CLIENT_FIGURES } from "../../platform/readings/client-figures.ts";
 import type { Recorder } from "./node/windows.ts";
 
 /** What one node measured in one window of half a second. */

@@ -1,6 +1,6 @@
 /** The sentences for the events of the tuning loop. */
 
-import type { MessagesFor } from "../../../beam/world/messages.ts";
+import type { MessagesFor } from "#beam/world/messages.ts";
 import type { TUNING_EVENTS } from "./events.ts";
 
 export const TUNING_MESSAGES = {

@@ -1,6 +1,6 @@
 /** For the health checks, which would take a proposal that waits for its evidence for a stalled one. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { awaitsProbation, type Proposal, type VariablesState } from "../../variables/index.ts";
 import { isRunning, TUNING } from "../model/index.ts";
 import { loopView } from "./node/view.ts";

@@ -1,7 +1,7 @@
 /** The parameter `tuning`, as the agents see it. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import { TUNING_BUGS } from "../model/index.ts";
 
 /** Has a value with `tuning=off`. */

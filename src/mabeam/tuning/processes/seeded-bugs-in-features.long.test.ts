@@ -2,9 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { openScenario, settingsOf } from "../../../api/options.ts";
-import { loadCode } from "../../../api/user-code/load.ts";
+import { Run } from "#analysis/run/run.ts";
+import { openScenario, settingsOf } from "#api/options.ts";
+import { loadCode } from "#api/user-code/load.ts";
 import { TUNING_BUGS } from "../model/index.ts";
 
 const fixture = (name: string): string => readFileSync(`fixtures/tuning/${name}.ts`, "utf8");

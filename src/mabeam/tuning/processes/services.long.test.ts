@@ -1,7 +1,7 @@
 // The tuning rules on services with real queues, each loaded as a user's file and run with all invariants.
 
 import { expect, test } from "vitest";
-import { scoreService } from "../../../testing/testkit/sim/tuned-service.ts";
+import { scoreService } from "#testing/testkit/sim/tuned-service.ts";
 
 async function scored(service, seed, seconds, options = {}) {
   const score = await scoreService({ service, seed, seconds, ...options });

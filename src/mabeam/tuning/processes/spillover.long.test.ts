@@ -2,11 +2,11 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { openScenario, settingsOf } from "../../../api/options.ts";
-import { loadCode } from "../../../api/user-code/load.ts";
-import { TUNING_BUGS } from "../model/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { openScenario, settingsOf } from "#api/options.ts";
+import { loadCode } from "#api/user-code/load.ts";
 import { readTuning } from "../../platform/readings/trials.ts";
+import { TUNING_BUGS } from "../model/index.ts";
 
 const sharedDatabase = loadCode({
   fileName: "own.ts",

@@ -1,6 +1,6 @@
 /** Features' variables as the targets of actions: what forms suggest and campaigns propose. */
 
-import type { ScenarioVariable } from "../../../beam/world/scenario.ts";
+import type { ScenarioVariable } from "#beam/world/scenario.ts";
 import type { VariableSpec, VariableValue } from "../../variables/index.ts";
 import type { FeatureVariable } from "../model/index.ts";
 import { valueNear } from "../search/index.ts";

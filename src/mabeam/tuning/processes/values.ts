@@ -1,7 +1,7 @@
 /** The values of variables as a feature's code sees them: a structured one is data, not text. */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
-import { leasedValues } from "../../../foundation/config/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { leasedValues } from "#foundation/config/index.ts";
 import { localView } from "../../coordination/index.ts";
 import { decodeValue, type Proposal, type VariableValue, variableOf } from "../../variables/index.ts";
 import { FEATURE_VARIABLES } from "../model/index.ts";

@@ -1,12 +1,18 @@
 /** Adds the tuning loop to the code and the supervision tree of its nodes. */
 
-import { mistake } from "../../../beam/base/index.ts";
-import { namedServer } from "../../../beam/otp/index.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { type ConfigSchema, pinsModule, type SettingSpec } from "../../../foundation/config/index.ts";
-import { CONSENSUS } from "../../../foundation/consensus/index.ts";
-import { type HookValue, hookModules } from "../../../foundation/hooks/index.ts";
-import type { MetricDefinition } from "../../../foundation/telemetry/index.ts";
+import { mistake } from "#beam/base/index.ts";
+import { namedServer } from "#beam/otp/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { type ConfigSchema, pinsModule, type SettingSpec } from "#foundation/config/index.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
+import { type HookValue, hookModules } from "#foundation/hooks/index.ts";
+import type { MetricDefinition } from "#foundation/telemetry/index.ts";
+import type { ClusterExtension, PlatformFeature } from "../../platform/features/feature.ts";
+import { ADDED_ALERT_RULES, conditionRule } from "../../platform/foundation/alert-rules.ts";
+import type { MachineGuard } from "../../platform/model/team-machine.ts";
+import { type PlatformParameters, TUNING_PARAMETER } from "../../platform/setup/parameters.ts";
+import { nodeOutcomesModule } from "../../platform/slo/node-outcomes.ts";
+import type { ServiceLevelObjective } from "../../platform/slo/objective.ts";
 import { withTuningLoop } from "../machine/index.ts";
 import type { FeatureVariable } from "../model/index.ts";
 import {
@@ -19,12 +25,6 @@ import {
   takesRange,
   withRange,
 } from "../model/index.ts";
-import type { ClusterExtension, PlatformFeature } from "../../platform/features/feature.ts";
-import { ADDED_ALERT_RULES, conditionRule } from "../../platform/foundation/alert-rules.ts";
-import type { MachineGuard } from "../../platform/model/team-machine.ts";
-import { type PlatformParameters, TUNING_PARAMETER } from "../../platform/setup/parameters.ts";
-import { nodeOutcomesModule } from "../../platform/slo/node-outcomes.ts";
-import type { ServiceLevelObjective } from "../../platform/slo/objective.ts";
 import { TUNING_EVENTS } from "./events.ts";
 import { ROLLED_BACK, tuningServerModule } from "./node/server.ts";
 import { SEARCH_OFF } from "./search-switch.ts";

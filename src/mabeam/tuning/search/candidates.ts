@@ -1,6 +1,6 @@
 /** The points that an agent tries on a measured variable: steps from the best so far, alone and with coupled variables, and the sampler's. */
 
-import { nextOpenUnit, type UniformSource } from "../../../beam/numeric/index.ts";
+import { nextOpenUnit, type UniformSource } from "#beam/numeric/index.ts";
 import type { VariableSpec, VariableValue } from "../../variables/index.ts";
 import { contextAt } from "../measure/index.ts";
 import type { FeatureVariable, Observation, Sampler, Values } from "../model/index.ts";

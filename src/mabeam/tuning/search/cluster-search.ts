@@ -3,7 +3,7 @@
  * first steps are moderate, because a far worse value leaves a backlog that spoils the trials after it.
  */
 
-import { ln } from "../../../beam/numeric/index.ts";
+import { ln } from "#beam/numeric/index.ts";
 import type { FloatSpec, IntegerSpec, VariableSpec } from "../../variables/index.ts";
 import { compareEffects, NO_EFFECT } from "../judge/index.ts";
 import { type ClusterEffect, includesValues, type Values } from "../model/index.ts";

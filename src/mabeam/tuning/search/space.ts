@@ -1,7 +1,7 @@
 /** Variables as a search space in the unit cube, for the samplers and the surrogate model. */
 
-import type { UniformSource } from "../../../beam/numeric/index.ts";
-import { type Parameter, type Place, tpe } from "../../../ml/samplers/index.ts";
+import type { UniformSource } from "#beam/numeric/index.ts";
+import { type Parameter, type Place, tpe } from "#ml/samplers/index.ts";
 import type { FloatSpec, IntegerSpec, VariableSpec, VariableValue } from "../../variables/index.ts";
 import type { Observation, Values } from "../model/index.ts";
 import { positionOf, valueNear } from "./steps.ts";

@@ -4,7 +4,7 @@
  * that moves. The agents share the step through the variable's history.
  */
 
-import { ln, power } from "../../../beam/numeric/index.ts";
+import { ln, power } from "#beam/numeric/index.ts";
 import { type FloatSpec, type IntegerSpec, roundToStep } from "../../variables/index.ts";
 
 type NumberSpec = FloatSpec | IntegerSpec;

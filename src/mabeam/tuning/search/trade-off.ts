@@ -3,7 +3,7 @@
  * predicts the step that leaves the most room to the nearest one.
  */
 
-import { sumBy } from "../../../beam/numeric/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import type { Values } from "../model/index.ts";
 import { type Line, pointAt } from "./line-search.ts";
 import { positionOf } from "./steps.ts";

@@ -1,6 +1,6 @@
 /** The export of what the agents remember. */
 
-import type { FeatureFormat } from "../../../analysis/exports/formats.ts";
+import type { FeatureFormat } from "#analysis/exports/formats.ts";
 
 export const FORMATS: readonly FeatureFormat[] = [
   {

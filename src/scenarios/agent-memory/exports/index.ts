@@ -1,6 +1,6 @@
 /** Writes the agents' memory in the form that the parameter `memory` imports. */
 
-import { type FormatWriters, jsonFile } from "../../../analysis/exports/export-format.ts";
+import { type FormatWriters, jsonFile } from "#analysis/exports/export-format.ts";
 import { manifest } from "../manifest.ts";
 import { memoryDocument } from "../memory-file.ts";
 import { readEntries } from "../readings.ts";

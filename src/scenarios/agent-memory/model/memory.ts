@@ -1,7 +1,7 @@
 /** What an agent remembers. It lives in the agent's checkpoint, so it is saved and replicated with the model. */
 
-import { type AgentState, roleState } from "../../../mabeam/platform/index.ts";
-import type { Decision } from "../../../mabeam/variables/index.ts";
+import { type AgentState, roleState } from "#mabeam/platform/index.ts";
+import type { Decision } from "#mabeam/variables/index.ts";
 import type { Entry, Neighbour, Outcome, Situation } from "./vector-store.ts";
 
 export type Retrieval = {

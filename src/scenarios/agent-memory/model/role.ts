@@ -5,12 +5,12 @@
  * Only trials of the training hyperparameters are stored. An agent that is unreachable when a trial is shared never gets it.
  */
 
-import { type Context, type EventsOf, emit, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import type { AgentRole, AgentState } from "../../../mabeam/platform/index.ts";
-import { optionsOf, optionsWith, saveAgent } from "../../../mabeam/agents/core/index.ts";
-import { localView } from "../../../mabeam/coordination/index.ts";
-import type { StepOptions } from "../../../ml/learning/index.ts";
-import { agentsUp, type VariableValue } from "../../../mabeam/variables/index.ts";
+import { type Context, type EventsOf, emit, isTagged, type Term } from "#beam/kernel/index.ts";
+import { optionsOf, optionsWith, saveAgent } from "#mabeam/agents/core/index.ts";
+import { localView } from "#mabeam/coordination/index.ts";
+import type { AgentRole, AgentState } from "#mabeam/platform/index.ts";
+import { agentsUp, type VariableValue } from "#mabeam/variables/index.ts";
+import type { StepOptions } from "#ml/learning/index.ts";
 import { EMPTY_MEMORY, MEMORY_STATE, type Memory, memoryIn, type Retrieval } from "./memory.ts";
 import { LOST_ON_RESTART, MEMORY, SEARCHES_NEWEST_ONLY } from "./names.ts";
 import {
@@ -43,7 +43,7 @@ export const MEMORY_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof MEMORY_EVENTS, { value: Term }> {}
 }
 

@@ -1,7 +1,7 @@
 /** Trials as vectors, and exact nearest-neighbour search over them. */
 
-import { ln } from "../../../beam/numeric/index.ts";
-import { DIGITS_SHAPE, type Optimiser } from "../../../ml/learning/index.ts";
+import { ln } from "#beam/numeric/index.ts";
+import { DIGITS_SHAPE, type Optimiser } from "#ml/learning/index.ts";
 
 export type Setting = {
   readonly learningRate: number;

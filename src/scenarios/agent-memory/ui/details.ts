@@ -1,13 +1,13 @@
 /** Below the Memory picture: the newest retrievals, what one of them found and changed, and the memory as a file. */
 
 import { useState } from "react";
-import { decodeBytes } from "../../../beam/base/index.ts";
-import { attach } from "../../../worker/attachments/attach.ts";
-import type { Parameters } from "../../../worker/protocol.ts";
-import { type CardPanel, defineTable, formatCell, type Sections } from "../../../dashboard/parts/panel-types.ts";
-import { useSession } from "../../../dashboard/shell/session-context.tsx";
-import { reopenWith } from "../../../dashboard/shell/state/reopen-with.ts";
-import { counted, secondsText } from "../../../dashboard/parts/widgets/words.ts";
+import { decodeBytes } from "#beam/base/index.ts";
+import { type CardPanel, defineTable, formatCell, type Sections } from "#dashboard/parts/panel-types.ts";
+import { counted, secondsText } from "#dashboard/parts/widgets/words.ts";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { reopenWith } from "#dashboard/shell/state/reopen-with.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import type { Parameters } from "#worker/protocol.ts";
 import { parseMemory, whyTooLarge } from "../memory-file.ts";
 import { type Outcome, RADIUS, type Situation } from "../model/vector-store.ts";
 import type { MemoryData, RetrievalRow } from "../view/memory-view.ts";

@@ -2,15 +2,15 @@
 
 import type { ReactNode } from "react";
 import { create, useStore } from "zustand";
-import { useThrottled } from "../../../dashboard/parts/charts/use-throttled.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicAction, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { useRun } from "../../../dashboard/shell/state/hooks.ts";
-import { createJobBatch } from "../../../dashboard/shell/state/job-batch.ts";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { useThrottled } from "#dashboard/parts/charts/use-throttled.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { useRun } from "#dashboard/shell/state/hooks.ts";
+import { createJobBatch } from "#dashboard/shell/state/job-batch.ts";
 import type { Arm } from "../jobs.ts";
 import { manifest } from "../manifest.ts";
 import type { MemoryData } from "../view/memory-view.ts";

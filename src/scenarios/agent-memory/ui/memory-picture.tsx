@@ -1,12 +1,12 @@
 /** The team's memory, the decision that one lookup led to, and what memory saves against two baselines. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../beam/base/index.ts";
-import { Bars } from "../../../dashboard/parts/picture/bars.tsx";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { scoreText } from "../../../dashboard/parts/picture/score.ts";
-import { Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+import { pluralize } from "#beam/base/index.ts";
+import { Bars } from "#dashboard/parts/picture/bars.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { type LegendEntry, Picture, type PictureProps } from "#dashboard/parts/picture/picture.tsx";
+import { scoreText } from "#dashboard/parts/picture/score.ts";
+import { Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
 import type { Arm } from "../jobs.ts";
 import { RADIUS } from "../model/vector-store.ts";
 import type { MemoryData } from "../view/memory-view.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { JOB_RUNNER } from "../jobs.ts";
 import { manifest } from "../manifest.ts";
 import { createMemoryView } from "../view/memory-view.ts";

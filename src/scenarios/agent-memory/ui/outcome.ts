@@ -1,8 +1,8 @@
 /** The lookup that the picture shows, and in one sentence what memory did: to that trial, or to the whole search. */
 
-import { pluralize } from "../../../beam/base/index.ts";
-import { scoreText } from "../../../dashboard/parts/picture/score.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
+import { pluralize } from "#beam/base/index.ts";
+import { scoreText } from "#dashboard/parts/picture/score.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
 import { RADIUS } from "../model/vector-store.ts";
 import type { MemoryData, RetrievalRow } from "../view/memory-view.ts";
 import { changeIn } from "../view/trial-points.ts";

@@ -1,10 +1,10 @@
 /** The remembered trials in a row for each kind of change, oldest first, with the next one that an agent asks about. */
 
 import type { ReactNode } from "react";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link, Polyline } from "../../../dashboard/parts/picture/links.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { type Point, translate } from "#dashboard/parts/picture/geometry.ts";
+import { Link, Polyline } from "#dashboard/parts/picture/links.tsx";
+import { Badge, Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
 import { RADIUS } from "../model/vector-store.ts";
 import type { Remembered } from "../view/memory-view.ts";
 import { changeIn } from "../view/trial-points.ts";

@@ -1,6 +1,6 @@
 /** The worker's side of this feature's page, loaded on demand. */
 
-import type { FeatureViews } from "../../../worker/live-view.ts";
+import type { FeatureViews } from "#worker/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   views: { "agent-memory": async () => (await import("./memory-view.ts")).createMemoryView },

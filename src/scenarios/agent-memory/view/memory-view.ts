@@ -1,9 +1,9 @@
 /** The Memory page: the team's remembered trials, its counters, and the newest retrievals. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { readMetric } from "../../../mabeam/platform/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
+import { readMetric } from "#mabeam/platform/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import type { AgentMemoryParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import type { Retrieval } from "../model/memory.ts";
@@ -27,7 +27,7 @@ export interface MemoryData {
   readonly retrievals: readonly RetrievalRow[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in a run without this feature. */
     readonly "agent-memory": { readonly data: MemoryData | null };

@@ -1,6 +1,6 @@
 /** The coordination functions of the orchestration variables: they gather measurements from the agents and the balancers. */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -9,7 +9,7 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import type { Demand } from "./balancer-state.ts";
 import type { Report } from "./directory.ts";
 import { onEveryNode, tell } from "./messages.ts";

@@ -1,6 +1,6 @@
 /** What a load balancer knows of the agents from their reports, and the queries on it. */
 
-import type { Pid } from "../../../beam/kernel/index.ts";
+import type { Pid } from "#beam/kernel/index.ts";
 import { type AgentType, type Capability, hasAll } from "./agent-types.ts";
 
 export const REPORT_EVERY_US = 250_000;

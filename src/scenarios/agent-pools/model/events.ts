@@ -1,7 +1,7 @@
 /** The events of this feature, and which of them a committed command stands for. */
 
-import { type Context, type EventsOf, emit, type Term } from "../../../beam/kernel/index.ts";
-import { type Answered, refusalIn } from "../../../foundation/consensus/index.ts";
+import { type Context, type EventsOf, emit, type Term } from "#beam/kernel/index.ts";
+import { type Answered, refusalIn } from "#foundation/consensus/index.ts";
 import type { Command } from "./machine.ts";
 import { inWords } from "./names.ts";
 import type { Step } from "./reconcile.ts";
@@ -46,7 +46,7 @@ export const WORKLOAD_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof WORKLOAD_EVENTS> {}
 }
 

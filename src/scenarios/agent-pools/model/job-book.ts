@@ -4,7 +4,7 @@
  * Invariant: arrived = completed + dropped + open. A job may run twice, but only its newest assignment can complete it.
  */
 
-import type { Pid } from "../../../beam/kernel/index.ts";
+import type { Pid } from "#beam/kernel/index.ts";
 import type { Job } from "./jobs.ts";
 import type { Strategy } from "./names.ts";
 

@@ -1,11 +1,11 @@
 /** The jobs: their kinds, their sizes, when they arrive, and the computation behind each. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { cos, nextIndex } from "../../../beam/numeric/index.ts";
-import type { AgentState } from "../../../mabeam/platform/index.ts";
-import { currentRows, getDataset, optionsOf } from "../../../mabeam/agents/core/index.ts";
-import { type Dataset, evaluate, takeRows, trainOnRows } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { cos, nextIndex } from "#beam/numeric/index.ts";
+import { currentRows, getDataset, optionsOf } from "#mabeam/agents/core/index.ts";
+import type { AgentState } from "#mabeam/platform/index.ts";
+import { type Dataset, evaluate, takeRows, trainOnRows } from "#ml/learning/index.ts";
 import type { Capability } from "./agent-types.ts";
 
 export type JobKind = "training" | "evaluation" | "trial";

@@ -3,17 +3,11 @@
  * completed it. It needs no leader, so both sides of a partition go on working.
  */
 
-import {
-  type Context,
-  emit,
-  getDoubleWritten,
-  type Module,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { ln, sum } from "../../../beam/numeric/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { connectedMembers } from "../../../mabeam/platform/index.ts";
-import { asService, HEALTHY, tryPersist } from "../../../foundation/service/index.ts";
+import { type Context, emit, getDoubleWritten, type Module, type Term } from "#beam/kernel/index.ts";
+import { ln, sum } from "#beam/numeric/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { asService, HEALTHY, tryPersist } from "#foundation/service/index.ts";
+import { connectedMembers } from "#mabeam/platform/index.ts";
 import type { Balancer, Batches, Demand } from "./balancer-state.ts";
 import {
   type DirectoryEntry,

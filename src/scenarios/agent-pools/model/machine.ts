@@ -4,8 +4,8 @@
  * Invariant: a command that was derived from the state names what it expects to find, so a late one changes nothing.
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../foundation/consensus/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { StateMachine } from "#foundation/consensus/index.ts";
 import { type QuotaLevel, type RestartPolicy, type VariableId, WORKLOAD } from "./names.ts";
 import {
   type AgentRecord,

@@ -7,8 +7,8 @@ import {
   type Ref,
   type RemoteName,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { connectedMembers } from "../../../mabeam/platform/index.ts";
+} from "#beam/kernel/index.ts";
+import { connectedMembers } from "#mabeam/platform/index.ts";
 import type { Report } from "./directory.ts";
 import type { Job } from "./jobs.ts";
 import type { Command } from "./machine.ts";

@@ -6,7 +6,7 @@
  * in the handler, and every other caller waits.
  */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -15,7 +15,7 @@ import {
   isTagged,
   type Module,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   defineServer,
   noreply,
@@ -24,9 +24,9 @@ import {
   started,
   type Task,
   taskSupervisor,
-} from "../../../beam/otp/index.ts";
-import { traceEnd } from "../../../foundation/call-trace/index.ts";
-import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
+} from "#beam/otp/index.ts";
+import { traceEnd } from "#foundation/call-trace/index.ts";
+import { isFlagOff } from "#foundation/feature-flags/index.ts";
 import type { OrchestrationError } from "./coordination.ts";
 import { tell } from "./messages.ts";
 import {

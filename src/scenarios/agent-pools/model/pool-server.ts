@@ -11,10 +11,9 @@ import {
   type Module,
   type Ref,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { ROSTER, recordHotCall, statusOf, type TeamState } from "../../../mabeam/platform/index.ts";
-import { traceBegin } from "../../../foundation/call-trace/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { traceBegin } from "#foundation/call-trace/index.ts";
 import {
   handleLogMessage,
   type LogClient,
@@ -25,9 +24,10 @@ import {
   submitInOrder,
   submitOnce,
   tickLog,
-} from "../../../foundation/consensus/index.ts";
-import { childOf } from "../../../foundation/distributed-supervision/index.ts";
-import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
+} from "#foundation/consensus/index.ts";
+import { childOf } from "#foundation/distributed-supervision/index.ts";
+import { isFlagOff } from "#foundation/feature-flags/index.ts";
+import { ROSTER, recordHotCall, statusOf, type TeamState } from "#mabeam/platform/index.ts";
 import { typeOfAgent } from "./agent-types.ts";
 import { emitOutcome } from "./events.ts";
 import type { Command } from "./machine.ts";

@@ -1,6 +1,6 @@
 /** Resource quotas: an agent that stays over its quota goes one step up the ladder at a time, and down again once it complies. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import type { Report } from "./directory.ts";
 import type { QuotaStep } from "./machine.ts";
 import { QUOTA_LADDER, SKIPS_WARNING } from "./names.ts";

@@ -1,6 +1,6 @@
 /** The leader's reconciliation: from the agreed state and the roster, the next step for each agent. Pure. */
 
-import type { LifecycleRequest } from "../../../mabeam/platform/index.ts";
+import type { LifecycleRequest } from "#mabeam/platform/index.ts";
 import { AGENT_TYPES, type AgentType } from "./agent-types.ts";
 import type { Command } from "./machine.ts";
 import {

@@ -3,8 +3,8 @@
  * agent's start returns `ignore`, the supervisor gives the agent up, and the pool manager decides; see `reconcile.ts`.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { type AgentSpec, lookUpAgent } from "../../../mabeam/agents/core/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { type AgentSpec, lookUpAgent } from "#mabeam/agents/core/index.ts";
 import { IGNORES_RESTART_POLICY } from "./names.ts";
 import { localCopy, policyOf } from "./workload-state.ts";
 

@@ -1,6 +1,6 @@
 /** The four load-balancing strategies, as pure functions of what is known of the agents. */
 
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { type AgentType, PROFILES } from "./agent-types.ts";
 import { JOBS_MAX } from "./directory.ts";
 import type { Strategy } from "./names.ts";

@@ -1,8 +1,8 @@
 /** The three orchestration variables. Each has a coordination function, which measures, and an adaptation function, which chooses a value. */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { median, sum } from "../../../beam/numeric/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { median, sum } from "#beam/numeric/index.ts";
 import { type AgentType, byPool, hasAll } from "./agent-types.ts";
 import type { Demand } from "./balancer-state.ts";
 import { askAgents, askAgentsAndBalancers, type Coordination, type Measurements } from "./coordination.ts";

@@ -3,15 +3,15 @@
  * tasks and votes, and reports its load.
  */
 
-import { type Context, exit } from "../../../beam/kernel/index.ts";
+import { type Context, exit } from "#beam/kernel/index.ts";
 import {
   type AgentRole,
   type AgentState,
   canComputeNow,
   computeThen,
   roleState,
-} from "../../../mabeam/platform/index.ts";
-import type { Dataset } from "../../../ml/learning/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Dataset } from "#ml/learning/index.ts";
 import { PROFILES, typeOfAgent } from "./agent-types.ts";
 import { JOBS_MAX, REPORT_EVERY_US, type Report } from "./directory.ts";
 import { evaluationSets, type Job, LONGEST_JOB, nominalUs, rowsOf, runJob } from "./jobs.ts";

@@ -1,8 +1,8 @@
 /** What the cluster agrees on through Raft, and the copy of it that every process of a node can read. */
 
-import { pluralize } from "../../../beam/base/index.ts";
-import type { Context, Node } from "../../../beam/kernel/index.ts";
-import type { AgentStatus } from "../../../mabeam/agents/core/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { Context, Node } from "#beam/kernel/index.ts";
+import type { AgentStatus } from "#mabeam/agents/core/index.ts";
 import type { AgentType } from "./agent-types.ts";
 import {
   inWords,

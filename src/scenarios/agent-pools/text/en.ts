@@ -1,6 +1,6 @@
 /** English sentences for the events of this feature. */
 
-import type { MessagesFor } from "../../../beam/world/messages.ts";
+import type { MessagesFor } from "#beam/world/messages.ts";
 import type { WORKLOAD_EVENTS } from "../model/events.ts";
 
 export const en = {

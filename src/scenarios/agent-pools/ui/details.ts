@@ -1,7 +1,7 @@
 /** Below the Pools picture: the agents' variables, the comparison of strategies, and each agent with its quota. */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
 import {
   type CardPanel,
   type Control,
@@ -10,8 +10,8 @@ import {
   formatCell,
   listActionForms,
   type Sections,
-} from "../../../dashboard/parts/panel-types.ts";
-import { formatCount, formatDuration } from "../../../dashboard/parts/widgets/format.ts";
+} from "#dashboard/parts/panel-types.ts";
+import { formatCount, formatDuration } from "#dashboard/parts/widgets/format.ts";
 import { PROFILES } from "../model/agent-types.ts";
 import { inWords } from "../model/names.ts";
 import type { Pools } from "../view/pools-view.ts";

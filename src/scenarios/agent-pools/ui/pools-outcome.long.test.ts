@@ -1,10 +1,10 @@
 // The Pools page on real runs: its button's steps, each ten seconds after the press.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { manifest } from "../manifest.ts";
 import { createPoolsView } from "../view/pools-view.ts";
 import { nextStep, poolsOutcome } from "./pools-outcome.ts";

@@ -1,9 +1,9 @@
 /** What the Pools page says about the load, and which step it offers next. */
 
-import { pluralize } from "../../../beam/base/index.ts";
-import type { Action } from "../../../worker/protocol.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
-import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
+import type { Action } from "#worker/protocol.ts";
 import { AGENT_TYPES, type AgentType } from "../model/agent-types.ts";
 import { JOBS_MAX } from "../model/directory.ts";
 import type { Pools } from "../view/pools-view.ts";

@@ -1,15 +1,15 @@
 /** Jobs flow through the load balancer into the queues of the agents in three pools. A click crashes or starts an agent. */
 
 import { memo, type ReactNode } from "react";
-import { labelAgent, nodeName, pluralize } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { TimeAxis, ValueAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { AgentShape, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
+import { labelAgent, nodeName, pluralize } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { TimeAxis, ValueAxis } from "#dashboard/parts/picture/axes.tsx";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import { type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { AgentShape, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
 import { AGENT_TYPES, type AgentType } from "../model/agent-types.ts";
 import { JOBS_MAX } from "../model/directory.ts";
 import type { JobKind } from "../model/jobs.ts";

@@ -1,9 +1,9 @@
 /** Reads the workload into what the Pools page shows. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { shownSamples, timeOf } from "../../../worker/views/scenario-series.ts";
-import { featureSample, memberNodes } from "../../../mabeam/platform/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { featureSample, memberNodes } from "#mabeam/platform/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { shownSamples, timeOf } from "#worker/views/scenario-series.ts";
 import { manifest } from "../manifest.ts";
 import { AGENT_TYPES } from "../model/agent-types.ts";
 import type { BatchResult, Settings } from "../model/workload-state.ts";
@@ -44,7 +44,7 @@ export interface Pools {
   readonly compared: readonly BatchResult[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly pools: { readonly data: Pools | null };
   }

@@ -1,6 +1,6 @@
 /** Where the open jobs are: at the load balancers, or in the queue of an agent. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import type { AgentType } from "../model/agent-types.ts";
 import type { JobKind } from "../model/jobs.ts";
 import { isInService } from "../model/reconcile.ts";

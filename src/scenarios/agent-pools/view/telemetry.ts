@@ -1,8 +1,8 @@
 /** This feature's rows on the Telemetry page: the jobs, and the workers that serve them. */
 
-import type { Sample } from "../../../analysis/run/samples.ts";
-import { type DeclareTelemetry, growthOf } from "../../../worker/telemetry-rows.ts";
-import { featureSample } from "../../../mabeam/platform/index.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
+import { type DeclareTelemetry, growthOf } from "#worker/telemetry-rows.ts";
 import type { Traffic } from "../readings.ts";
 
 const at = ({ custom }: Sample): Traffic => featureSample(custom, "agent-pools");

@@ -6,11 +6,11 @@
  * - Everything depends only on the run, the inspections and the answer. Uninspected data is not revealed.
  */
 
-import { eventIdText } from "../../../analysis/narration/why.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Action, InputRecord } from "../../../beam/world/faults/action.ts";
-import { CORE_ACTIONS } from "../../../beam/world/faults/core-actions.ts";
-import { describeAction } from "../../../beam/world/faults/describe-action.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Action, InputRecord } from "#beam/world/faults/action.ts";
+import { CORE_ACTIONS } from "#beam/world/faults/core-actions.ts";
+import { describeAction } from "#beam/world/faults/describe-action.ts";
 import { SERVER_NODES } from "../model/on-call-shop.ts";
 import { type Finding, firstLostUs, lookInto } from "./look.ts";
 import { bestLook, fitting, type LookId, looksAt, NOTHING, type Suspect, suspectsAmong } from "./suspects.ts";

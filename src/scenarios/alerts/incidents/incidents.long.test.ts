@@ -1,11 +1,11 @@
 // Incidents are solvable: for any seed an alert fires, exactly one answer is right, and inspections alone lead to it.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { InputRecord } from "../../../beam/world/faults/action.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/faults/action.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { SERVER_NODES } from "../model/on-call-shop.ts";
 import { drawTrouble } from "../model/on-call-trouble.ts";
 import { type Call, callOf, causeOf, findingsOf, INCIDENTS, judge, LOOKS_MAX, solve } from "./incident.ts";

@@ -1,8 +1,8 @@
 /** One inspection of an incident: the metrics that an on-call engineer could measure, and the symptom that they show. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { median } from "../../../beam/numeric/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { median } from "#beam/numeric/index.ts";
 import { type Asked, CALL_TIMEOUT_US, DESK, PROBE, readAsked, SERVER_NODES } from "../model/on-call-shop.ts";
 import { ALL_CALLS, type LookId, type Side, WELL } from "./suspects.ts";
 

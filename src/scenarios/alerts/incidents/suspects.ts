@@ -4,7 +4,7 @@
  * Invariant: nothing here reads the run; `look.ts` maps its metrics to these symptoms.
  */
 
-import type { Action } from "../../../beam/world/faults/action.ts";
+import type { Action } from "#beam/world/faults/action.ts";
 
 /** The faults that can be behind an alert, by their names in the catalogue. */
 const TROUBLES = [

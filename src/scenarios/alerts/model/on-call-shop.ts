@@ -5,19 +5,13 @@
  * Invariant: a client knows only its replies. No state here reveals the fault.
  */
 
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Context, Module, Node, Term } from "../../../beam/kernel/index.ts";
-import { isTagged } from "../../../beam/kernel/index.ts";
-import { sampleDurationUs } from "../../../beam/numeric/index.ts";
-import {
-  type ChildSpec,
-  defineServer,
-  noreply,
-  serverStateOf,
-  started,
-} from "../../../beam/otp/index.ts";
-import { ring } from "../../../foundation/alerts/index.ts";
-import { feedEvent, type MetricDefinition } from "../../../foundation/telemetry/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Context, Module, Node, Term } from "#beam/kernel/index.ts";
+import { isTagged } from "#beam/kernel/index.ts";
+import { sampleDurationUs } from "#beam/numeric/index.ts";
+import { type ChildSpec, defineServer, noreply, serverStateOf, started } from "#beam/otp/index.ts";
+import { ring } from "#foundation/alerts/index.ts";
+import { feedEvent, type MetricDefinition } from "#foundation/telemetry/index.ts";
 
 /** The server nodes, in index order. n1 runs the front end ("desk"). */
 export const SERVER_NODES = ["n2", "n3", "n4", "n5"] as const;

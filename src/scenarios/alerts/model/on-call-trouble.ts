@@ -1,9 +1,9 @@
 /** The hidden fault of `on-call`: its kind, target and time are drawn from the seed and injected as ordinary inputs. */
 
-import { createPrng, SECOND_US } from "../../../beam/base/index.ts";
-import type { Action, InputRecord } from "../../../beam/world/faults/action.ts";
-import { CORE_ACTIONS } from "../../../beam/world/faults/core-actions.ts";
-import { compilePlan } from "../../../beam/world/faults/plan.ts";
+import { createPrng, SECOND_US } from "#beam/base/index.ts";
+import type { Action, InputRecord } from "#beam/world/faults/action.ts";
+import { CORE_ACTIONS } from "#beam/world/faults/core-actions.ts";
+import { compilePlan } from "#beam/world/faults/plan.ts";
 import { SERVER, SERVER_NODES } from "./on-call-shop.ts";
 
 /** Early enough to keep the wait short, and late enough for the alert rules to have a baseline. */

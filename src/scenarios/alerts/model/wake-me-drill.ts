@@ -14,17 +14,10 @@ import {
   type Node,
   type Ref,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import {
-  type ChildSpec,
-  cast,
-  defineServer,
-  noreply,
-  serverStateOf,
-  started,
-} from "../../../beam/otp/index.ts";
-import { type Alert, readAlertServers } from "../../../foundation/alerts/index.ts";
-import { type Catalogue, record } from "../../../foundation/telemetry/index.ts";
+} from "#beam/kernel/index.ts";
+import { type ChildSpec, cast, defineServer, noreply, serverStateOf, started } from "#beam/otp/index.ts";
+import { type Alert, readAlertServers } from "#foundation/alerts/index.ts";
+import { type Catalogue, record } from "#foundation/telemetry/index.ts";
 import { type Illness, SERVERS } from "./wake-me-shop.ts";
 
 export const DRILL = "drill";
@@ -38,7 +31,7 @@ export const DRILL_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof DRILL_EVENTS> {}
 }
 

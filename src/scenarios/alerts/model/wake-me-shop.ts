@@ -3,13 +3,13 @@
  * degraded, some of its calls are very slow.
  */
 
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Context, Module, Term } from "../../../beam/kernel/index.ts";
-import { isTagged } from "../../../beam/kernel/index.ts";
-import { type Distribution, sampleDurationUs } from "../../../beam/numeric/index.ts";
-import { type ChildSpec, cast, defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { ring } from "../../../foundation/alerts/index.ts";
-import { feedEvent, type MetricDefinition } from "../../../foundation/telemetry/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Context, Module, Term } from "#beam/kernel/index.ts";
+import { isTagged } from "#beam/kernel/index.ts";
+import { type Distribution, sampleDurationUs } from "#beam/numeric/index.ts";
+import { type ChildSpec, cast, defineServer, noreply, started } from "#beam/otp/index.ts";
+import { ring } from "#foundation/alerts/index.ts";
+import { feedEvent, type MetricDefinition } from "#foundation/telemetry/index.ts";
 
 export const SERVERS = ["server_1", "server_2", "server_3", "server_4"] as const;
 

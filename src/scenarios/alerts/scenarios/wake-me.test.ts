@@ -1,13 +1,13 @@
 // The alerts of wake-me: when they fire, that commands reach them, and that a crash of the alert service repeats no alert.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import type { Action } from "../../../beam/world/input.ts";
-import { readAlertServers } from "../../../foundation/alerts/read-alerts.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { readAlertServers } from "#foundation/alerts/read-alerts.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { readDrill } from "../model/wake-me-drill.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

@@ -3,19 +3,14 @@
  * latency at different thresholds, and a fourth watches the mean.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { defineSupervisor, PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type {
-  ParameterSpec,
-  ParametersOf,
-  Scenario,
-  ScenarioChart,
-} from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { defineSupervisor, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario, ScenarioChart } from "#beam/world/scenario.ts";
 import {
   ALERT_ACTIONS,
   ALERT_CHECKERS,
@@ -26,8 +21,8 @@ import {
   readAlertServers,
   thresholdsOf,
   valuesOf,
-} from "../../../foundation/alerts/index.ts";
-import { telemetryChild, telemetryModule } from "../../../foundation/telemetry/index.ts";
+} from "#foundation/alerts/index.ts";
+import { telemetryChild, telemetryModule } from "#foundation/telemetry/index.ts";
 import { manifest } from "../manifest.ts";
 import {
   DRILL,

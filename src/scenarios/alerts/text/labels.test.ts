@@ -1,12 +1,12 @@
 // Rule titles are hashed, so they keep their released wording in state and get their display text from the labels.
 
 import { expect, test } from "vitest";
-import { narrate } from "../../../analysis/narration/narrate.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { ensure, SECOND_US } from "../../../beam/base/index.ts";
-import { scenarioSeries } from "../../../worker/views/scenario-series.ts";
-import { alertsOf } from "../../../worker/views/telemetry-view.ts";
+import { narrate } from "#analysis/narration/narrate.ts";
+import { Run } from "#analysis/run/run.ts";
+import { ensure, SECOND_US } from "#beam/base/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { scenarioSeries } from "#worker/views/scenario-series.ts";
+import { alertsOf } from "#worker/views/telemetry-view.ts";
 
 test("rules, alerts, chart lines and narration show the labels", () => {
   const run = new Run(optionsFor("wake-me", 1, { lookEveryS: 1, windowS: 5, lightMs: 1 }));

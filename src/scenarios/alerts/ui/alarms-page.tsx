@@ -1,11 +1,11 @@
 /** What went wrong, and which alerts it raised. The charts and the rules' thresholds are on the Telemetry page. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { IncidentLink } from "../../../dashboard/parts/widgets/incident-link.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { IncidentLink } from "#dashboard/parts/widgets/incident-link.tsx";
 import { outageTopic } from "./outage-topic.tsx";
 import { rulesTopic } from "./rules-topic.tsx";
 

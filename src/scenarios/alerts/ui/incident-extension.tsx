@@ -1,9 +1,9 @@
 /** During an incident, shows only what the player has looked at in place of the telemetry page. */
 
 import { useMemo } from "react";
-import type { ExtensionProps } from "../../../dashboard/page.ts";
-import { useRun, useUi } from "../../../dashboard/shell/state/hooks.ts";
-import { incidentIn } from "../../../dashboard/shell/state/incident-place.ts";
+import type { ExtensionProps } from "#dashboard/page.ts";
+import { useRun, useUi } from "#dashboard/shell/state/hooks.ts";
+import { incidentIn } from "#dashboard/shell/state/incident-place.ts";
 import { IncidentBoard } from "./incident/incident-board.tsx";
 
 export function Extension({ Base, ...props }: ExtensionProps<"telemetry">) {

@@ -1,6 +1,6 @@
 /** This feature's page, and what it adds to the telemetry page, loaded on demand. */
 
-import type { FeaturePages } from "../../../dashboard/page.ts";
+import type { FeaturePages } from "#dashboard/page.ts";
 
 export const PAGES: FeaturePages = {
   pages: { alarms: () => import("./alarms-page.tsx") },

@@ -1,13 +1,13 @@
 /** The front end and its four servers: where the fault is, what it looks like from outside, and whether the alert fires. */
 
 import type { ReactNode } from "react";
-import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Pill } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Queue } from "../../../dashboard/parts/picture/queue.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import { Pill } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Queue } from "#dashboard/parts/picture/queue.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
 import type { Fault, Outage, ServerSymptoms } from "../view/read-outage.ts";
 
 const TOP = 46;

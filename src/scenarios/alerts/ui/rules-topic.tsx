@@ -1,13 +1,13 @@
 /** The latency with its incidents and thresholds, and below it one row for each rule on the same time axis. */
 
 import type { ReactNode } from "react";
-import { TimeAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Link, Polyline } from "../../../dashboard/parts/picture/links.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { TimeAxis } from "#dashboard/parts/picture/axes.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Link, Polyline } from "#dashboard/parts/picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { Mark, RuleRecord, RuleRow } from "../view/read-rule-record.ts";
 
 interface ShownRule extends RuleRow {

@@ -15,7 +15,7 @@ export interface IncidentAssigns {
   readonly verdict: IncidentVerdict | null;
 }
 
-declare module "../../../worker/assigns/platform.ts" {
+declare module "#worker/assigns/platform.ts" {
   interface TelemetryAssigns {
     /** Null unless an incident is open. */
     readonly incident?: IncidentAssigns | null;

@@ -1,7 +1,7 @@
 /** Adds the open incident to the telemetry view. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { numberParam, textParam, type ViewExtension, type ViewParams } from "../../../worker/live-view.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { numberParam, textParam, type ViewExtension, type ViewParams } from "#worker/live-view.ts";
 import { callOf, findingsOf, INCIDENTS, judge, LOOKS_MAX } from "../incidents/incident.ts";
 import { SERVER_NODES } from "../model/on-call-shop.ts";
 import type { IncidentAssigns } from "./incident-assigns.ts";

@@ -1,7 +1,7 @@
 // The page receives only the inspections that were made, and the true cause only after an answer.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { incidentOf } from "./incident-extension.ts";
 
 const SEED = 7;

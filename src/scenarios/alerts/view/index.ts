@@ -1,6 +1,6 @@
 /** This feature's view, and what it adds to the telemetry view, loaded on demand. */
 
-import type { FeatureViews } from "../../../worker/live-view.ts";
+import type { FeatureViews } from "#worker/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   views: { alarms: async () => (await import("./alarms-view.ts")).createAlarmsView },

@@ -1,8 +1,8 @@
 /** The incident of `on-call` with nothing hidden: its faults, every server's symptoms, and the alert. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Action } from "../../../beam/world/faults/action.ts";
-import { readAlertServers } from "../../../foundation/alerts/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import { readAlertServers } from "#foundation/alerts/index.ts";
 import { BACK_S, lookInto } from "../incidents/look.ts";
 import { ALL_CALLS, type Side, WELL } from "../incidents/suspects.ts";
 import { SERVER, SERVER_NODES } from "../model/on-call-shop.ts";

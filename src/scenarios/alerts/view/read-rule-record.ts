@@ -1,7 +1,7 @@
 /** The last quarter of an hour of `wake-me`, from its samples: latency, incidents, and what each rule made of them. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Sample } from "../../../analysis/run/samples.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
 import { type DrillSample, type DrillState, NO_SCORE } from "../model/wake-me-drill.ts";
 
 export interface Mark {

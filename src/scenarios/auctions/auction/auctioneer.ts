@@ -15,8 +15,8 @@ import {
   isTagged,
   type Process,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
+} from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import {
   call,
   defineServer,
@@ -25,7 +25,7 @@ import {
   serverStateOf,
   started,
   tryCall,
-} from "../../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import type { MarketCall } from "./bidder.ts";
 import type { Accounts } from "./book.ts";
 import { CHARGES_WANTED, OVERSELLS } from "./bugs.ts";

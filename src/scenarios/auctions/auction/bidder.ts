@@ -14,14 +14,8 @@ import {
   isTagged,
   type Process,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import {
-  defineServer,
-  type NoreplyResult,
-  noreply,
-  serverStateOf,
-  started,
-} from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, type NoreplyResult, noreply, serverStateOf, started } from "#beam/otp/index.ts";
 import { observeJobs, observeShader } from "./history.ts";
 import { drawJobs, drawPackages, shade } from "./jobs.ts";
 import { type Bid, type Demand, worthOf } from "./mechanism.ts";

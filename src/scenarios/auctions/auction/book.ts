@@ -7,8 +7,8 @@
  * - Postings are idempotent. Ids increase, so one with an id at or below the newest is not applied.
  */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 
 export type Accounts = { readonly [account: string]: number };
 

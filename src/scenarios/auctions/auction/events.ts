@@ -1,7 +1,7 @@
 /** Domain events of a market. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../../beam/otp/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/otp/index.ts";
 
 export const MARKET_EVENTS = {
   "market.round_settled": {
@@ -30,6 +30,6 @@ export const MARKET_EVENTS = {
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof MARKET_EVENTS> {}
 }

@@ -3,12 +3,7 @@
  * the last one.
  */
 
-import {
-  type Context,
-  type Node,
-  type ObservationLog,
-  readObservations,
-} from "../../../beam/kernel/index.ts";
+import { type Context, type Node, type ObservationLog, readObservations } from "#beam/kernel/index.ts";
 import type { Bid } from "./mechanism.ts";
 import type { ClosedRound } from "./round.ts";
 

@@ -4,7 +4,7 @@
  * Invariant: values never increase, so the first jobs are the best.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { type Bid, type Demand, isPackages } from "./mechanism.ts";
 import { HOURS, type PackageBid } from "./package.ts";
 

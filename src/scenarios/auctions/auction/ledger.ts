@@ -5,15 +5,9 @@
  * that crashed after posting can still announce the result.
  */
 
-import type { Context, Process } from "../../../beam/kernel/index.ts";
-import { getDoubleWritten, putDoubleWritten } from "../../../beam/kernel/index.ts";
-import {
-  type CallResult,
-  defineServer,
-  reply,
-  serverStateOf,
-  started,
-} from "../../../beam/otp/index.ts";
+import type { Context, Process } from "#beam/kernel/index.ts";
+import { getDoubleWritten, putDoubleWritten } from "#beam/kernel/index.ts";
+import { type CallResult, defineServer, reply, serverStateOf, started } from "#beam/otp/index.ts";
 import { TREASURY, transfersOf } from "./allowance.ts";
 import { type Accounts, type Book, openBook, type Posting, post } from "./book.ts";
 import { BOOKS_AGAIN, LOSES_PAYMENTS } from "./bugs.ts";

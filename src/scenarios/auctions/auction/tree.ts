@@ -4,8 +4,8 @@
  * The auctioneer depends on the ledger, so when the ledger exits both restart (`rest_for_one`). Agents restart independently.
  */
 
-import type { ChildSpec } from "../../../beam/otp/index.ts";
-import { defineSupervisor, namedServer } from "../../../beam/otp/index.ts";
+import type { ChildSpec } from "#beam/otp/index.ts";
+import { defineSupervisor, namedServer } from "#beam/otp/index.ts";
 import { TREASURY } from "./allowance.ts";
 import { type AuctioneerPlan, auctioneerModule } from "./auctioneer.ts";
 import { type BidderPlan, bidderModule } from "./bidder.ts";

@@ -1,12 +1,8 @@
 /** Checks that an exchange conserves credits and units, executes each request once, and matches in price-time priority. */
 
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import {
-  serverRule,
-  serviceChanges,
-  serviceChecker,
-} from "../../../foundation/checkers/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { serverRule, serviceChanges, serviceChecker } from "#foundation/checkers/index.ts";
 import { totalOf } from "../auction/index.ts";
 import {
   type Clearing,

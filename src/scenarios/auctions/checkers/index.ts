@@ -1,13 +1,9 @@
 /** Checks that a market conserves money, sells no more than its supply, and sells only to bidders that accepted the price. */
 
-import { sum } from "../../../beam/numeric/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import {
-  serverRule,
-  serviceChanges,
-  serviceChecker,
-} from "../../../foundation/checkers/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { serverRule, serviceChanges, serviceChecker } from "#foundation/checkers/index.ts";
 import {
   AUCTIONEER,
   type AuctioneerState,

@@ -7,8 +7,8 @@
  * - An order counts as far as its trader's account covers it beside all its other orders.
  */
 
-import { assert } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
+import { assert } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { type Accounts, type Book, openBook, post } from "../auction/index.ts";
 import { JUMPS_QUEUE, MISSES_EQUAL_PRICE, SHORTS_SELLER } from "./bugs.ts";
 import type { Letter, NewOrder } from "./messages.ts";

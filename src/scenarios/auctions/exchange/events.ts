@@ -1,7 +1,7 @@
 /** Domain events of an exchange. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../../beam/otp/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/otp/index.ts";
 
 export const EXCHANGE_EVENTS = {
   "exchange.traded": {
@@ -24,6 +24,6 @@ export const EXCHANGE_EVENTS = {
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof EXCHANGE_EVENTS> {}
 }

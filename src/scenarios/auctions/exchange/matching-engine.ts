@@ -14,8 +14,8 @@ import {
   type Process,
   putDoubleWritten,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, serverStateOf, started } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, noreply, serverStateOf, started } from "#beam/otp/index.ts";
 import type { Accounts } from "../auction/index.ts";
 import { REPEATS_LETTER } from "./bugs.ts";
 import { type Clearing, carryOut, openClearing } from "./clearing.ts";

@@ -1,6 +1,6 @@
 /** Messages between traders and the exchange. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Order, Side } from "./order-book.ts";
 
 /** A new order. Without a price it is a market order, which fills against the book and never rests. */

@@ -7,7 +7,7 @@
  *   "Zero is Not Enough"; here the target itself moves, not a margin on the limit price).
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { VALUE_MAX } from "../auction/index.ts";
 import type { Shout } from "./messages.ts";
 import type { STRATEGIES } from "./names.ts";

@@ -3,15 +3,8 @@
  * until answered, so no order is lost. The exchange holds its assets; it keeps only its jobs and gains.
  */
 
-import {
-  type Context,
-  emit,
-  isDamaged,
-  isTagged,
-  type Process,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, serverStateOf, started } from "../../../beam/otp/index.ts";
+import { type Context, emit, isDamaged, isTagged, type Process, type Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, serverStateOf, started } from "#beam/otp/index.ts";
 import { VALUE_MAX } from "../auction/index.ts";
 import type { Account, Letter, NewOrder, Tick } from "./messages.ts";
 import { TRADER } from "./names.ts";

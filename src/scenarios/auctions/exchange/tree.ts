@@ -1,7 +1,7 @@
 /** The supervision trees of an exchange: its matching engine on one node, traders on the others. */
 
-import type { ChildSpec } from "../../../beam/otp/index.ts";
-import { defineSupervisor, namedServer } from "../../../beam/otp/index.ts";
+import type { ChildSpec } from "#beam/otp/index.ts";
+import { defineSupervisor, namedServer } from "#beam/otp/index.ts";
 import { type EnginePlan, matchingEngineModule, type TraderSeat } from "./matching-engine.ts";
 import { MATCHING_ENGINE, TRADER } from "./names.ts";
 import { type TraderPlan, traderModule } from "./trader.ts";

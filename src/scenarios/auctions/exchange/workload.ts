@@ -3,7 +3,7 @@
  * which carry over.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { type Demand, drawJobs, worthOf } from "../auction/index.ts";
 import type { Account } from "./messages.ts";
 

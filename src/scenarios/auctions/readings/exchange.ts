@@ -3,8 +3,8 @@
  * surplus, which no trader knows.
  */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
 import { optimalWelfare, worthOf } from "../auction/index.ts";
 import {
   type Clearing,

@@ -1,8 +1,8 @@
 /** Reads a market: its auctioneer, accounts and agents, including the true values that its processes hide from each other. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
 import {
   AUCTIONEER,
   type AuctioneerState,

@@ -1,10 +1,10 @@
 // Compares selling a night's hours as packages and one by one, to the same agents.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { readMarket } from "../readings/market.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

@@ -3,8 +3,8 @@
  * training job, which needs several consecutive hours.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { PACKAGE_RULES } from "../auction/index.ts";
 import { manifest } from "../manifest.ts";
 import { type WhoGetsTheGpuParameters, whoGetsTheGpu } from "./who-gets-the-gpu.ts";

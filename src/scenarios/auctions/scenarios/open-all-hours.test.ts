@@ -1,11 +1,11 @@
 // The exchange finds the equilibrium price, even with random traders, and no fault loses an order or a unit.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import type { Action, InputRecord } from "../../../beam/world/input.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { totalOf } from "../auction/index.ts";
 import { type ExchangeReading, exchangeFigures, readExchange } from "../readings/exchange.ts";
 

@@ -3,17 +3,12 @@
  * 15 s their jobs change, and with them who should hold how many. Some of the agents name prices at random.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type {
-  ParameterSpec,
-  ParametersOf,
-  Scenario,
-  ScenarioChart,
-} from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario, ScenarioChart } from "#beam/world/scenario.ts";
 import { EXCHANGE_CHECKERS } from "../checkers/exchange.ts";
 import {
   EXCHANGE_HALL,

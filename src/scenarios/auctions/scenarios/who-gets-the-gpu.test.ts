@@ -1,12 +1,12 @@
 // The market shows the intended effect under every rule, and conserves money under faults.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import type { Action, InputRecord } from "../../../beam/world/input.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { totalOf } from "../auction/index.ts";
 import { type MarketReading, readMarket } from "../readings/market.ts";
 

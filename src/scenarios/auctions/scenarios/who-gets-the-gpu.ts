@@ -3,17 +3,12 @@
  * who gets them and what they cost; the first agent may lie about what its jobs are worth.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type {
-  ParameterSpec,
-  ParametersOf,
-  Scenario,
-  ScenarioChart,
-} from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario, ScenarioChart } from "#beam/world/scenario.ts";
 import { ACTIONS } from "../actions.ts";
 import {
   AUCTIONEER,

@@ -1,6 +1,6 @@
 /** English sentences for the events of this feature. */
 
-import type { MessagesFor } from "../../../beam/world/messages.ts";
+import type { MessagesFor } from "#beam/world/messages.ts";
 import type { MARKET_EVENTS } from "../auction/events.ts";
 import type { EXCHANGE_EVENTS } from "../exchange/events.ts";
 

@@ -1,6 +1,6 @@
 /** Glossary terms for auctions and fairness. */
 
-import { type FeatureGlossary, term } from "../../../analysis/glossary/term.ts";
+import { type FeatureGlossary, term } from "#analysis/glossary/term.ts";
 
 export const GLOSSARY: FeatureGlossary = {
   position: 10,

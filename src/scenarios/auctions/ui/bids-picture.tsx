@@ -1,20 +1,20 @@
 /** The last round as a column for each job, the highest bid first, beside what the agents have gained so far. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../beam/base/index.ts";
-import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Panel } from "../../../dashboard/parts/picture/panel.tsx";
+import { percentText } from "#beam/base/index.ts";
+import { type Point, translate } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Panel } from "#dashboard/parts/picture/panel.tsx";
 import {
   type Canvas,
   type LegendEntry,
   Picture,
   type PictureProps,
-} from "../../../dashboard/parts/picture/picture.tsx";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/picture/picture.tsx";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { MarketAssigns, MarketRound, RoundTotal, UnitBid } from "../view/market-assigns.ts";
 import { passedOver } from "../view/round-figures.ts";
 import { ruleWords } from "./market-messages.ts";

@@ -1,9 +1,9 @@
 /** Around a market's picture: its one control, each agent with its strategy, and the prices over time. */
 
-import { percentText } from "../../../beam/base/index.ts";
-import { SeriesChart } from "../../../dashboard/parts/charts/series-chart.tsx";
-import type { PageProps } from "../../../dashboard/page.ts";
-import type { ActionFormSpec } from "../../../dashboard/parts/panel-types.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { SeriesChart } from "#dashboard/parts/charts/series-chart.tsx";
+import type { ActionFormSpec } from "#dashboard/parts/panel-types.ts";
 import {
   type CardPanel,
   type Control,
@@ -11,8 +11,8 @@ import {
   flagCell,
   formatCell,
   type Sections,
-} from "../../../dashboard/parts/panel-types.ts";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+} from "#dashboard/parts/panel-types.ts";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
 import type { ExchangeAssigns } from "../view/market-assigns.ts";
 import { roundSentence, ruleWords, shadesWith, shadeText, strategyText } from "./market-messages.ts";
 

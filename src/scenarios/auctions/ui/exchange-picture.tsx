@@ -1,16 +1,16 @@
 /** The latest trades against the equilibrium price, beside the waiting offers on the same scale of prices. */
 
 import type { ReactNode } from "react";
-import { TimeAxis, ValueAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link, Polyline } from "../../../dashboard/parts/picture/links.tsx";
+import { TimeAxis, ValueAxis } from "#dashboard/parts/picture/axes.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Link, Polyline } from "#dashboard/parts/picture/links.tsx";
 import {
   type Canvas,
   type LegendEntry,
   Picture,
   type PictureProps,
-} from "../../../dashboard/parts/picture/picture.tsx";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+} from "#dashboard/parts/picture/picture.tsx";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
 import type { ExchangeAssigns } from "../view/market-assigns.ts";
 import { randomTraders } from "./outcome.ts";
 

@@ -1,16 +1,16 @@
 /** The hours of one night under both rules: which each agent needs, which it got, and whether its job can run. */
 
 import type { ReactNode } from "react";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Panel } from "../../../dashboard/parts/picture/panel.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Panel } from "#dashboard/parts/picture/panel.tsx";
 import {
   type Canvas,
   type LegendEntry,
   Picture,
   type PictureProps,
-} from "../../../dashboard/parts/picture/picture.tsx";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/picture/picture.tsx";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import { HOURS } from "../auction/package.ts";
 import { PACKAGE_RULES } from "../auction/rule-names.ts";
 import type { HoursRow, HoursSale, MarketAssigns } from "../view/market-assigns.ts";

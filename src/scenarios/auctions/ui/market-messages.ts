@@ -1,7 +1,7 @@
 /** The market page's text about rules and rounds. Every number in a sentence comes from the round's data. */
 
-import { formatCount, formatNumber } from "../../../dashboard/parts/widgets/format.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { formatCount, formatNumber } from "#dashboard/parts/widgets/format.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { MarketRound } from "../view/market-assigns.ts";
 
 interface RuleWords {

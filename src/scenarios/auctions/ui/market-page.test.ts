@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
 import { isWasted, passedOver, worthOfSale } from "../view/round-figures.ts";
 
 test("equal shares pass jobs over, an auction does not, shading pays until the prices are those of VCG", async () => {

@@ -1,14 +1,14 @@
 /** The market page: an auction's last round, or a continuous exchange. The user can change the rule and how agents bid. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { PanelControl } from "../../../dashboard/parts/panel-control.tsx";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { useRun } from "../../../dashboard/shell/state/hooks.ts";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { PanelControl } from "#dashboard/parts/panel-control.tsx";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { useRun } from "#dashboard/shell/state/hooks.ts";
 import { isPackageRule } from "../auction/rule-names.ts";
 import type { WhoGetsTheGpuParameters } from "../scenarios/who-gets-the-gpu.ts";
 import { BidsPicture } from "./bids-picture.tsx";

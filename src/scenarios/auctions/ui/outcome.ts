@@ -1,10 +1,10 @@
 /** What the rounds since the last change, or the latest trades, came to, in one sentence, and what to try next. */
 
-import { percentText } from "../../../beam/base/index.ts";
-import type { Action } from "../../../worker/protocol.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/contract.ts";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
-import { counted, secondsText } from "../../../dashboard/parts/widgets/words.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/contract.ts";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
+import { counted, secondsText } from "#dashboard/parts/widgets/words.ts";
+import type { Action } from "#worker/protocol.ts";
 import { isPackageRule } from "../auction/rule-names.ts";
 import type { ExchangeAssigns, MarketAssigns, MarketRound, RoundTotal } from "../view/market-assigns.ts";
 import { roundSentence, ruleWords } from "./market-messages.ts";

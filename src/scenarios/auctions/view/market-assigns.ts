@@ -1,6 +1,6 @@
 /** Assigns of the market page. Conventions: worker/assigns/views.ts. */
 
-import type { MetricSeries } from "../../../worker/assigns/platform.ts";
+import type { MetricSeries } from "#worker/assigns/platform.ts";
 import type { Shader } from "../auction/index.ts";
 
 /** An auction's rule, bids, allocation and efficiency, or else the state of an exchange. */
@@ -173,7 +173,7 @@ export interface TraderRow {
   readonly gained: number | null;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly market: MarketAssigns;
   }

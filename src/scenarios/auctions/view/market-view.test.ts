@@ -1,7 +1,7 @@
 // Tests the assigns of a round, and that they are computed only once.
 import { expect, test } from "vitest";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { createMarketView } from "./market-view.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

@@ -4,14 +4,14 @@
  * A finished round never changes, so its assigns are computed once.
  */
 
-import { eventsFrom } from "../../../analysis/run/event-index.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Sample } from "../../../analysis/run/samples.ts";
-import { nodeName } from "../../../beam/base/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { eventsNamed } from "../../../beam/world/domain-log.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { scenarioSeries, shownSamples, timeOf } from "../../../worker/views/scenario-series.ts";
+import { eventsFrom } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { eventsNamed } from "#beam/world/domain-log.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { scenarioSeries, shownSamples, timeOf } from "#worker/views/scenario-series.ts";
 import { hoursWanted, isPackageRule, isPackages, rulesLike, unitsWon } from "../auction/index.ts";
 import {
   MATCHING_ENGINE,

@@ -1,7 +1,7 @@
 /** Sums the figures of the newest auction rounds that had the same rule and the same bid shading: those since the user's last change. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import {
   type ClosedRound,
   isPackageRule,

@@ -4,8 +4,8 @@
  * Invariant: the test rows are read only after the best pipeline has been committed, and by no agent.
  */
 
-import { type Context, type EventsOf, emit } from "../../../beam/kernel/index.ts";
-import type { Answer, RoundProtocol } from "../../../mabeam/rounds/index.ts";
+import { type Context, type EventsOf, emit } from "#beam/kernel/index.ts";
+import type { Answer, RoundProtocol } from "#mabeam/rounds/index.ts";
 import { AUTOML, SELECTS_FIRST } from "./names.ts";
 import { describePipeline, fullSplitOf, measure, type Pipeline } from "./pipeline.ts";
 import { JOB_SECONDS_MAX } from "./role.ts";
@@ -39,7 +39,7 @@ export const AUTOML_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof AUTOML_EVENTS> {}
 }
 

@@ -1,6 +1,6 @@
 /** Column statistics that the preprocessing steps and the model families share. */
 
-import type { Dataset } from "../../../ml/learning/index.ts";
+import type { Dataset } from "#ml/learning/index.ts";
 
 export function columnMeans({ rows, featureCount, features }: Dataset): Float64Array {
   const means = new Float64Array(featureCount);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { createPrng } from "../../../beam/base/index.ts";
-import { digitsOf } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { digitsOf } from "#ml/learning/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { measure, REDUCTIONS, SCALERS } from "./pipeline.ts";
 import { fitFeatureSelection, fitPca } from "./preprocessing.ts";
 import { countTestRows, sampleOf, splitsOf } from "./splits.ts";

@@ -1,8 +1,8 @@
 /** A pipeline: a scaler, a dimensionality reduction and a model; and how one is fitted and scored. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import type { Dataset, Layer } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { Dataset, Layer } from "#ml/learning/index.ts";
 import { extraTrees } from "./families/extra-trees.ts";
 import type { Family, Prediction } from "./families/family.ts";
 import { gradientBoosting } from "./families/gradient-boosting.ts";

@@ -1,8 +1,8 @@
 /** Preprocessing steps. Each is fitted on the rows it is given, and returns a function that transforms any rows. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { dot, euclideanNorm, nextOpenUnit } from "../../../beam/numeric/index.ts";
-import { type Dataset, type Layer, linearLayer } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { dot, euclideanNorm, nextOpenUnit } from "#beam/numeric/index.ts";
+import { type Dataset, type Layer, linearLayer } from "#ml/learning/index.ts";
 import { columnMeans, columnVariances, crossProducts, scatterMatrix } from "./matrix.ts";
 
 export interface Transform {

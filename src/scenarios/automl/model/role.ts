@@ -1,16 +1,16 @@
 /** What an agent does for the search: propose and bid, rank the shortlist, or train the winner on all rows. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { type Context, isTagged } from "../../../beam/kernel/index.ts";
-import { nextIndex, nextOpenUnit, type UniformSource } from "../../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { type Context, isTagged } from "#beam/kernel/index.ts";
+import { nextIndex, nextOpenUnit, type UniformSource } from "#beam/numeric/index.ts";
 import {
   type AgentRole,
   type AgentState,
   canComputeNow,
   computeThen,
   roleState,
-} from "../../../mabeam/platform/index.ts";
-import { type Agreed, heldAnswer, requestIn, sendIfAnswer } from "../../../mabeam/rounds/index.ts";
+} from "#mabeam/platform/index.ts";
+import { type Agreed, heldAnswer, requestIn, sendIfAnswer } from "#mabeam/rounds/index.ts";
 import { AUTOML, SCALER_SEES_TEST, type Strategy, VALIDATES_ON_TEST } from "./names.ts";
 import {
   describePipeline,

@@ -4,12 +4,12 @@
  * The test rows come out of the platform's held-out rows, because a table's encoding is fitted on the training rows.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { shuffledIndices, sum, type UniformSource } from "../../../beam/numeric/index.ts";
-import type { LearningTask } from "../../../mabeam/platform/index.ts";
-import { getOriginalDataset } from "../../../mabeam/agents/core/index.ts";
-import { type Dataset, takeRows } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { shuffledIndices, sum, type UniformSource } from "#beam/numeric/index.ts";
+import { getOriginalDataset } from "#mabeam/agents/core/index.ts";
+import type { LearningTask } from "#mabeam/platform/index.ts";
+import { type Dataset, takeRows } from "#ml/learning/index.ts";
 
 export interface Rows extends Dataset {
   readonly isTest: Uint8Array;

@@ -1,7 +1,7 @@
 /** automl: the platform's agents search for a pipeline, and a test split that none of them has seen judges it. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { platformPreset } from "../../platform/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";

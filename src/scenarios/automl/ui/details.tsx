@@ -1,18 +1,18 @@
 /** Below the family tree: the report, what each round proposed, and the best error beside that of the previous search. */
 
-import { percentText } from "../../../beam/base/index.ts";
-import type { Metric } from "../../../ml/learning/index.ts";
-import { lazyComponent } from "../../../dashboard/shell/loading/lazy-component.tsx";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { defineTable, formatCell, type PanelList, type Sections } from "../../../dashboard/parts/panel-types.ts";
-import type { TimeSeriesData } from "../../../dashboard/parts/time-series.tsx";
+import { percentText } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { defineTable, formatCell, type PanelList, type Sections } from "#dashboard/parts/panel-types.ts";
+import type { TimeSeriesData } from "#dashboard/parts/time-series.tsx";
+import { lazyComponent } from "#dashboard/shell/loading/lazy-component.tsx";
+import type { Metric } from "#ml/learning/index.ts";
 import type { SearchSummary } from "../readings.ts";
 import type { PipelinesData } from "../view/pipelines-view.ts";
 
 type Page = Pick<PageProps<"pipelines">, "params" | "setParams">;
 
 const Report = lazyComponent(
-  async () => (await import("../../../dashboard/parts/report/model-report.tsx")).ModelReportView,
+  async () => (await import("#dashboard/parts/report/model-report.tsx")).ModelReportView,
   { subject: "The report" },
 );
 

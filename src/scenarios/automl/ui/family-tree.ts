@@ -1,6 +1,6 @@
 /** The selected pipelines as a family tree: the path to the best, each block's steps, and its place in a grid. */
 
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { PipelinesData, Selected } from "../view/pipelines-view.ts";
 
 export interface Step {

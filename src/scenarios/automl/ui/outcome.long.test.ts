@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { openOnTable } from "../../../testing/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
 import { manifest } from "../manifest.ts";
 import { createPipelinesView } from "../view/pipelines-view.ts";
 import { blocksOf, pathToBest, sourceOf, stepsOf } from "./family-tree.ts";

@@ -1,9 +1,9 @@
 /** What the search has achieved, and how that compares with random search, in one sentence. */
 
-import type { TableBaselines } from "../../../ml/scoring/index.ts";
-import { baselinesText, scoreText } from "../../../dashboard/parts/picture/score.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+import { baselinesText, scoreText } from "#dashboard/parts/picture/score.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
+import type { TableBaselines } from "#ml/scoring/index.ts";
 import type { SearchSummary } from "../readings.ts";
 import type { PipelinesData } from "../view/pipelines-view.ts";
 import { pathToBest } from "./family-tree.ts";

@@ -1,15 +1,15 @@
 /** The Pipelines page: the family tree of the search, what each round proposed, and the test score. */
 
 import type { ReactNode } from "react";
-import type { Action } from "../../../worker/protocol.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import { type Rerun, useRerun } from "../../../dashboard/parts/use-rerun.ts";
-import type { TopicAction, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { useBaselines } from "../../../dashboard/parts/report/use-baselines.ts";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { useBaselines } from "#dashboard/parts/report/use-baselines.ts";
+import { type Rerun, useRerun } from "#dashboard/parts/use-rerun.ts";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import type { Action } from "#worker/protocol.ts";
 import { manifest } from "../manifest.ts";
 import { ROUNDS_MAX } from "../model/names.ts";
 import type { PipelinesData } from "../view/pipelines-view.ts";

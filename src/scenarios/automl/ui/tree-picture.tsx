@@ -1,14 +1,19 @@
 /** The family tree of the selected pipelines, coloured by score, above the comparison with random search. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../beam/base/index.ts";
-import { Bars } from "../../../dashboard/parts/picture/bars.tsx";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { scoreText } from "../../../dashboard/parts/picture/score.ts";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { pluralize } from "#beam/base/index.ts";
+import { Bars } from "#dashboard/parts/picture/bars.tsx";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import {
+  type Canvas,
+  type LegendEntry,
+  Picture,
+  type PictureProps,
+} from "#dashboard/parts/picture/picture.tsx";
+import { scoreText } from "#dashboard/parts/picture/score.ts";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
 import type { PipelinesData } from "../view/pipelines-view.ts";
 import { type Block, blocksOf, parentOf, pathToBest, sourceOf, stepsOf } from "./family-tree.ts";
 import { standingOf } from "./outcome.ts";

@@ -1,10 +1,10 @@
 /** The Pipelines page: the search's summary, its selected pipelines, and its best validation error over time. */
 
-import type { LiveView } from "../../../worker/live-view.ts";
-import { shownSamples, timeOf } from "../../../worker/views/scenario-series.ts";
-import { featureSample } from "../../../mabeam/platform/index.ts";
-import { readRounds } from "../../../mabeam/rounds/index.ts";
-import type { ModelReport } from "../../../ml/scoring/index.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
+import { readRounds } from "#mabeam/rounds/index.ts";
+import type { ModelReport } from "#ml/scoring/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { shownSamples, timeOf } from "#worker/views/scenario-series.ts";
 import { manifest } from "../manifest.ts";
 import { AUTOML } from "../model/names.ts";
 import { FAMILIES, type Pipeline } from "../model/pipeline.ts";
@@ -32,7 +32,7 @@ export interface PipelinesData {
   readonly error: readonly (number | null)[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios, and while no Raft server is running. */
     readonly pipelines: { readonly data: PipelinesData | null };

@@ -1,8 +1,8 @@
 /** This feature's rows on the Telemetry page: the progress of the search. */
 
-import type { Sample } from "../../../analysis/run/samples.ts";
-import type { DeclareTelemetry } from "../../../worker/telemetry-rows.ts";
-import { featureSample } from "../../../mabeam/platform/index.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
+import type { DeclareTelemetry } from "#worker/telemetry-rows.ts";
 
 const at = ({ custom }: Sample): number | null => featureSample(custom, "automl");
 

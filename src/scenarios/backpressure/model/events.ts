@@ -1,7 +1,7 @@
 /** Domain events of a lane. They are rare, because individual calls are counted in the lane's metrics instead. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../../beam/otp/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/otp/index.ts";
 
 export const LOAD_EVENTS = {
   "load.backlog_grew": {
@@ -55,6 +55,6 @@ export const LOAD_EVENTS = {
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof LOAD_EVENTS> {}
 }

@@ -1,7 +1,7 @@
 /** Child specifications for a lane's processes, and for the owner of the table that holds their metrics. */
 
-import type { Limits, Module } from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineServer, namedServer, started } from "../../../beam/otp/index.ts";
+import type { Limits, Module } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, namedServer, started } from "#beam/otp/index.ts";
 import type { LanePlan } from "./lane.ts";
 import { LANES } from "./lane-table.ts";
 import { SOURCE } from "./names.ts";

@@ -1,6 +1,6 @@
 /** The public table of the lanes' measurements, shared by observers and both ends of a lane. */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import type { Lane } from "./lane.ts";
 
 /** Name of the public table, one row per lane. */

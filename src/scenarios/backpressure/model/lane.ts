@@ -6,7 +6,7 @@
  * - `areaUs` is the integral of the number in the system over time. Divided by the time, it is the L of Little's law.
  */
 
-import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../beam/numeric/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "#beam/numeric/index.ts";
 
 export type LanePolicy = "unbounded" | "drop" | "drop_oldest" | "back_pressure";
 

@@ -5,25 +5,10 @@
  * A price is the number of its last change. Changes reach the server in order, so a larger number is a newer price.
  */
 
-import { resumePrng, SECOND_US } from "../../../beam/base/index.ts";
-import {
-  type Blocking,
-  type Context,
-  isTagged,
-  type Module,
-  Ref,
-  work,
-} from "../../../beam/kernel/index.ts";
-import { type Distribution, sampleDurationUs } from "../../../beam/numeric/index.ts";
-import {
-  type ChildSpec,
-  cast,
-  defineServer,
-  namedServer,
-  noreply,
-  reply,
-  started,
-} from "../../../beam/otp/index.ts";
+import { resumePrng, SECOND_US } from "#beam/base/index.ts";
+import { type Blocking, type Context, isTagged, type Module, Ref, work } from "#beam/kernel/index.ts";
+import { type Distribution, sampleDurationUs } from "#beam/numeric/index.ts";
+import { type ChildSpec, cast, defineServer, namedServer, noreply, reply, started } from "#beam/otp/index.ts";
 import { emptyLane, type LanePlan, withSent, withServed } from "./lane.ts";
 import { readLane, writeLane } from "./lane-table.ts";
 import { CROWD } from "./names.ts";

@@ -5,8 +5,8 @@
  * The age of a price is the time since the oldest change that it lacks was sent; 0 for the newest price.
  */
 
-import { type Context, emit, type Term } from "../../../beam/kernel/index.ts";
-import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../beam/numeric/index.ts";
+import { type Context, emit, type Term } from "#beam/kernel/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "#beam/numeric/index.ts";
 
 export type PriceFigures = {
   /** The latency of every read, in µs. */

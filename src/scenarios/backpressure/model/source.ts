@@ -5,10 +5,10 @@
  * arrived, so no list of open calls is needed. A source that was blocked does not catch up afterwards.
  */
 
-import { resumePrng, SECOND_US } from "../../../beam/base/index.ts";
-import { type Context, emit, isTagged, Ref } from "../../../beam/kernel/index.ts";
-import { type Distribution, sampleDurationUs } from "../../../beam/numeric/index.ts";
-import { cast, defineServer, noreply, started } from "../../../beam/otp/index.ts";
+import { resumePrng, SECOND_US } from "#beam/base/index.ts";
+import { type Context, emit, isTagged, Ref } from "#beam/kernel/index.ts";
+import { type Distribution, sampleDurationUs } from "#beam/numeric/index.ts";
+import { cast, defineServer, noreply, started } from "#beam/otp/index.ts";
 import { emptyLane, inSystem, type Lane, type LanePlan, withSent } from "./lane.ts";
 import { readLane, writeLane } from "./lane-table.ts";
 import { SOURCE } from "./names.ts";

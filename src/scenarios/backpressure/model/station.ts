@@ -1,7 +1,7 @@
 /** The gen_server that serves the calls of a lane, one at a time, each for the same virtual time. */
 
-import { type Context, emit } from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, reply, started } from "../../../beam/otp/index.ts";
+import { type Context, emit } from "#beam/kernel/index.ts";
+import { defineServer, noreply, reply, started } from "#beam/otp/index.ts";
 import { withServed } from "./lane.ts";
 import { readLane, writeLane } from "./lane-table.ts";
 

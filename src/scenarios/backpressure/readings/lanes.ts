@@ -1,7 +1,7 @@
 /** Reads lanes for observers: their recorded metrics and the current contents of their mailboxes. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { backlogAfter, lossShare, meanWaitUs } from "../../../beam/numeric/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { backlogAfter, lossShare, meanWaitUs } from "#beam/numeric/index.ts";
 import type { Lane, LanePlan } from "../model/lane.ts";
 import { LANES } from "../model/lane-table.ts";
 

@@ -1,6 +1,6 @@
 /** Reads the price metrics for observers. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { PRICE_FIGURES, type PriceFigures } from "../model/price-figures.ts";
 
 /** By build; empty before the first read. */

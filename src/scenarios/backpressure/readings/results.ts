@@ -1,7 +1,7 @@
 /** The results that a sweep can compare in the queueing scenarios. */
 
-import type { RunResult } from "../../../beam/world/run-result.ts";
-import type { World } from "../../../beam/world/world.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
+import type { World } from "#beam/world/world.ts";
 import { type LaneReading, lostIn, readLanes } from "./lanes.ts";
 
 const COUNT = { unit: "", kind: "total" } as const;

@@ -3,9 +3,9 @@
  * default 600 come. Nothing looks wrong until callers begin to give up, half a minute later.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { bottleneckResults } from "../readings/results.ts";
 import { bootLanes, LANES_NODE } from "./lanes.ts";

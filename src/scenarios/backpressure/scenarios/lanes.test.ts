@@ -1,12 +1,12 @@
 // Compares the figures of the bottleneck and overload scenarios with their closed forms.
 
 import { describe, expect, test } from "vitest";
-import type { Run } from "../../../analysis/run/run.ts";
-import { firstDoomedCall } from "../../../testing/testkit/doomed-call.ts";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { lossShare, meanOfHistogram, meanWaitUs } from "../../../beam/numeric/index.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { lossShare, meanOfHistogram, meanWaitUs } from "#beam/numeric/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { firstDoomedCall } from "#testing/testkit/doomed-call.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { readLanes } from "../readings/lanes.ts";
 
 const SERVICE_US = 2_000;

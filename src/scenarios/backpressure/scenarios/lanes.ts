@@ -1,10 +1,10 @@
 /** Shared by the queueing scenarios: one node, with a supervisor for each lane. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Module, Term } from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Module, Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { ACTIONS } from "../actions.ts";
 import type { LanePlan } from "../model/lane.ts";
 import { LOAD_MODULES, laneChildren, loadMeterChild } from "../model/lane-children.ts";

@@ -3,9 +3,9 @@
  * newest, one drops the oldest, and one applies backpressure. Who bears the cost?
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import type { LanePolicy } from "../model/lane.ts";
 import { overloadResults } from "../readings/results.ts";

@@ -4,24 +4,14 @@
  * how stale are the reads?
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { type Histogram, quantileOfHistogram } from "../../../beam/numeric/index.ts";
-import {
-  type ChildSpec,
-  defineSupervisor,
-  namedServer,
-  PLATFORM_MODULES,
-} from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type {
-  ParameterSpec,
-  ParametersOf,
-  Scenario,
-  ScenarioChart,
-} from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type Histogram, quantileOfHistogram } from "#beam/numeric/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario, ScenarioChart } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { LOAD_MODULES, loadMeterChild } from "../model/lane-children.ts";
 import { CROWD } from "../model/names.ts";

@@ -1,9 +1,9 @@
 /** What the page says of one lane, and of all of them. */
 
-import type { TopicOutcome } from "../../../dashboard/parts/picture/contract.ts";
-import type { Verdict } from "../../../dashboard/parts/picture/panel.tsx";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
-import { counted, secondsText } from "../../../dashboard/parts/widgets/words.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/contract.ts";
+import type { Verdict } from "#dashboard/parts/picture/panel.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
+import { counted, secondsText } from "#dashboard/parts/widgets/words.ts";
 import type { QueueLane } from "../view/queues-assigns.ts";
 
 /** Random arrivals alone keep a few messages waiting. */

@@ -1,16 +1,16 @@
 /** One panel for each lane: who sends, the mailbox with a square for each message, who serves, and what a full mailbox does. */
 
 import type { ReactNode } from "react";
-import type { TopicInput } from "../../../dashboard/parts/picture/contract.ts";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Panel, Pill } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Message, Queue, queueLayout } from "../../../dashboard/parts/picture/queue.tsx";
-import { Badge, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
-import { counted, secondsText } from "../../../dashboard/parts/widgets/words.ts";
+import type { TopicInput } from "#dashboard/parts/picture/contract.ts";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import { Panel, Pill } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Message, Queue, queueLayout } from "#dashboard/parts/picture/queue.tsx";
+import { Badge, Label } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
+import { counted, secondsText } from "#dashboard/parts/widgets/words.ts";
 import type { QueueLane } from "../view/queues-assigns.ts";
 import {
   hasBacklog,

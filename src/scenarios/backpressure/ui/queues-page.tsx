@@ -1,14 +1,14 @@
 /** The queues: their picture, and below it each lane's figures and charts. Where there is a closed form, it is a dashed line. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { defineTable, type Sections } from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicAction, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { useRun } from "../../../dashboard/shell/state/hooks.ts";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { defineTable, type Sections } from "#dashboard/parts/panel-types.ts";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { useRun } from "#dashboard/shell/state/hooks.ts";
 import { manifest } from "../manifest.ts";
 import { RATE_MAX } from "../model/names.ts";
 import type { QueueLane, QueuesAssigns } from "../view/queues-assigns.ts";

@@ -1,17 +1,17 @@
 /** The same reads in three designs: calls to the server, its ETS table, and the table with a check of the version. */
 
 import type { ReactNode } from "react";
-import type { TopicInput, TopicOutcome } from "../../../dashboard/parts/picture/contract.ts";
-import { Panel, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, Picture } from "../../../dashboard/parts/picture/picture.tsx";
+import type { TopicInput, TopicOutcome } from "#dashboard/parts/picture/contract.ts";
+import { Panel, type Verdict } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, Picture } from "#dashboard/parts/picture/picture.tsx";
 import {
   CallPath,
   READ_PATH_HEIGHT,
   READ_PATH_LEGEND,
   TablePath,
-} from "../../../dashboard/parts/picture/read-paths.tsx";
-import { Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/picture/read-paths.tsx";
+import { Label } from "#dashboard/parts/picture/shapes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { QueueLane } from "../view/queues-assigns.ts";
 import { hasBacklog, isOverloaded, rateText, verdictOf, waitText } from "./lane-words.ts";
 

@@ -1,6 +1,6 @@
 /** Assigns of the queues page. Conventions: worker/assigns/views.ts. */
 
-import type { MetricSeries } from "../../../worker/assigns/platform.ts";
+import type { MetricSeries } from "#worker/assigns/platform.ts";
 
 /** Each lane's queue length, waiting time and overflow. */
 export interface QueuesAssigns {
@@ -51,7 +51,7 @@ export interface QueueSeries extends MetricSeries {
   readonly expected: MetricSeries["lines"];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly queues: QueuesAssigns;
   }

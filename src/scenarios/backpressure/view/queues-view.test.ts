@@ -1,6 +1,6 @@
 // Tests the theoretical curve against the measured one, and the assigns of a lane.
 import { expect, test } from "vitest";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { createQueuesView } from "./queues-view.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

@@ -3,11 +3,11 @@
  * single lane.
  */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Sample } from "../../../analysis/run/samples.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { manifest } from "../manifest.ts";
 import { expectedLane, type LaneReading, lostIn, readLanes } from "../readings/lanes.ts";
 import { readPriceFigures } from "../readings/prices.ts";

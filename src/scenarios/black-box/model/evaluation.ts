@@ -1,6 +1,6 @@
 /** What a worker has found at the point of a trial, and how it tells the study. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 
 /** `value` is null where the objective gave NaN or an infinity. */
 export type Evaluation = { readonly trial: number; readonly value: number | null };

@@ -1,8 +1,8 @@
 /** A worker that asks the study for a point, evaluates the objective there and reports the value. */
 
-import { ensure } from "../../../beam/base/index.ts";
-import type { Module } from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started, tryCall } from "../../../beam/otp/index.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started, tryCall } from "#beam/otp/index.ts";
 import { type Assignment, STUDY } from "../../studies/index.ts";
 import { type Evaluation, evaluationOf, reportOf } from "./evaluation.ts";
 import { problemIn, signOf } from "./problem.ts";

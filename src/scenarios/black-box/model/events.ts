@@ -1,7 +1,7 @@
 /** Domain events of a study of an objective function. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../../beam/otp/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/otp/index.ts";
 
 export const OBJECTIVE_EVENTS = {
   "objective.evaluated": {
@@ -30,6 +30,6 @@ export const OBJECTIVE_EVENTS = {
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof OBJECTIVE_EVENTS> {}
 }

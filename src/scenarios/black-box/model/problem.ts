@@ -1,7 +1,7 @@
 /** An objective function with its search space, as its author states it. */
 
-import type { Code, Module } from "../../../beam/kernel/index.ts";
-import type { Point, Space } from "../../../ml/samplers/index.ts";
+import type { Code, Module } from "#beam/kernel/index.ts";
+import type { Point, Space } from "#ml/samplers/index.ts";
 
 export interface Problem {
   readonly id: string;

@@ -1,9 +1,9 @@
 /** Reads the study's trials in the objective's own terms: parameter values, and values with their original sign. */
 
-import type { StudyData } from "../../../analysis/trials/study-data.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { World } from "../../../beam/world/world.ts";
-import { type Point, pointAt, type TrialState } from "../../../ml/samplers/index.ts";
+import type { StudyData } from "#analysis/trials/study-data.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { type Point, pointAt, type TrialState } from "#ml/samplers/index.ts";
 import { bestTrial, readStudy, type StudyTrial, type TrialLog } from "../../studies/index.ts";
 import { type Problem, problemIn, signOf } from "./problem.ts";
 

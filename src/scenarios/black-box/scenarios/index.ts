@@ -1,8 +1,8 @@
 /** objective: a study of the Branin function. */
 
-import { ensure } from "../../../beam/base/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import { OBJECTIVES } from "../../../ml/samplers/index.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { OBJECTIVES } from "#ml/samplers/index.ts";
 import { studyOf } from "./study.ts";
 
 const branin = ensure(

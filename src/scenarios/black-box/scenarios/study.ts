@@ -1,17 +1,12 @@
 /** The scenario for one problem: the study server on n1, and workers on the other nodes. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { type Context, emit, type Term } from "../../../beam/kernel/index.ts";
-import {
-  type ChildSpec,
-  defineSupervisor,
-  namedServer,
-  PLATFORM_MODULES,
-} from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
-import { pointAt, SAMPLERS } from "../../../ml/samplers/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { type Context, emit, type Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
+import { pointAt, SAMPLERS } from "#ml/samplers/index.ts";
 import {
   bestTrial,
   readStudy,

@@ -3,11 +3,11 @@
 import { type ReactNode, useState } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import { loadCode, naming } from "../../../worker/load-code.ts";
-import { checkSpace, type Parameter, type Space } from "../../../ml/samplers/index.ts";
-import { useSession } from "../../../dashboard/shell/session-context.tsx";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { checkSpace, type Parameter, type Space } from "#ml/samplers/index.ts";
+import { loadCode, naming } from "#worker/load-code.ts";
 import "./space-form.css";
 
 const FILE_NAME = "search-space.ts";
@@ -125,8 +125,8 @@ export function SpaceForm({ onStarted }: { readonly onStarted: () => void }): Re
     if (!code.ok) return setError(code.error);
     const [{ runDraft }, { importDraft }] = await loadCode(() =>
       Promise.all([
-        import("../../../dashboard/tools/editor/run-draft.ts"),
-        import("../../../dashboard/tools/editor/drafts.ts"),
+        import("#dashboard/tools/editor/run-draft.ts"),
+        import("#dashboard/tools/editor/drafts.ts"),
       ]),
     );
     const result = await runDraft(session, { fileName: FILE_NAME, text: code.value });

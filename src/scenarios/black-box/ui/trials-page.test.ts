@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
 
 test.each(["objective", "python-objective"])(
   "%s: a killed worker's point is tried again, and a finished study offers another sampler",

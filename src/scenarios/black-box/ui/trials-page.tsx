@@ -1,18 +1,18 @@
 /** A study of an objective function: the best point, the optimisation history and every trial. */
 
 import type { ReactNode } from "react";
-import type { StudyData, TrialData } from "../../../analysis/trials/study-data.ts";
-import type { XyData } from "../../../dashboard/parts/charts/chart-types.ts";
-import { fitAxis } from "../../../dashboard/parts/charts/fit-axis.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Card, Page } from "../../../dashboard/parts/page.tsx";
-import { defineTable, formatCell, type Sections } from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { valueText } from "../../../dashboard/parts/picture/trials/trials-picture.tsx";
-import { trialsTopic } from "../../../dashboard/parts/picture/trials/trials-topic.tsx";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import type { StudyData, TrialData } from "#analysis/trials/study-data.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import type { XyData } from "#dashboard/parts/charts/chart-types.ts";
+import { fitAxis } from "#dashboard/parts/charts/fit-axis.ts";
+import { Card, Page } from "#dashboard/parts/page.tsx";
+import { defineTable, formatCell, type Sections } from "#dashboard/parts/panel-types.ts";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { valueText } from "#dashboard/parts/picture/trials/trials-picture.tsx";
+import { trialsTopic } from "#dashboard/parts/picture/trials/trials-topic.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { SpaceForm } from "./space-form.tsx";
 
 export function topicOf(input: TopicInput<"trials">): TopicParts {

@@ -5,16 +5,16 @@
  * The time starts again with every input, and whenever the premise is seen not to hold. When in doubt, it does not hold.
  */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { Checker, WorldView } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import type { ChangeDetector } from "../../../beam/world/checkers/subscriptions.ts";
-import { watch } from "../../../beam/world/checkers/watch.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
-import { type AgentState, readServerState } from "../../../mabeam/platform/index.ts";
-import { CONSENSUS, readLeader } from "../../../foundation/consensus/index.ts";
-import { VARIABLES } from "../../../mabeam/coordination/index.ts";
-import { agentsUp, isUndecidedOrPending, readVariables } from "../../../mabeam/variables/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker, WorldView } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import type { ChangeDetector } from "#beam/world/checkers/subscriptions.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import { CONSENSUS, readLeader } from "#foundation/consensus/index.ts";
+import { VARIABLES } from "#mabeam/coordination/index.ts";
+import { type AgentState, readServerState } from "#mabeam/platform/index.ts";
+import { agentsUp, isUndecidedOrPending, readVariables } from "#mabeam/variables/index.ts";
 import { BOOSTING } from "../model/names.ts";
 import { coordinatorOn, readAgreed } from "../readings.ts";
 

@@ -6,9 +6,10 @@
  * later every 32nd and each in which a shard has moved.
  */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { variablesChecker } from "#mabeam/checkers/index.ts";
 import {
   beginRound,
   chooseSplits,
@@ -19,8 +20,7 @@ import {
   ShardWorkspace,
   type Training,
   type Tree,
-} from "../../../ml/boosting/index.ts";
-import { variablesChecker } from "../../../mabeam/checkers/index.ts";
+} from "#ml/boosting/index.ts";
 import { fingerprintOf } from "../model/events.ts";
 import { type Agreed, type Fit, openFit, roundsOf } from "../model/machine.ts";
 import { BOOSTING } from "../model/names.ts";

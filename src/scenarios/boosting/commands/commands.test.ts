@@ -13,10 +13,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { main } from "../../../cli/main.ts";
-import { captureOutput } from "../../../testing/testkit/capture-output.ts";
-import { canMakeSymlinks } from "../../../testing/testkit/symlinks.ts";
-import { createPrng, NOT_TEXT } from "../../../beam/base/index.ts";
+import { createPrng, NOT_TEXT } from "#beam/base/index.ts";
+import { main } from "#cli/main.ts";
+import { captureOutput } from "#testing/testkit/capture-output.ts";
+import { canMakeSymlinks } from "#testing/testkit/symlinks.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-train-"));
 const FIXED = "--set tuningTrials=0,treeDepth=3,treeLearningRate=0.3,boostingRounds=12";

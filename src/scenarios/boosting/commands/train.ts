@@ -1,8 +1,8 @@
 /** `train FILE --target COLUMN`: runs the `boosting` scenario on a CSV file until it is done, and writes the model. */
 
 import { basename } from "node:path";
-import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
-import type { Run } from "../../../analysis/run/run.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import type { Run } from "#analysis/run/run.ts";
 import {
   ATTACHMENT_BYTES_MAX,
   err,
@@ -11,27 +11,16 @@ import {
   pluralize,
   type Result,
   SECOND_US,
-} from "../../../beam/base/index.ts";
-import { tableTextOf } from "../../../worker/attachments/table-file.ts";
-import type { CommandContext, FeatureCommandBody } from "../../../worker/node/feature-command.ts";
-import { outputPath } from "../../../worker/node/files.ts";
-import { startLine } from "../../../worker/node/progress.ts";
-import { parseSettings, type RunPlan } from "../../../worker/node/run-options.ts";
-import { fail, note, type ParsedOptions, parseOptions } from "../../../worker/node/subcommand.ts";
-import {
-  attachTableText,
-  LINE_OPTIONS,
-  parseReadingChoice,
-  tableNotesOf,
-} from "../../../worker/node/table-text.ts";
-import { exportOf } from "../../../worker/run-export.ts";
-import {
-  METRIC_TITLES,
-  metricText,
-  otherSplitsText,
-  printable,
-  reportLines,
-} from "../../../ml/scoring/index.ts";
+} from "#beam/base/index.ts";
+import { METRIC_TITLES, metricText, otherSplitsText, printable, reportLines } from "#ml/scoring/index.ts";
+import { tableTextOf } from "#worker/attachments/table-file.ts";
+import type { CommandContext, FeatureCommandBody } from "#worker/node/feature-command.ts";
+import { outputPath } from "#worker/node/files.ts";
+import { startLine } from "#worker/node/progress.ts";
+import { parseSettings, type RunPlan } from "#worker/node/run-options.ts";
+import { fail, note, type ParsedOptions, parseOptions } from "#worker/node/subcommand.ts";
+import { attachTableText, LINE_OPTIONS, parseReadingChoice, tableNotesOf } from "#worker/node/table-text.ts";
+import { exportOf } from "#worker/run-export.ts";
 import { type TrainingResult, trainingResult } from "../model-file/of-run.ts";
 import { type BoostingReading, readBoosting } from "../readings.ts";
 import { progressText, runToEnd } from "../run-to-end.ts";

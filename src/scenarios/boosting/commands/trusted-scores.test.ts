@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Tensor } from "onnxruntime-web";
 import { afterAll, describe, expect, it } from "vitest";
-import { csvOf } from "../../../testing/testkit/csv-tables.ts";
-import { runOnnx } from "../../../testing/testkit/onnx-oracle.ts";
-import { runCommand } from "../../../testing/testkit/released.ts";
+import { csvOf } from "#testing/testkit/csv-tables.ts";
+import { runOnnx } from "#testing/testkit/onnx-oracle.ts";
+import { runCommand } from "#testing/testkit/released.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-scores-"));
 cpSync(new URL("recorded", import.meta.url), folder, { recursive: true });

@@ -4,8 +4,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { runCommand } from "../../../testing/testkit/released.ts";
-import { tableTextOf } from "../../../worker/attachments/table-file.ts";
+import { runCommand } from "#testing/testkit/released.ts";
+import { tableTextOf } from "#worker/attachments/table-file.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-workbooks-"));
 cpSync(new URL("recorded/workbooks", import.meta.url), folder, { recursive: true });

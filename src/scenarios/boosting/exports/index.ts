@@ -1,6 +1,6 @@
 /** Writes the model file that `mabeam train` would write. */
 
-import type { FormatWriters } from "../../../analysis/exports/export-format.ts";
+import type { FormatWriters } from "#analysis/exports/export-format.ts";
 import { manifest } from "../manifest.ts";
 import { modelFileText } from "../model-file/model-file.ts";
 import { modelFileOf } from "../model-file/of-run.ts";

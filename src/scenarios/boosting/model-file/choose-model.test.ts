@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { FrameTask } from "../../../ml/learning/index.ts";
+import type { FrameTask } from "#ml/learning/index.ts";
 import { prefersTrees } from "./choose-model.ts";
 import type { Predictor } from "./predictor.ts";
 

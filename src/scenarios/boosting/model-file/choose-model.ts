@@ -14,8 +14,8 @@
  * @reference parameters Training: choice of model
  */
 
-import { sum } from "../../../beam/numeric/index.ts";
-import type { Frame, FrameTask } from "../../../ml/learning/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { Frame, FrameTask } from "#ml/learning/index.ts";
 import { sampleOf } from "../model/training-data.ts";
 import { type Predictor, predictBatch, widthOf } from "./predictor.ts";
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import type { Result } from "../../../beam/base/index.ts";
+import type { Result } from "#beam/base/index.ts";
 import { modelFileText } from "./model-file.ts";
 import { predictCsv } from "./predict-csv.ts";
 import { readModelFile } from "./read-model.ts";

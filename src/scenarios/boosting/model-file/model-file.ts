@@ -1,13 +1,8 @@
 /** A trained model with all that is needed to read a new file, as JSON. */
 
-import type { BoostedModel } from "../../../ml/boosting/index.ts";
-import type {
-  ColumnRange,
-  FrameSchema,
-  Metric,
-  ReaderVersion,
-} from "../../../ml/learning/index.ts";
-import type { LinearModel } from "../../../ml/scoring/index.ts";
+import type { BoostedModel } from "#ml/boosting/index.ts";
+import type { ColumnRange, FrameSchema, Metric, ReaderVersion } from "#ml/learning/index.ts";
+import type { LinearModel } from "#ml/scoring/index.ts";
 
 export const MODEL_FORMAT = "mabeam-model";
 export const MODEL_VERSION = 1;

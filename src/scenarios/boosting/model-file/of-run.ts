@@ -1,9 +1,9 @@
 /** What a run has trained: the chosen model, its report and its file. Reading never changes a run. */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { type BoostedModel, fitBoosting } from "../../../ml/boosting/index.ts";
-import type { Frame, FrameTask, Metric } from "../../../ml/learning/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type BoostedModel, fitBoosting } from "#ml/boosting/index.ts";
+import type { Frame, FrameTask, Metric } from "#ml/learning/index.ts";
 import {
   type Baselines,
   fitLinear,
@@ -15,7 +15,7 @@ import {
   reportOf,
   scoreOf,
   withOtherSplits,
-} from "../../../ml/scoring/index.ts";
+} from "#ml/scoring/index.ts";
 import { dataOf, NO_ROWS, sampleOf } from "../model/training-data.ts";
 import { type BoostingReading, readBoosting } from "../readings.ts";
 import { crossValidate, prefersTrees, rareClassesOf } from "./choose-model.ts";

@@ -27,16 +27,11 @@
  * @format Predictions
  */
 
-import { escapeFormulas, quoteField } from "../../../analysis/exports/csv.ts";
-import { ok, type Result } from "../../../beam/base/index.ts";
-import { LEAF } from "../../../ml/boosting/index.ts";
-import type { Metric, ReaderVersion } from "../../../ml/learning/index.ts";
-import {
-  FrameReader,
-  type NewFileOptions,
-  type OutOfRange,
-  type RowBatch,
-} from "../../../ml/tables/index.ts";
+import { escapeFormulas, quoteField } from "#analysis/exports/csv.ts";
+import { ok, type Result } from "#beam/base/index.ts";
+import { LEAF } from "#ml/boosting/index.ts";
+import type { Metric, ReaderVersion } from "#ml/learning/index.ts";
+import { FrameReader, type NewFileOptions, type OutOfRange, type RowBatch } from "#ml/tables/index.ts";
 import type { ModelFile } from "./model-file.ts";
 import { predictBatch, widthOf } from "./predictor.ts";
 

@@ -1,7 +1,7 @@
 /** Predictions of either kind of stored model. */
 
-import { predictBoostedBatch } from "../../../ml/boosting/index.ts";
-import { predictLinear } from "../../../ml/scoring/index.ts";
+import { predictBoostedBatch } from "#ml/boosting/index.ts";
+import { predictLinear } from "#ml/scoring/index.ts";
 import type { ModelFile, Output } from "./model-file.ts";
 
 export type Predictor = Pick<ModelFile, "model" | "output">;

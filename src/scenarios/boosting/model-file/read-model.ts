@@ -1,10 +1,10 @@
 /** Reads a model file. Prediction checks nothing, so every index that it follows is checked here. */
 
 import * as v from "valibot";
-import { decodeFile, err, ok, parseJson, pluralize, type Result } from "../../../beam/base/index.ts";
-import { type BoostedModel, LEAF, type Tree } from "../../../ml/boosting/index.ts";
-import type { ColumnRule } from "../../../ml/learning/index.ts";
-import type { LinearModel } from "../../../ml/scoring/index.ts";
+import { decodeFile, err, ok, parseJson, pluralize, type Result } from "#beam/base/index.ts";
+import { type BoostedModel, LEAF, type Tree } from "#ml/boosting/index.ts";
+import type { ColumnRule } from "#ml/learning/index.ts";
+import type { LinearModel } from "#ml/scoring/index.ts";
 import { MODEL_FORMAT, MODEL_VERSION, type ModelFile } from "./model-file.ts";
 import { widthOf } from "./predictor.ts";
 

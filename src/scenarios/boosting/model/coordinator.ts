@@ -3,15 +3,10 @@
  * leader drives the training. It keeps nothing of value: after a crash or a failover the open round is grown again.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import {
-  handleLogMessage,
-  type LogStep,
-  openLog,
-  tickLog,
-} from "../../../foundation/consensus/index.ts";
-import { asService, HEALTHY } from "../../../foundation/service/index.ts";
+import { type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { handleLogMessage, type LogStep, openLog, tickLog } from "#foundation/consensus/index.ts";
+import { asService, HEALTHY } from "#foundation/service/index.ts";
 import { COMMIT_TIMEOUT_US, type CoordinatorState, drive, IDLE, isActive, onAnswer } from "./drive.ts";
 import { announce } from "./events.ts";
 import type { Agreed } from "./machine.ts";

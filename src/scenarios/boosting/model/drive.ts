@@ -1,8 +1,8 @@
 /** What the active coordinator does after each message: open a job, ask for its parts, close it, or commit a change. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { type LogClient, submitOnce } from "../../../foundation/consensus/index.ts";
-import { localView } from "../../../mabeam/coordination/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { type LogClient, submitOnce } from "#foundation/consensus/index.ts";
+import { localView } from "#mabeam/coordination/index.ts";
 import {
   type AgentRecord,
   agentsOf,
@@ -10,7 +10,7 @@ import {
   changeOf,
   isUndecidedOrPending,
   type VariablesState,
-} from "../../../mabeam/variables/index.ts";
+} from "#mabeam/variables/index.ts";
 import { announceHolders } from "./events.ts";
 import { ask, type Gathering, isComplete, withMissedDeadlines, withResult } from "./gather.ts";
 import type { Agreed, Change, Commit } from "./machine.ts";

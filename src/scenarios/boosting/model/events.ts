@@ -1,9 +1,9 @@
 /** The domain events of a training. */
 
-import { createLanes, lanesToHex } from "../../../beam/base/index.ts";
-import { type Context, type EventsOf, emit, mixTerm } from "../../../beam/kernel/index.ts";
-import { agentName } from "../../../mabeam/platform/index.ts";
-import { type BoostedModel, bestRounds } from "../../../ml/boosting/index.ts";
+import { createLanes, lanesToHex } from "#beam/base/index.ts";
+import { type Context, type EventsOf, emit, mixTerm } from "#beam/kernel/index.ts";
+import { agentName } from "#mabeam/platform/index.ts";
+import { type BoostedModel, bestRounds } from "#ml/boosting/index.ts";
 import { type Agreed, type Fit, openFit, roundsOf } from "./machine.ts";
 import type { Trial } from "./search.ts";
 import type { Holders } from "./shards.ts";
@@ -55,7 +55,7 @@ export const BOOSTING_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof BOOSTING_EVENTS, { agent: string; from: string }> {}
 }
 

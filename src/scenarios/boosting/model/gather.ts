@@ -4,8 +4,8 @@
  * Invariant: a job closes with exactly one answer for each shard. The first counts, from whichever agent it comes.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import type { AgentRecord } from "../../../mabeam/variables/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import type { AgentRecord } from "#mabeam/variables/index.ts";
 import { BOOSTING, COUNTS_SHARD_TWICE, NEVER_ASKS_AGAIN, SKIPS_LOST_SHARD } from "./names.ts";
 import type { Answer, Request } from "./protocol.ts";
 import { type Holders, type Standings, withFailure } from "./shards.ts";

@@ -7,9 +7,9 @@
  * - All trees of a fit have the same hyperparameters.
  */
 
-import { isTagged, type Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../foundation/consensus/index.ts";
-import { type BoostedModel, shouldStop, type Tree } from "../../../ml/boosting/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
+import type { StateMachine } from "#foundation/consensus/index.ts";
+import { type BoostedModel, shouldStop, type Tree } from "#ml/boosting/index.ts";
 import { BOOSTING } from "./names.ts";
 import type { Trial } from "./search.ts";
 import type { Holders } from "./shards.ts";

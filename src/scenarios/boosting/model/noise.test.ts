@@ -1,7 +1,7 @@
 /** The rules that keep early stopping and tuning from following the noise of few validation rows. */
 
 import { expect, it } from "vitest";
-import { bestRounds, DEFAULT_HYPERPARAMETERS, shouldStop } from "../../../ml/boosting/index.ts";
+import { bestRounds, DEFAULT_HYPERPARAMETERS, shouldStop } from "#ml/boosting/index.ts";
 import { INITIAL } from "./parameters.ts";
 import { isWorthProposing, type Trial } from "./search.ts";
 

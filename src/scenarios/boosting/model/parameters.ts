@@ -1,9 +1,9 @@
 /** The feature's parameters, and the learner's hyperparameters that follow from them. */
 
-import type { ParameterSpec, Parameters, ParametersOf } from "../../../beam/world/scenario.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
-import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "../../../ml/boosting/index.ts";
-import type { Target } from "../../../ml/learning/index.ts";
+import type { ParameterSpec, Parameters, ParametersOf } from "#beam/world/scenario.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "#ml/boosting/index.ts";
+import type { Target } from "#ml/learning/index.ts";
 
 /** The hyperparameters that the agents vote on. */
 export type Tuned = Pick<Hyperparameters, "depth" | "learningRate" | "l2">;

@@ -1,7 +1,7 @@
 /** The messages between the coordinator and the agents. */
 
-import type { Pid } from "../../../beam/kernel/index.ts";
-import type { Growth, Histograms, LossSums, Tree } from "../../../ml/boosting/index.ts";
+import type { Pid } from "#beam/kernel/index.ts";
+import type { Growth, Histograms, LossSums, Tree } from "#ml/boosting/index.ts";
 import type { Tuned } from "./parameters.ts";
 import type { Candidate } from "./search.ts";
 import type { FitSpec, ShardId } from "./training-data.ts";

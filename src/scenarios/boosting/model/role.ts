@@ -1,14 +1,9 @@
 /** What an agent does for the training: it answers for the shards that it is asked about, runs trials, and proposes their values. */
 
-import { type Context, isTagged, type Pid, type Term } from "../../../beam/kernel/index.ts";
-import {
-  type AgentRole,
-  type AgentState,
-  canComputeNow,
-  computeThen,
-} from "../../../mabeam/platform/index.ts";
-import type { Tree } from "../../../ml/boosting/index.ts";
-import { type ProposeRequest, proposeAsync } from "../../../mabeam/coordination/index.ts";
+import { type Context, isTagged, type Pid, type Term } from "#beam/kernel/index.ts";
+import { type ProposeRequest, proposeAsync } from "#mabeam/coordination/index.ts";
+import { type AgentRole, type AgentState, canComputeNow, computeThen } from "#mabeam/platform/index.ts";
+import type { Tree } from "#ml/boosting/index.ts";
 import type { Agreed } from "./machine.ts";
 import { BOOSTING, STOPS_ON_TEST } from "./names.ts";
 import { AGREED_ROW, type Answer, type Committed, type Request, type Result } from "./protocol.ts";

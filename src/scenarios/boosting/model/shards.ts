@@ -4,8 +4,8 @@
  * Holders affect only speed: an answer is a function of the shard and the committed trees, whoever computes it.
  */
 
-import { agentName } from "../../../mabeam/platform/index.ts";
-import type { AgentRecord } from "../../../mabeam/variables/index.ts";
+import { agentName } from "#mabeam/platform/index.ts";
+import type { AgentRecord } from "#mabeam/variables/index.ts";
 
 /** By shard; null while no agent is running. */
 export type Holders = readonly (string | null)[];

@@ -1,5 +1,6 @@
 /** The course of a training: which job follows the replicated state, and what follows a job's results. It knows no process. */
 
+import type { VariablesState } from "#mabeam/variables/index.ts";
 import {
   addHistograms,
   addLosses,
@@ -10,8 +11,7 @@ import {
   isGrown,
   meanLoss,
   modelOf,
-} from "../../../ml/boosting/index.ts";
-import type { VariablesState } from "../../../mabeam/variables/index.ts";
+} from "#ml/boosting/index.ts";
 import { type Agreed, type Change, type Fit, openFit } from "./machine.ts";
 import { hyperparametersOf, isSameValues, type Tuned } from "./parameters.ts";
 import type { Answer, Committed, Job, Results } from "./protocol.ts";

@@ -1,15 +1,9 @@
 /** The rows that the agents learn from: the user's table, or the digits. */
 
-import { err, mistake, ok, type Result } from "../../../beam/base/index.ts";
-import type { Resources } from "../../../beam/world/scenario.ts";
-import { type PlatformParameters, tableSettingsOf } from "../../../mabeam/platform/index.ts";
-import {
-  type Dataset,
-  digitsOf,
-  type FrameTask,
-  frameOfDataset,
-  frameTaskOf,
-} from "../../../ml/learning/index.ts";
+import { err, mistake, ok, type Result } from "#beam/base/index.ts";
+import type { Resources } from "#beam/world/scenario.ts";
+import { type PlatformParameters, tableSettingsOf } from "#mabeam/platform/index.ts";
+import { type Dataset, digitsOf, type FrameTask, frameOfDataset, frameTaskOf } from "#ml/learning/index.ts";
 
 const digitTasks = new WeakMap<Dataset, FrameTask>();
 

@@ -3,15 +3,10 @@
  * enters a process's state, a hash or a checkpoint. Every method is a pure function of its arguments.
  */
 
-import { mistake } from "../../../beam/base/index.ts";
-import type { Context, Module } from "../../../beam/kernel/index.ts";
-import {
-  type Hyperparameters,
-  prepareTraining,
-  ShardWorkspace,
-  type Training,
-} from "../../../ml/boosting/index.ts";
-import type { FrameTask, ReaderVersion } from "../../../ml/learning/index.ts";
+import { mistake } from "#beam/base/index.ts";
+import type { Context, Module } from "#beam/kernel/index.ts";
+import { type Hyperparameters, prepareTraining, ShardWorkspace, type Training } from "#ml/boosting/index.ts";
+import type { FrameTask, ReaderVersion } from "#ml/learning/index.ts";
 import { type BoostingParameters, limitedFor } from "./parameters.ts";
 import { Recent } from "./recent.ts";
 import { rowsBetween } from "./task.ts";

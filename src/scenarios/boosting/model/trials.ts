@@ -8,8 +8,8 @@ import {
   prepareTraining,
   ShardWorkspace,
   type Training,
-} from "../../../ml/boosting/index.ts";
-import type { Frame, FrameTask } from "../../../ml/learning/index.ts";
+} from "#ml/boosting/index.ts";
+import type { Frame, FrameTask } from "#ml/learning/index.ts";
 import { type BoostingParameters, hyperparametersOf, type Tuned } from "./parameters.ts";
 import { Recent } from "./recent.ts";
 import { rowsBetween } from "./task.ts";

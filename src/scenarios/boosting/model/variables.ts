@@ -1,11 +1,8 @@
 /** Tree depth, learning rate and regularisation as platform variables. */
 
-import { sum } from "../../../beam/numeric/index.ts";
-import type {
-  TuningContext,
-  VariableDefinition,
-} from "../../../mabeam/variable-definition/index.ts";
-import { type VariablesState, variableOf } from "../../../mabeam/variables/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { TuningContext, VariableDefinition } from "#mabeam/variable-definition/index.ts";
+import { type VariablesState, variableOf } from "#mabeam/variables/index.ts";
 import { RANGES, type Tuned } from "./parameters.ts";
 
 /** `learning_rate` is the neural network's. */

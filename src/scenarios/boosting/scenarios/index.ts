@@ -1,8 +1,8 @@
 /** boosting: the platform's agents grow gradient-boosted trees from their shards' histograms. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import { adaptScenario } from "../../../mabeam/platform/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { adaptScenario } from "#mabeam/platform/index.ts";
 import { platformPreset } from "../../platform/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";

@@ -1,28 +1,28 @@
 /** The Boosting page: watch a tree grow from the shards' histograms, lose an agent, and read the report. */
 
 import { type ReactNode, useEffect, useState } from "react";
-import { pluralize } from "../../../beam/base/index.ts";
-import type { XyData } from "../../../dashboard/parts/charts/chart-types.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page, Section } from "../../../dashboard/parts/page.tsx";
+import { pluralize } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import type { XyData } from "#dashboard/parts/charts/chart-types.ts";
+import { Page, Section } from "#dashboard/parts/page.tsx";
 import {
   type Control,
   defineTable,
   formatCell,
   listActionForms,
   type PanelList,
-} from "../../../dashboard/parts/panel-types.ts";
-import { Panels } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { ModelReportView } from "../../../dashboard/parts/report/model-report.tsx";
-import { IncidentLine } from "../../../dashboard/shell/incident-line.tsx";
-import { useSession } from "../../../dashboard/shell/session-context.tsx";
-import { uiStore, useRun } from "../../../dashboard/shell/state/hooks.ts";
-import { setPage } from "../../../dashboard/shell/state/ui-store.ts";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
-import { formatNumber } from "../../../dashboard/parts/widgets/format.ts";
-import { spelled } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/panel-types.ts";
+import { Panels } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { ModelReportView } from "#dashboard/parts/report/model-report.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { formatNumber } from "#dashboard/parts/widgets/format.ts";
+import { spelled } from "#dashboard/parts/widgets/words.ts";
+import { IncidentLine } from "#dashboard/shell/incident-line.tsx";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { uiStore, useRun } from "#dashboard/shell/state/hooks.ts";
+import { setPage } from "#dashboard/shell/state/ui-store.ts";
 import type { BoostingData } from "../view/boosting-view.ts";
 import { BoostingPicture } from "./boosting-picture.tsx";
 import { comparisonOf, killHolder, nextStepOf, outcomeOf } from "./outcome.ts";

@@ -1,23 +1,18 @@
 /** The mechanism in three steps: the shards' histograms, their sum, and the tree that grows from it. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../beam/base/index.ts";
-import {
-  LINEAR_BASELINE,
-  METRIC_TITLES,
-  type ModelReport,
-  metricText,
-} from "../../../ml/scoring/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Bars } from "../../../dashboard/parts/picture/bars.tsx";
-import { translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Pill } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
-import { formatNumber } from "../../../dashboard/parts/widgets/format.ts";
-import { counted, secondsText } from "../../../dashboard/parts/widgets/words.ts";
+import { labelAgent } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Bars } from "#dashboard/parts/picture/bars.tsx";
+import { translate } from "#dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import { Pill } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import { formatNumber } from "#dashboard/parts/widgets/format.ts";
+import { counted, secondsText } from "#dashboard/parts/widgets/words.ts";
+import { LINEAR_BASELINE, METRIC_TITLES, type ModelReport, metricText } from "#ml/scoring/index.ts";
 import type { BoostingData, ShardRow } from "../view/boosting-view.ts";
 import { type Area, Histogram } from "./histogram.tsx";
 import type { Comparison } from "./outcome.ts";

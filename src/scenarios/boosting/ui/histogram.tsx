@@ -1,7 +1,7 @@
 /** Sums of residuals by bin, as bars above and below a line. Each side of the split has its own colour. */
 
 import type { ReactNode } from "react";
-import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
+import { type Point, translate } from "#dashboard/parts/picture/geometry.ts";
 
 export interface Area {
   readonly at: Point;

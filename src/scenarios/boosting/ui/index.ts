@@ -1,6 +1,6 @@
 /** This feature's page and its part of the data dialog, loaded on demand. */
 
-import type { FeaturePages } from "../../../dashboard/page.ts";
+import type { FeaturePages } from "#dashboard/page.ts";
 
 export const PAGES: FeaturePages = {
   pages: { boosting: () => import("./boosting-page.tsx") },

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { dataOf } from "../model/training-data.ts";
 import { createBoostingView } from "../view/boosting-view.ts";
 import { comparisonOf, nextStepOf, outcomeOf } from "./outcome.ts";

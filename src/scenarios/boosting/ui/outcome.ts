@@ -1,11 +1,11 @@
 /** What the training has come to, in one sentence, and what to try next. */
 
-import { listed } from "../../../beam/base/index.ts";
-import type { InvariantLight } from "../../../worker/assigns/views.ts";
-import type { Action } from "../../../worker/protocol.ts";
-import { metricText } from "../../../ml/scoring/index.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { listed } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
+import { metricText } from "#ml/scoring/index.ts";
+import type { InvariantLight } from "#worker/assigns/views.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { BoostingData, Takeover } from "../view/boosting-view.ts";
 
 /** What the invariant has found that grows the committed rounds again, with one learner that has all rows. */

@@ -1,12 +1,12 @@
 /** The shards, each with the agent that holds it and the histogram that the agent sent. Pressing one kills its holder. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../beam/base/index.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { AgentShape, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { labelAgent } from "#beam/base/index.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { translate } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { AgentShape, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { BoostingData, ShardRow } from "../view/boosting-view.ts";
 import { type Area, Histogram } from "./histogram.tsx";
 

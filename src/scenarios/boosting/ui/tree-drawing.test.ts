@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createPrng } from "../../../beam/base/index.ts";
+import { createPrng } from "#beam/base/index.ts";
 import { gridOf } from "./shard-cards.tsx";
 import { edgeTo, layOutTree, pathTo } from "./tree-drawing.tsx";
 

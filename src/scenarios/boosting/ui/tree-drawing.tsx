@@ -1,10 +1,10 @@
 /** A decision tree with its conditions and leaf values. A row that meets a condition goes left. */
 
 import type { ReactNode } from "react";
-import { sum } from "../../../beam/numeric/index.ts";
-import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { type Point, translate } from "#dashboard/parts/picture/geometry.ts";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { ShownTree } from "../view/growing-tree.ts";
 import type { Area } from "./histogram.tsx";
 import { conditionOf, fitted, leafText } from "./wording.ts";

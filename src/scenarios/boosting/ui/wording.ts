@@ -1,6 +1,6 @@
 /** The short texts of the Boosting page's picture. */
 
-import { shortened } from "../../../dashboard/parts/widgets/words.ts";
+import { shortened } from "#dashboard/parts/widgets/words.ts";
 import type { BoostingData } from "../view/boosting-view.ts";
 import type { SplitRule } from "../view/growing-tree.ts";
 

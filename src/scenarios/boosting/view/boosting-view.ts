@@ -1,10 +1,10 @@
 /** The Boosting page: the tree that is growing, the shards with their holders, the committed rounds, and the report. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { type LiveView, numberParam } from "../../../worker/live-view.ts";
-import { memberNodes } from "../../../mabeam/platform/index.ts";
-import type { ModelReport } from "../../../ml/scoring/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { memberNodes } from "#mabeam/platform/index.ts";
+import type { ModelReport } from "#ml/scoring/index.ts";
+import { type LiveView, numberParam } from "#worker/live-view.ts";
 import { fingerprintOf } from "../model/events.ts";
 import { type Fit, openFit, roundsOf } from "../model/machine.ts";
 import { dataOf } from "../model/training-data.ts";
@@ -52,7 +52,7 @@ export interface BoostingData extends Pick<BoostingReading, Passed> {
   readonly report: ModelReport | null;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios, and while no Raft server is running. */
     readonly boosting: { readonly data: BoostingData | null };

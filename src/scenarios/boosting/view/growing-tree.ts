@@ -1,13 +1,7 @@
 /** The tree that the page shows, and the histograms from which its newest level was chosen. */
 
-import {
-  type Histograms,
-  LEAF,
-  maskWordsOf,
-  type Training,
-  type Tree,
-} from "../../../ml/boosting/index.ts";
-import type { Frame } from "../../../ml/learning/index.ts";
+import { type Histograms, LEAF, maskWordsOf, type Training, type Tree } from "#ml/boosting/index.ts";
+import type { Frame } from "#ml/learning/index.ts";
 import type { CoordinatorState } from "../model/drive.ts";
 import type { TrainingData } from "../model/training-data.ts";
 import type { BoostingReading } from "../readings.ts";

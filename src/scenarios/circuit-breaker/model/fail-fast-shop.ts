@@ -3,24 +3,18 @@
  * services concurrently, each over a pooled connection, and records the results.
  */
 
-import { type Result, SECOND_US } from "../../../beam/base/index.ts";
-import {
-  type Blocking,
-  type Context,
-  isTagged,
-  type Module,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, type From, noreply, replyTo, started, tryCall } from "../../../beam/otp/index.ts";
-import type { ScenarioChart } from "../../../beam/world/scenario.ts";
+import { type Result, SECOND_US } from "#beam/base/index.ts";
+import { type Blocking, type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { defineServer, type From, noreply, replyTo, started, tryCall } from "#beam/otp/index.ts";
+import type { ScenarioChart } from "#beam/world/scenario.ts";
 import {
   type Answer,
   type BreakerConfig,
   orLastAnswer,
   throughBreaker,
-} from "../../../foundation/circuit-breaker/index.ts";
-import { withSlot } from "../../../foundation/pool/index.ts";
-import { addToMeter, meterOf, setMeter } from "../../../foundation/telemetry/index.ts";
+} from "#foundation/circuit-breaker/index.ts";
+import { withSlot } from "#foundation/pool/index.ts";
+import { addToMeter, meterOf, setMeter } from "#foundation/telemetry/index.ts";
 
 /** What the shops do about a service that does not answer; one on each node. */
 export const SHOPS = ["waits", "tries again", "fails fast"] as const;

@@ -4,15 +4,15 @@
  * the last reviews it got. The stock is healthy all the time: who can still sell?
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { defineSupervisor, namedServer, PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
-import { circuitChild, circuitModule } from "../../../foundation/circuit-breaker/index.ts";
-import { poolChild, poolModule } from "../../../foundation/pool/index.ts";
-import { meterChild, meterModule } from "../../../foundation/telemetry/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { defineSupervisor, namedServer, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
+import { circuitChild, circuitModule } from "#foundation/circuit-breaker/index.ts";
+import { poolChild, poolModule } from "#foundation/pool/index.ts";
+import { meterChild, meterModule } from "#foundation/telemetry/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
 import { CONNECTIONS, SHOP_CHARTS, SHOP_MODULES, SHOPS, type ShopPlan } from "../model/fail-fast-shop.ts";

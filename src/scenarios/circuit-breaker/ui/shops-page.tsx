@@ -1,19 +1,19 @@
 /** Three shops and a service that may hang. The charts are on the Telemetry page. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import type { Path } from "../../../dashboard/parts/picture/geometry.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { Panel, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Message, Queue, queueLayout } from "../../../dashboard/parts/picture/queue.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import type { Path } from "#dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { Panel, type Verdict } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Message, Queue, queueLayout } from "#dashboard/parts/picture/queue.tsx";
+import { Badge, Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { Shop } from "../view/shops-view.ts";
 
 function outcomeOf(shops: readonly Shop[], settings: ShopSettings): TopicOutcome {

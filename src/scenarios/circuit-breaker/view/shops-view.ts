@@ -1,12 +1,12 @@
 /** Each shop's connection pool and circuit breaker now, and its recent rates. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { breakerOn } from "../../../foundation/circuit-breaker/index.ts";
-import type { PoolState } from "../../../foundation/pool/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import { breakerOn } from "#foundation/circuit-breaker/index.ts";
+import type { PoolState } from "#foundation/pool/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { BREAKER, CONNECTIONS, isSick, type ServicePlan, SHOPS } from "../model/fail-fast-shop.ts";
 import { REVIEWS } from "../model/names.ts";
 
@@ -24,7 +24,7 @@ export interface Shop {
   readonly breaker: { readonly phase: "closed" | "open" | "half_open"; readonly probeInUs: number } | null;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly shops: { readonly shops: readonly Shop[] };
   }

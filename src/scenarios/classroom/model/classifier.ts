@@ -7,20 +7,14 @@ import {
   type ObservationLog,
   type Pid,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { type AgentState, computeNow } from "../../../mabeam/platform/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
-import { localView } from "../../../mabeam/coordination/index.ts";
-import {
-  applyLayers,
-  flopsOfLayers,
-  layersOf,
-  PIXEL_MAX,
-  softmax,
-} from "../../../ml/learning/index.ts";
-import { agentsUp } from "../../../mabeam/variables/index.ts";
+} from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
+import { localView } from "#mabeam/coordination/index.ts";
+import { type AgentState, computeNow } from "#mabeam/platform/index.ts";
+import { agentsUp } from "#mabeam/variables/index.ts";
+import { applyLayers, flopsOfLayers, layersOf, PIXEL_MAX, softmax } from "#ml/learning/index.ts";
 import { CLASSIFY, DIGIT_CLASSIFIER } from "./names.ts";
 
 const QUESTION = "drawing";

@@ -1,6 +1,6 @@
 /** The domain events of a live class. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 
 export const CLASSROOM_EVENTS = {
   "classroom.students_decided": {
@@ -23,6 +23,6 @@ export const CLASSROOM_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof CLASSROOM_EVENTS> {}
 }

@@ -3,16 +3,16 @@
  * otherwise, and on a tie, its own decision. Who plays which agent is the presenter's business, and unknown here.
  */
 
-import { type Context, isTagged, type ObservationLog, type Term } from "../../../beam/kernel/index.ts";
+import { type Context, isTagged, type ObservationLog, type Term } from "#beam/kernel/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import {
   type AgentRole,
   type AgentState,
   castDeferredVotes,
   type Evaluation,
   roleState,
-} from "../../../mabeam/platform/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
-import type { Decision } from "../../../mabeam/variables/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Decision } from "#mabeam/variables/index.ts";
 import { IGNORES_STUDENTS, majorityOf, STUDENTS_VOTE, type StudentVotes } from "./names.ts";
 
 /** Below the 400 ms that protocols wait beyond a majority, so that agents without students are still heard. */

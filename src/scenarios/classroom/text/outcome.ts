@@ -1,6 +1,6 @@
 /** What students' votes have led to, in one sentence. */
 
-import type { Messages } from "../../../beam/world/messages.ts";
+import type { Messages } from "#beam/world/messages.ts";
 import { votesText } from "../actions.ts";
 import { findProposalNumbered } from "../model/find-proposal.ts";
 import { verdictOn } from "../readings.ts";

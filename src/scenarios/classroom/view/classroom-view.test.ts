@@ -1,10 +1,10 @@
 // The driver's holds, as the presenter's page sees them.
 
 import { expect, it } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { Driver } from "../../../worker/driver.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { Driver } from "#worker/driver.ts";
 import { createClassroomView } from "./classroom-view.ts";
 
 const PROPOSAL = "at 1.5 s: propose learning_rate = 0.05";

@@ -1,24 +1,18 @@
 /** The view behind a live class's activities: the ballot, the answers to drawings, and the outcome of a student's fault. */
 
-import { describeOutcome } from "../../../analysis/faults/outcome.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import { type Node, readObservations } from "../../../beam/kernel/index.ts";
+import { describeOutcome } from "#analysis/faults/outcome.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { type Node, readObservations } from "#beam/kernel/index.ts";
+import { roundTo2Digits } from "#mabeam/agents/core/index.ts";
+import { CAST_VOTES, type CastVote, memberNodes, readAgentStates, readTeam } from "#mabeam/platform/index.ts";
+import { metricOf, variableOf } from "#mabeam/variables/index.ts";
 import type {
   BallotAssigns,
   ClassroomAssigns,
   DrawingResult,
   SeatAssigns,
-} from "../../../worker/assigns/classroom.ts";
-import { type Driving, type LiveView, numberParam } from "../../../worker/live-view.ts";
-import {
-  CAST_VOTES,
-  type CastVote,
-  memberNodes,
-  readAgentStates,
-  readTeam,
-} from "../../../mabeam/platform/index.ts";
-import { roundTo2Digits } from "../../../mabeam/agents/core/index.ts";
-import { metricOf, variableOf } from "../../../mabeam/variables/index.ts";
+} from "#worker/assigns/classroom.ts";
+import { type Driving, type LiveView, numberParam } from "#worker/live-view.ts";
 import { manifest } from "../manifest.ts";
 import { CLASSIFICATIONS, type Classification } from "../model/classifier.ts";
 import { STUDENT_BALLOTS, type StudentBallot } from "../model/student-votes.ts";

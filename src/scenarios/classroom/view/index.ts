@@ -1,6 +1,6 @@
 /** The worker's side of a live class's activities, loaded on demand. */
 
-import type { FeatureViews } from "../../../worker/live-view.ts";
+import type { FeatureViews } from "#worker/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   views: { classroom: async () => (await import("./classroom-view.ts")).createClassroomView },

@@ -1,6 +1,6 @@
 /** What the Telemetry page opens on: the vote, and what the students decided and drew. */
 
-import type { DeclareTelemetry } from "../../../worker/telemetry-rows.ts";
+import type { DeclareTelemetry } from "#worker/telemetry-rows.ts";
 
 export const declareTelemetry: DeclareTelemetry = () => ({
   rows: [],

@@ -3,12 +3,9 @@
  * are harmless.
  */
 
-import { type Context, type Module, receiveWithin } from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import {
-  type ClusterChild,
-  startChild,
-} from "../../../foundation/distributed-supervision/index.ts";
+import { type Context, type Module, receiveWithin } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, noreply, started } from "#beam/otp/index.ts";
+import { type ClusterChild, startChild } from "#foundation/distributed-supervision/index.ts";
 
 export const JOBS = ["backup", "billing", "mailer", "reports", "search", "thumbnails"] as const;
 

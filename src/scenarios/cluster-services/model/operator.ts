@@ -1,17 +1,17 @@
 /** The short-lived process that carries out an operator's command on a node, and reports its outcome. */
 
-import { nodeName } from "../../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
   type EventsOf,
   type Module,
   receiveWithin,
-} from "../../../beam/kernel/index.ts";
-import { reportDone, reportRefused } from "../../../beam/world/outcomes.ts";
-import { elected, resign, subscribeLeader } from "../../../foundation/election/index.ts";
-import { leave, subscribeMembers } from "../../../foundation/membership/index.ts";
-import { type Catalogue, record } from "../../../foundation/telemetry/index.ts";
+} from "#beam/kernel/index.ts";
+import { reportDone, reportRefused } from "#beam/world/outcomes.ts";
+import { elected, resign, subscribeLeader } from "#foundation/election/index.ts";
+import { leave, subscribeMembers } from "#foundation/membership/index.ts";
+import { type Catalogue, record } from "#foundation/telemetry/index.ts";
 import { OPERATOR } from "../actions.ts";
 
 export const OPERATOR_EVENTS = {
@@ -23,7 +23,7 @@ export const OPERATOR_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof OPERATOR_EVENTS> {}
 }
 

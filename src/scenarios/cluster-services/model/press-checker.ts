@@ -1,8 +1,8 @@
 /** N4 at the resource: the press never accepts a fencing token lower than an earlier one, even across restarts. */
 
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { serviceChanges, serviceChecker } from "../../../foundation/checkers/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { serviceChanges, serviceChecker } from "#foundation/checkers/index.ts";
 import { PRESS, readPress } from "./press.ts";
 
 export const pressIsFenced: Checker = serviceChecker(

@@ -1,7 +1,7 @@
 /** What an observer records of shared-press: the writes that the press accepted, and the nodes' pauses. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { World } from "../../../beam/world/world.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
 import { PRESS, PRESS_NODE, type PressState, readPress } from "./press.ts";
 
 export interface PressWrite {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { type Context, createCode, Node, type Term } from "../../../beam/kernel/index.ts";
-import { PLATFORM_MODULES, startLink, tryCall } from "../../../beam/otp/index.ts";
-import { createChecks } from "../../../beam/world/checks.ts";
+import { type Context, createCode, Node, type Term } from "#beam/kernel/index.ts";
+import { PLATFORM_MODULES, startLink, tryCall } from "#beam/otp/index.ts";
+import { createChecks } from "#beam/world/checks.ts";
 import { PRESS, PRESS_MODULES, PRESS_TAKES_ANY_TOKEN } from "./press.ts";
 import { pressIsFenced } from "./press-checker.ts";
 

@@ -19,25 +19,13 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../../beam/kernel/index.ts";
-import {
-  type ChildSpec,
-  defineServer,
-  reply,
-  serverStateOf,
-  started,
-  tryCall,
-} from "../../../beam/otp/index.ts";
-import type { Invoked, Returned } from "../../../beam/world/client-events.ts";
-import { OPEN_FENCE, pass } from "../../../foundation/election/index.ts";
-import {
-  acquireLock,
-  awaitBarrier,
-  type HeldLock,
-  releaseLock,
-} from "../../../foundation/primitives/index.ts";
-import { count } from "../../../foundation/shared-data/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
+} from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, reply, serverStateOf, started, tryCall } from "#beam/otp/index.ts";
+import type { Invoked, Returned } from "#beam/world/client-events.ts";
+import { OPEN_FENCE, pass } from "#foundation/election/index.ts";
+import { acquireLock, awaitBarrier, type HeldLock, releaseLock } from "#foundation/primitives/index.ts";
+import { count } from "#foundation/shared-data/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 
 export const PRESS = "press";
 /** The node that runs the press. */
@@ -59,7 +47,7 @@ export const PRESS_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof PRESS_EVENTS> {}
 }
 

@@ -3,9 +3,9 @@
  * it is back. During a partition each side has a leader, and only the terms show which one is current.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { optionalScript } from "../../../beam/world/fault-script.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { optionalScript } from "#beam/world/fault-script.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { clusterServices, PARAMETERS } from "./cluster-services.ts";
 

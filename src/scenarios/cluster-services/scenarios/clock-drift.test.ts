@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 function violated(plan: readonly string[], defects: readonly string[] = []): string | undefined {
   const inputs = scriptOf(plan.join("\n"));

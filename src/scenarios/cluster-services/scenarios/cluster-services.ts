@@ -6,36 +6,27 @@
  * leases expire, and get them back after the partition heals. Throughout, one link replays old messages.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { optionalScript } from "../../../beam/world/fault-script.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
-import { SERVICE_CHECKERS } from "../../../foundation/checkers/index.ts";
-import {
-  CONSENSUS,
-  CONSENSUS_ACTIONS,
-  consensusModule,
-  RAFT_CHECKERS,
-} from "../../../foundation/consensus/index.ts";
-import {
-  detectorChild,
-  failureDetectorModule,
-  phiPolicy,
-} from "../../../foundation/detectors/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { optionalScript } from "#beam/world/fault-script.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
+import { SERVICE_CHECKERS } from "#foundation/checkers/index.ts";
+import { CONSENSUS, CONSENSUS_ACTIONS, consensusModule, RAFT_CHECKERS } from "#foundation/consensus/index.ts";
+import { detectorChild, failureDetectorModule, phiPolicy } from "#foundation/detectors/index.ts";
 import {
   DISTRIBUTED_SUPERVISION_MODULES,
   distributedSupervisionChild,
   PLACEMENT,
-} from "../../../foundation/distributed-supervision/index.ts";
+} from "#foundation/distributed-supervision/index.ts";
 import {
   type ElectionOptions,
   electionChild,
   electionModule,
   readElectionOn,
-} from "../../../foundation/election/index.ts";
-import { membershipChild, membershipModule } from "../../../foundation/membership/index.ts";
+} from "#foundation/election/index.ts";
+import { membershipChild, membershipModule } from "#foundation/membership/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
 import { CLUSTER_JOB_MODULES, JOBS, jobDescriberChild } from "../model/cluster-jobs.ts";

@@ -1,6 +1,6 @@
 /** The scenarios of this feature. */
 
-import { type Scenario, withMessages } from "../../../beam/world/scenario.ts";
+import { type Scenario, withMessages } from "#beam/world/scenario.ts";
 import { en } from "../text/en.ts";
 import { bullyElection } from "./bully-election.ts";
 import { clusterServices } from "./cluster-services.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { openRun, scenarioNamed } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readElectionOn } from "../../../foundation/election/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { readElectionOn } from "#foundation/election/index.ts";
+import { openRun, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 
 function play(id: string, plan: string, seconds: number) {
   const run = openRun(id, 1, { inputs: scriptOf(plan, scenarioNamed(id).actions) });

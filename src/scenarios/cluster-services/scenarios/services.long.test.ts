@@ -1,10 +1,10 @@
 // Checks the figures that the scenarios about supervision, failing services and slow workers are meant to show.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { expectedStepUs } from "../../data-parallel/testkit/expected-step.ts";
 
 type Lines = Readonly<Record<string, number>>;

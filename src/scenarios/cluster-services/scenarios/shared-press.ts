@@ -4,37 +4,28 @@
  * and the placement of the cluster's jobs are three state machines on one replicated log.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { optionalScript } from "../../../beam/world/fault-script.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
-import {
-  LOCK_CHECKERS,
-  PLACEMENT_CHECKERS,
-  SHARED_DATA_CHECKERS,
-} from "../../../foundation/checkers/index.ts";
-import {
-  CONSENSUS,
-  CONSENSUS_ACTIONS,
-  consensusModule,
-  RAFT_CHECKERS,
-} from "../../../foundation/consensus/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { optionalScript } from "#beam/world/fault-script.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
+import { LOCK_CHECKERS, PLACEMENT_CHECKERS, SHARED_DATA_CHECKERS } from "#foundation/checkers/index.ts";
+import { CONSENSUS, CONSENSUS_ACTIONS, consensusModule, RAFT_CHECKERS } from "#foundation/consensus/index.ts";
 import {
   DISTRIBUTED_SUPERVISION_MODULES,
   distributedSupervisionChild,
   PLACEMENT,
   PLACEMENT_MACHINE,
-} from "../../../foundation/distributed-supervision/index.ts";
+} from "#foundation/distributed-supervision/index.ts";
 import {
   BARRIER_MACHINE,
   composeMachines,
   LOCK_MACHINE,
   primitivesChild,
   primitivesModule,
-} from "../../../foundation/primitives/index.ts";
-import { sharedDataChild, sharedDataModule } from "../../../foundation/shared-data/index.ts";
+} from "#foundation/primitives/index.ts";
+import { sharedDataChild, sharedDataModule } from "#foundation/shared-data/index.ts";
 import { manifest } from "../manifest.ts";
 import { CLUSTER_JOB_MODULES, JOBS, jobDescriberChild } from "../model/cluster-jobs.ts";
 import { PRESS_MODULES, pressChildren } from "../model/press.ts";

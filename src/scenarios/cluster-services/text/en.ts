@@ -1,6 +1,6 @@
 /** English sentences for the events of this feature. */
 
-import type { MessagesFor } from "../../../beam/world/messages.ts";
+import type { MessagesFor } from "#beam/world/messages.ts";
 import type { OPERATOR_EVENTS } from "../model/operator.ts";
 import type { PRESS_EVENTS } from "../model/press.ts";
 

@@ -1,7 +1,7 @@
 /** The Cluster page's primary button: it cuts off the largest minority of the nodes, and afterwards undoes the damage. */
 
-import { listed } from "../../../beam/base/index.ts";
-import type { Action } from "../../../worker/protocol.ts";
+import { listed } from "#beam/base/index.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { ClusterAssigns } from "../view/cluster-assigns.ts";
 
 export function clusterAction({ order, nodes, cuts, platform }: ClusterAssigns): {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import { createView, loadView, loadViewExtensions } from "../../../worker/views/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { createView, loadView, loadViewExtensions } from "#worker/views/index.ts";
 import { clusterAction } from "./cluster-action.ts";
 import { clusterOutcome } from "./cluster-page.tsx";
 

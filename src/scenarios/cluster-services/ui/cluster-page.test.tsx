@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { clusterFixture } from "../../../testing/testkit/assigns/cluster.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Panels } from "../../../dashboard/parts/panels.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Panels } from "#dashboard/parts/panels.tsx";
+import { clusterFixture } from "#testing/testkit/assigns/cluster.ts";
 import { PageComponent } from "./cluster-page.tsx";
 import { declareDetails } from "./details.ts";
 

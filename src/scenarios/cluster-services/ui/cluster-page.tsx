@@ -1,16 +1,16 @@
 /** The Cluster page: the nodes with their agents or jobs and any stale copies, and below it what each node believes. */
 
 import type { ReactNode } from "react";
-import { listed } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { withOutage } from "../../../dashboard/parts/picture/outage.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
-import { IncidentLine } from "../../../dashboard/shell/incident-line.tsx";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import { listed } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { withOutage } from "#dashboard/parts/picture/outage.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { IncidentLine } from "#dashboard/shell/incident-line.tsx";
 import type { ClusterAssigns, PlatformCluster } from "../view/cluster-assigns.ts";
 import { clusterAction } from "./cluster-action.ts";
 import { declareDetails } from "./details.ts";

@@ -1,7 +1,7 @@
 /** The cluster as its members see it: each node's leader, its opinion of the others, and its view of the shared state. */
 
-import type { PageProps } from "../../../dashboard/page.ts";
-import { type Cell, defineTable, flagCell, type Sections } from "../../../dashboard/parts/panel-types.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { type Cell, defineTable, flagCell, type Sections } from "#dashboard/parts/panel-types.ts";
 import type { ClusterAssigns, ClusterNode } from "../view/cluster-assigns.ts";
 
 type Selection = Pick<PageProps<"cluster">, "selection" | "select">;

@@ -1,14 +1,14 @@
 /** The Failover page: silence, suspicion, elections and moving jobs over time, and below them what each node believes. */
 
 import type { ReactNode } from "react";
-import { listed } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
-import { counted, secondsText } from "../../../dashboard/parts/widgets/words.ts";
+import { listed } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { counted, secondsText } from "#dashboard/parts/widgets/words.ts";
 import type { ClusterAssigns } from "../view/cluster-assigns.ts";
 import type { FailoverHistory } from "../view/failover-view.ts";
 import { clusterAction } from "./cluster-action.ts";

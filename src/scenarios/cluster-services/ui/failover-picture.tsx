@@ -1,13 +1,13 @@
 /** A lane for each node: its heartbeats as one observer gets them or its leases, its time as leader, and its jobs. */
 
 import type { ReactNode } from "react";
-import type { Action } from "../../../worker/protocol.ts";
-import { TimeAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, type Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import { Span, timeScale } from "../../../dashboard/parts/picture/time-lanes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { TimeAxis } from "#dashboard/parts/picture/axes.tsx";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { type LegendEntry, Picture, type PictureProps } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, type Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import { Span, timeScale } from "#dashboard/parts/picture/time-lanes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { ClusterAssigns, ClusterNode } from "../view/cluster-assigns.ts";
 import type { FailoverHistory, JobChange, Silence } from "../view/failover-view.ts";
 import { describeLeases, LEASE_LEGEND, LeaseLane } from "./lease-lane.tsx";

@@ -1,17 +1,17 @@
 /** The Fencing page: each node's turns with the lock on a time axis, and below them the writes that reach the store. */
 
 import type { ReactNode } from "react";
-import type { InputRecord } from "../../../worker/protocol.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { TimeAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { type Canvas, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import { Lane, timeScale } from "../../../dashboard/parts/picture/time-lanes.tsx";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { TimeAxis } from "#dashboard/parts/picture/axes.tsx";
+import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { type Canvas, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import { Lane, timeScale } from "#dashboard/parts/picture/time-lanes.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import type { InputRecord } from "#worker/protocol.ts";
 import type { SharedPressParameters } from "../scenarios/shared-press.ts";
 import type { FencingAssigns, Holding } from "../view/fencing-view.ts";
 

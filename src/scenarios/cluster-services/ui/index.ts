@@ -1,6 +1,6 @@
 /** This feature's pages, loaded on demand. */
 
-import type { FeaturePages } from "../../../dashboard/page.ts";
+import type { FeaturePages } from "#dashboard/page.ts";
 
 export const PAGES: FeaturePages = {
   pages: {

@@ -1,10 +1,10 @@
 /** A node's leases as bars with a mark for each renewal, and what the page says of them. */
 
 import type { ReactNode } from "react";
-import type { LegendEntry } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { Span } from "../../../dashboard/parts/picture/time-lanes.tsx";
-import { secondsText } from "../../../dashboard/parts/widgets/words.ts";
+import type { LegendEntry } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { Span } from "#dashboard/parts/picture/time-lanes.tsx";
+import { secondsText } from "#dashboard/parts/widgets/words.ts";
 import type { FailoverHistory } from "../view/failover-view.ts";
 import type { Lease } from "../view/leases.ts";
 

@@ -2,9 +2,9 @@
 // The failover and fencing pictures on real runs.
 
 import { expect, test } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
-import { textsOf } from "../../../testing/testkit/picture-texts.tsx";
-import { loadFaults } from "../../../worker/load-faults.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { textsOf } from "#testing/testkit/picture-texts.tsx";
+import { loadFaults } from "#worker/load-faults.ts";
 
 const startUs = 1_500_000;
 

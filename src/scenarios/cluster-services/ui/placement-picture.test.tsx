@@ -2,8 +2,8 @@
 // The platform's Cluster page on a real run.
 
 import { expect, test } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
-import { textsOf } from "../../../testing/testkit/picture-texts.tsx";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { textsOf } from "#testing/testkit/picture-texts.tsx";
 
 test("after a partition, the minority's agents have moved and left fenced copies", async () => {
   const figure = await openFigure({

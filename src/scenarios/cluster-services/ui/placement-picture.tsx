@@ -1,20 +1,16 @@
 /** The platform's failover: a column for each node, and a row for each agent with its copies. */
 
 import type { ReactNode } from "react";
-import type {
-  ClusterPictureData,
-  PictureAgent,
-  PictureQueue,
-} from "../../../analysis/cluster/picture-data.ts";
-import { describeCluster, stateOf } from "../../../dashboard/parts/picture/cluster/wording.ts";
-import type { TopicInput } from "../../../dashboard/parts/picture/contract.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { Gauge } from "../../../dashboard/parts/picture/gauges.tsx";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { AgentShape, Box, type Fill, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import type { ClusterPictureData, PictureAgent, PictureQueue } from "#analysis/cluster/picture-data.ts";
+import { describeCluster, stateOf } from "#dashboard/parts/picture/cluster/wording.ts";
+import type { TopicInput } from "#dashboard/parts/picture/contract.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { Gauge } from "#dashboard/parts/picture/gauges.tsx";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { AgentShape, Box, type Fill, Label } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 
 type Props = TopicInput<"cluster"> & { readonly data: ClusterPictureData };
 

@@ -1,14 +1,14 @@
 /** The nodes of a cluster without agents: who leads, who is suspected, and the jobs, names and locks on each. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../beam/base/index.ts";
-import type { TopicInput } from "../../../dashboard/parts/picture/contract.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { onEllipse, type Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { TopicInput } from "#dashboard/parts/picture/contract.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { onEllipse, type Point } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
 import type { ClusterAssigns, ClusterNode } from "../view/cluster-assigns.ts";
 import { doubtersOf } from "../view/cluster-messages.ts";
 

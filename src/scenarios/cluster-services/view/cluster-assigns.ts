@@ -3,9 +3,9 @@
  * node status is ground truth; everything else is some process's local view.
  */
 
-import type { ClusterPictureData } from "../../../analysis/cluster/picture-data.ts";
-import type { NodeStatus } from "../../../worker/assigns/views.ts";
-import type { ClusterStatus, Outage, readPlacement } from "../../../mabeam/platform/index.ts";
+import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
+import type { ClusterStatus, Outage, readPlacement } from "#mabeam/platform/index.ts";
+import type { NodeStatus } from "#worker/assigns/views.ts";
 
 export interface PlatformCluster extends Pick<ClusterStatus, "word"> {
   readonly outage: Outage | null;
@@ -81,7 +81,7 @@ export interface ClusterShare {
   readonly isHere: boolean;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly cluster: ClusterAssigns;
   }

@@ -1,6 +1,6 @@
 /** Summarises a cluster in three sentences: membership, leadership and jobs. */
 
-import { listed } from "../../../beam/base/index.ts";
+import { listed } from "#beam/base/index.ts";
 import type { ClusterAssigns, ClusterJob, ClusterNode, ClusterOpinion } from "./cluster-assigns.ts";
 
 export function standingOf(

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { createClusterView } from "./cluster-view.ts";
 
 const DRIVING = { playing: false, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

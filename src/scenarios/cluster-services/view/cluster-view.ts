@@ -1,11 +1,11 @@
 /** The view of the cluster page: membership, leadership and job placement, according to each node's services. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { nodeName } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { clusterNodes } from "../../../beam/world/scenario.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { readServices, type ServicesReading } from "../../../foundation/checkers/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { clusterNodes } from "#beam/world/scenario.ts";
+import { readServices, type ServicesReading } from "#foundation/checkers/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import type {
   ClusterAssigns,
   ClusterJob,

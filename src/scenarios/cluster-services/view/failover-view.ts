@@ -1,14 +1,14 @@
 /** The last seconds of a cluster: whom one node has heard and suspected, who has led, and where jobs stopped and started. */
 
-import { type OutageWindow, readOutageWindow } from "../../../analysis/faults/fault.ts";
-import { eventsWhere } from "../../../analysis/run/event-index.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import { nodeName } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import { clusterNodes } from "../../../beam/world/scenario.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { readServices } from "../../../foundation/checkers/index.ts";
+import { type OutageWindow, readOutageWindow } from "#analysis/faults/fault.ts";
+import { eventsWhere } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import { clusterNodes } from "#beam/world/scenario.ts";
+import { readServices } from "#foundation/checkers/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import type { ClusterServicesParameters } from "../scenarios/cluster-services.ts";
 import type { ClusterAssigns } from "./cluster-assigns.ts";
 import { createClusterView } from "./cluster-view.ts";
@@ -58,7 +58,7 @@ export interface FailoverAssigns {
   readonly history: FailoverHistory | null;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly failover: FailoverAssigns;
   }

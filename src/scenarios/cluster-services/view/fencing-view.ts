@@ -1,8 +1,8 @@
 /** Who has held the press's lock lately, and what the press did with each write. */
 
-import { eventsOfNames, recentEventsOfNames } from "../../../analysis/run/event-index.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
+import { eventsOfNames, recentEventsOfNames } from "#analysis/run/event-index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { PRESS_NODE } from "../model/press.ts";
 import { type Pause, type PressWrite, pressRecordIn, recordPress } from "../model/press-record.ts";
 
@@ -27,7 +27,7 @@ export interface FencingAssigns {
   readonly refusals: readonly (Omit<PressWrite, "isStale"> & { readonly newest: number })[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly fencing: FencingAssigns;
   }

@@ -1,10 +1,10 @@
 /** When each node has held a lease for its jobs, and when it renewed it. */
 
-import type { OutageWindow } from "../../../analysis/faults/fault.ts";
-import { isTagged, type Node } from "../../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import { committedOn, readCommittedEntries } from "../../../foundation/consensus/index.ts";
-import { PLACEMENT } from "../../../foundation/distributed-supervision/index.ts";
+import type { OutageWindow } from "#analysis/faults/fault.ts";
+import { isTagged, type Node } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import { committedOn, readCommittedEntries } from "#foundation/consensus/index.ts";
+import { PLACEMENT } from "#foundation/distributed-supervision/index.ts";
 
 export interface Lease {
   readonly node: string;

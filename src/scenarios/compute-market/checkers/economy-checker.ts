@@ -1,10 +1,10 @@
 /** Base for the economy's checkers: each inspects a consensus server's economy whenever that has changed. */
 
-import type { Node, Pid, Process } from "../../../beam/kernel/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { type Seen, sharedReaders } from "../../../beam/world/checkers/shared-reader.ts";
-import { watchChanges } from "../../../beam/world/checkers/watch.ts";
-import { CONSENSUS, consensusStateOf } from "../../../foundation/consensus/index.ts";
+import type { Node, Pid, Process } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { type Seen, sharedReaders } from "#beam/world/checkers/shared-reader.ts";
+import { watchChanges } from "#beam/world/checkers/watch.ts";
+import { CONSENSUS, consensusStateOf } from "#foundation/consensus/index.ts";
 import { economyIn } from "../rules/machine.ts";
 import type { Economy } from "../rules/state.ts";
 

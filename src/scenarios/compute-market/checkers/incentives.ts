@@ -1,7 +1,7 @@
 /** Invariants of the incentive mechanisms' settlement. That a deviation does not pay is a statistical claim, and is tested over seeds. */
 
-import { pluralize } from "../../../beam/base/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
 import { exposureLimit } from "../incentives/credit.ts";
 import { freeReserve } from "../incentives/insurance.ts";
 import { talliedCredits } from "../incentives/scoreboard.ts";

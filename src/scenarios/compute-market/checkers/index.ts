@@ -1,7 +1,7 @@
 /** The invariants of the economy. Those of the markets for slots are in `slots.ts`, and those of the mechanisms in `incentives.ts`. */
 
-import { sum } from "../../../beam/numeric/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
 import { totalOf } from "../../auctions/index.ts";
 import { BETTING_POOLS, balanceOf, ESCROW, MONEY_SUPPLY, STAKES } from "../rules/ledger.ts";
 import { LISTING_ROUNDS } from "../rules/marketplace.ts";

@@ -1,12 +1,12 @@
 /** Invariants of the markets for training slots. */
 
-import { pluralize } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { watch } from "../../../beam/world/checkers/watch.ts";
-import { type AgentState, readServerState } from "../../../mabeam/platform/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import { type AgentState, readServerState } from "#mabeam/platform/index.ts";
 import { worthOf } from "../../auctions/index.ts";
 import { readEconomy } from "../readings/economy.ts";
 import { supplyOf } from "../rules/bundle-auction.ts";

@@ -5,7 +5,7 @@
  * With only two agents, padding can still pay.
  */
 
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { apportion } from "../rules/apportion.ts";
 import type { Economy } from "../rules/state.ts";
 import { isEnforced, type Participant, transfer, withIncentives } from "./accounts.ts";

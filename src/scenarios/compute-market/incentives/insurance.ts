@@ -5,7 +5,7 @@
  * Invariants: a missed round is paid once, and the fund could pay all policies in full.
  */
 
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import { balanceOf } from "../rules/ledger.ts";
 import type { Economy } from "../rules/state.ts";

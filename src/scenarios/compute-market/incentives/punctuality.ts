@@ -3,7 +3,7 @@
  * delivered, and a late audit is paid by the score that it achieved. So the cheapest offer no longer wins by being slow.
  */
 
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import type { Contract, Economy } from "../rules/state.ts";
 import { addCapital, earn, fine, isEnforced, isRunning, withIncentives } from "./accounts.ts";
 import type { AuditRecord } from "./state.ts";

@@ -8,7 +8,7 @@
  * agreed loss. That is the median, which a minority cannot move, and a score that differs from the majority's is fined.
  */
 
-import { lowerMedian, sum } from "../../../beam/numeric/index.ts";
+import { lowerMedian, sum } from "#beam/numeric/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import type { Economy } from "../rules/state.ts";
 import { SAMPLE_ROWS } from "../rules/value.ts";

@@ -1,6 +1,6 @@
 /** Compares what deviators and honest agents earn. It knows who deviates, and therefore moves no credits. */
 
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { MECHANISM_IDS, type MechanismId } from "../names.ts";
 import type { ByAgent, Economy, Settings, Submission } from "../rules/state.ts";
 import { addCapital, addEarnings, updateTally, withIncentives } from "./accounts.ts";

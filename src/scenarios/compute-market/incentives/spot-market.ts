@@ -3,7 +3,7 @@
  * the orders, so at a low fixed price it pays to order more than one needs. A price that follows excess demand ends that.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
+import { createPrng } from "#beam/base/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import { type Economy, traderOf, updateTrader } from "../rules/state.ts";
 import { earn, isEnforced, type Participant, tryTransfer, withIncentives } from "./accounts.ts";

@@ -8,15 +8,11 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started, stop } from "../../../beam/otp/index.ts";
-import type { CommandId } from "../../../foundation/consensus/index.ts";
-import { localView } from "../../../mabeam/coordination/index.ts";
-import {
-  agentsUp,
-  isUndecidedOrPending,
-  type VariablesState,
-} from "../../../mabeam/variables/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, noreply, started, stop } from "#beam/otp/index.ts";
+import type { CommandId } from "#foundation/consensus/index.ts";
+import { localView } from "#mabeam/coordination/index.ts";
+import { agentsUp, isUndecidedOrPending, type VariablesState } from "#mabeam/variables/index.ts";
 import { isDemand } from "../../auctions/index.ts";
 import { isEnforced } from "../incentives/accounts.ts";
 import { needsRequests } from "../incentives/settle.ts";

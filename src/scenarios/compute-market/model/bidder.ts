@@ -1,10 +1,10 @@
 /** Turns an agent's valuation into its submission and sends it. That may wait for servers, so a helper of Comms runs it. */
 
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import type { Blocking, Context, Module, Term } from "../../../beam/kernel/index.ts";
-import { cast, tryCall } from "../../../beam/otp/index.ts";
-import { hotCall, recordHotCall } from "../../../mabeam/platform/index.ts";
-import { traceBegin } from "../../../foundation/call-trace/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Blocking, Context, Module, Term } from "#beam/kernel/index.ts";
+import { cast, tryCall } from "#beam/otp/index.ts";
+import { traceBegin } from "#foundation/call-trace/index.ts";
+import { hotCall, recordHotCall } from "#mabeam/platform/index.ts";
 import type { Requests } from "../incentives/state.ts";
 import { bestListing } from "../rules/marketplace.ts";
 import { scaleBids } from "../rules/slot-auction.ts";

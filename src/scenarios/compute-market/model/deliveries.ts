@@ -1,21 +1,11 @@
 /** How a model gets from its seller to a buyer, an auditor or a reviewer, who measures it before trusting it. */
 
-import type { Context, Pid, Term } from "../../../beam/kernel/index.ts";
-import {
-  type AgentState,
-  computeNow,
-  mergeModels,
-  observeAgentStep,
-} from "../../../mabeam/platform/index.ts";
-import { getDataset } from "../../../mabeam/agents/core/index.ts";
-import { localView } from "../../../mabeam/coordination/index.ts";
-import {
-  type Dataset,
-  flopsOfForward,
-  takeRows,
-  withWeights,
-} from "../../../ml/learning/index.ts";
-import { agentOf } from "../../../mabeam/variables/index.ts";
+import type { Context, Pid, Term } from "#beam/kernel/index.ts";
+import { getDataset } from "#mabeam/agents/core/index.ts";
+import { localView } from "#mabeam/coordination/index.ts";
+import { type AgentState, computeNow, mergeModels, observeAgentStep } from "#mabeam/platform/index.ts";
+import { agentOf } from "#mabeam/variables/index.ts";
+import { type Dataset, flopsOfForward, takeRows, withWeights } from "#ml/learning/index.ts";
 import { SHARD_ROWS } from "../incentives/reviews.ts";
 import type { Review, ReviewReport } from "../incentives/state.ts";
 import { ECONOMY } from "../names.ts";

@@ -1,7 +1,7 @@
 /** Domain events of the economy. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../../beam/otp/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/otp/index.ts";
 
 export const ECONOMY_EVENTS = {
   "economy.round_settled": {
@@ -36,6 +36,6 @@ export const ECONOMY_EVENTS = {
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof ECONOMY_EVENTS> {}
 }

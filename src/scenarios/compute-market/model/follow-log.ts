@@ -1,6 +1,6 @@
 /** How the economy's servers follow the replicated state, and submit commands to it. */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import {
   type CommandId,
   type LogClient,
@@ -8,7 +8,7 @@ import {
   openLog,
   submitAsync,
   tickLog,
-} from "../../../foundation/consensus/index.ts";
+} from "#foundation/consensus/index.ts";
 import { ECONOMY } from "../names.ts";
 import { type Command, economyIn } from "../rules/machine.ts";
 import type { Economy } from "../rules/state.ts";

@@ -1,11 +1,11 @@
 /** The market data server of a node: keeps the newest state in a read table, and publishes each round to the node's agents. */
 
-import type { Context, Module } from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import type { Operation } from "../../../mabeam/platform/index.ts";
-import { traceEnd } from "../../../foundation/call-trace/index.ts";
-import { handleLogMessage, type LogClient } from "../../../foundation/consensus/index.ts";
-import { asService, HEALTHY } from "../../../foundation/service/index.ts";
+import type { Context, Module } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { traceEnd } from "#foundation/call-trace/index.ts";
+import { handleLogMessage, type LogClient } from "#foundation/consensus/index.ts";
+import { asService, HEALTHY } from "#foundation/service/index.ts";
+import type { Operation } from "#mabeam/platform/index.ts";
 import type { Review } from "../incentives/state.ts";
 import { ECONOMY, MARKET_DATA } from "../names.ts";
 import type { Contract, Economy, Trader } from "../rules/state.ts";

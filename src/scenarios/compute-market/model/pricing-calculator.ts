@@ -3,7 +3,7 @@
  * results by the hash of their input. Otherwise it computes in its handler, and every other caller waits.
  */
 
-import { createLanes, lanesToHex } from "../../../beam/base/index.ts";
+import { createLanes, lanesToHex } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -12,7 +12,7 @@ import {
   mixTerm,
   type Term,
   work,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   cast,
   defineServer,
@@ -23,9 +23,9 @@ import {
   started,
   stop,
   tryCall,
-} from "../../../beam/otp/index.ts";
-import { waitUnlessCured } from "../../../mabeam/platform/index.ts";
-import { traceCall } from "../../../foundation/call-trace/index.ts";
+} from "#beam/otp/index.ts";
+import { traceCall } from "#foundation/call-trace/index.ts";
+import { waitUnlessCured } from "#mabeam/platform/index.ts";
 import type { Demand } from "../../auctions/index.ts";
 import { type Bugs, PRICING_CALCULATOR } from "../names.ts";
 import { clearingPrice, type Lot, priceAuction } from "../rules/slot-auction.ts";

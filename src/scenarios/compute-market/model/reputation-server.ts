@@ -1,10 +1,10 @@
 /** The reputation server of a node: maintains a table of scores from the replicated ratings and penalties. */
 
-import type { Blocking, Context, Module } from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { hotCall, type Operation } from "../../../mabeam/platform/index.ts";
-import { handleLogMessage, type LogClient } from "../../../foundation/consensus/index.ts";
+import type { Blocking, Context, Module } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { handleLogMessage, type LogClient } from "#foundation/consensus/index.ts";
+import { hotCall, type Operation } from "#mabeam/platform/index.ts";
 import { REPUTATION } from "../names.ts";
 import { allReputations } from "../rules/reputation.ts";
 import type { ByAgent, Economy } from "../rules/state.ts";

@@ -5,8 +5,10 @@
  * A task that a crash has lost is repeated for free.
  */
 
-import { type Context, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import { normalCdf } from "../../../beam/numeric/index.ts";
+import { type Context, isTagged, type Term } from "#beam/kernel/index.ts";
+import { normalCdf } from "#beam/numeric/index.ts";
+import { currentRows } from "#mabeam/agents/core/index.ts";
+import { runAsync, takeResult } from "#mabeam/comms/index.ts";
 import {
   type AgentRole,
   type AgentState,
@@ -14,10 +16,8 @@ import {
   computeThen,
   modelsOf,
   roleOf,
-} from "../../../mabeam/platform/index.ts";
-import { currentRows } from "../../../mabeam/agents/core/index.ts";
-import { runAsync, takeResult } from "../../../mabeam/comms/index.ts";
-import type { Dataset } from "../../../ml/learning/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Dataset } from "#ml/learning/index.ts";
 import { BUGS, ECONOMY } from "../names.ts";
 import { LISTING_ROUNDS } from "../rules/marketplace.ts";
 import { SLOTS_PER_BID } from "../rules/slot-auction.ts";

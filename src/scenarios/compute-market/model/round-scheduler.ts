@@ -3,20 +3,13 @@
  * of the rules. It keeps nothing that a successor needs: a round that is lost with it is simply held again.
  */
 
-import {
-  type Context,
-  emit,
-  isTagged,
-  type Module,
-  type Ref,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { defineServer, type NoreplyResult, noreply, reply, started } from "../../../beam/otp/index.ts";
-import { handleLogMessage, type LogClient, reserveId } from "../../../foundation/consensus/index.ts";
-import { isFlagOff } from "../../../foundation/feature-flags/index.ts";
-import { localView } from "../../../mabeam/coordination/index.ts";
-import { agentsUp } from "../../../mabeam/variables/index.ts";
+import { type Context, emit, isTagged, type Module, type Ref, type Term } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { defineServer, type NoreplyResult, noreply, reply, started } from "#beam/otp/index.ts";
+import { handleLogMessage, type LogClient, reserveId } from "#foundation/consensus/index.ts";
+import { isFlagOff } from "#foundation/feature-flags/index.ts";
+import { localView } from "#mabeam/coordination/index.ts";
+import { agentsUp } from "#mabeam/variables/index.ts";
 import { AUCTION_MANAGER } from "../names.ts";
 import { poolOf } from "../rules/predictions.ts";
 import type { Economy } from "../rules/state.ts";

@@ -1,7 +1,7 @@
 /** The supervisor of auctions and calculations. They are not restarted: a lost round is held again, and a caller times out. */
 
-import type { Context, Module, Term } from "../../../beam/kernel/index.ts";
-import { defineSupervisor } from "../../../beam/otp/index.ts";
+import type { Context, Module, Term } from "#beam/kernel/index.ts";
+import { defineSupervisor } from "#beam/otp/index.ts";
 import { ECONOMY_TASKS } from "../names.ts";
 
 export const taskSupervisorModule: Module = defineSupervisor(ECONOMY_TASKS, () => [

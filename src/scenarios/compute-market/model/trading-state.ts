@@ -1,8 +1,8 @@
 /** What an agent keeps for trading while its process lives. After a restart, the next statement restores what matters. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import { type AgentState, roleState } from "../../../mabeam/platform/index.ts";
-import type { CommsClient } from "../../../mabeam/comms/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { CommsClient } from "#mabeam/comms/index.ts";
+import { type AgentState, roleState } from "#mabeam/platform/index.ts";
 import type { ReviewReport } from "../incentives/state.ts";
 import type { Report } from "../rules/state.ts";
 import type { Announcement } from "./auction.ts";

@@ -1,9 +1,9 @@
 /** What training is worth to an agent: measured on a copy of its model that is then discarded, or paid by customers. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import type { AgentState } from "../../../mabeam/platform/index.ts";
-import { getDataset, optionsOf } from "../../../mabeam/agents/core/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { getDataset, optionsOf } from "#mabeam/agents/core/index.ts";
+import type { AgentState } from "#mabeam/platform/index.ts";
 import {
   type Dataset,
   evaluate,
@@ -12,7 +12,7 @@ import {
   type PackedModel,
   takeRows,
   trainSteps,
-} from "../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 import type { Demand } from "../../auctions/index.ts";
 import type { Bundle } from "../rules/state.ts";
 import { creditsFor, SAMPLE_ROWS } from "../rules/value.ts";

@@ -1,8 +1,8 @@
 /** The economy of a running cluster, and each agent's place in it. Reading never changes a run. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { readAgents, readTeam } from "../../../mabeam/platform/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { readAgents, readTeam } from "#mabeam/platform/index.ts";
 import { efficiency } from "../../auctions/index.ts";
 import type { Conduct } from "../names.ts";
 import { optimalValue, supplyOf } from "../rules/bundle-auction.ts";

@@ -1,8 +1,8 @@
 /** The economy's figures for each second of a run, for Measure, and for `run --summary`. The summary's field names are a public format. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import type { RunResult } from "../../../beam/world/run-result.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
 import { totalOf } from "../../auctions/index.ts";
 import { balanceOf, ENDOWMENT, FEES, MARKET_MAKER } from "../rules/ledger.ts";
 import { forecastOf, poolOf } from "../rules/predictions.ts";

@@ -1,6 +1,6 @@
 /** Divides whole credits or slots without losing one to rounding. */
 
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 
 /** Whole shares that add up to `total`, by the largest remainder method. */
 export function apportion(total: number, weights: readonly number[]): readonly number[] {

@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { sellBundles, supplyOf } from "./bundle-auction.ts";
 
 const SHAPES = [

@@ -6,7 +6,7 @@
  * the first one's examples. A federated round brings its own data, so there only the slots count.
  */
 
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { apportion } from "./apportion.ts";
 import type { Bundle } from "./state.ts";
 

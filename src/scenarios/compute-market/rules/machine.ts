@@ -5,8 +5,8 @@
  * after the last settled one is applied, so a retry, or the same round from two leaders, moves nothing twice.
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../foundation/consensus/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { StateMachine } from "#foundation/consensus/index.ts";
 import { countRound, withDeviation, withSettings } from "../incentives/scoreboard.ts";
 import { beginRound, settleMechanisms } from "../incentives/settle.ts";
 import { NO_INCENTIVES } from "../incentives/state.ts";

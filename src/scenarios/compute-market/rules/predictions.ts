@@ -4,7 +4,7 @@
  * Invariant: a bet counts only if the log has it before the entry that decided the proposal. Later ones are refunded.
  */
 
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import { apportion } from "./apportion.ts";
 import { BETTING_POOLS, pay, tryPay } from "./ledger.ts";

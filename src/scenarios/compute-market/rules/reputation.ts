@@ -4,7 +4,7 @@
  * Invariant: penalties are part of the history and do not decay, so neither time nor good ratings erase one.
  */
 
-import { power, sum } from "../../../beam/numeric/index.ts";
+import { power, sum } from "#beam/numeric/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import { type ByAgent, type Economy, type History, type Offence, traderOf, updateTrader } from "./state.ts";
 

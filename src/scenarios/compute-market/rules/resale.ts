@@ -1,6 +1,6 @@
 /** The resale market. A few slots are granted free in turn, and whoever values one less than another agent sells it. */
 
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { EMPTY_BOOK, enter, match, type Order, worthOf } from "../../auctions/index.ts";
 import { BUGS, type Bugs } from "../names.ts";
 import { MARKET_MAKER, tryPay } from "./ledger.ts";

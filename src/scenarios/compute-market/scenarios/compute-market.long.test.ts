@@ -2,11 +2,11 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { runSeed } from "../../../analysis/campaign/seed-run.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { installTableReader } from "../../../worker/table-reader.ts";
+import { runSeed } from "#analysis/campaign/seed-run.ts";
+import { Run } from "#analysis/run/run.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { installTableReader } from "#worker/table-reader.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";
 

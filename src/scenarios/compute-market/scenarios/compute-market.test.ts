@@ -1,11 +1,11 @@
 // The economy on the running platform: a default run, users' actions, faults, and the four hot calls.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readCalls, readServerState } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { readCalls, readServerState } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { AUCTION_MANAGER } from "../names.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";

@@ -1,13 +1,13 @@
 // Summed over seeds, each of the nine deviations earns less than honesty, and no less once its mechanism is turned off.
 
 import { beforeAll, describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { agentName } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { agentName } from "#mabeam/platform/index.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { suggestedDeviator } from "../incentives/suggested-deviators.ts";
 import { MECHANISM_IDS } from "../names.ts";
 import { summarizeEconomy } from "../readings/summary.ts";

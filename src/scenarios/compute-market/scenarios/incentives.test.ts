@@ -1,11 +1,11 @@
 // Insurance under a partition, and the combinatorial auction, on the running platform.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readServerState } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { readServerState } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { readEconomy } from "../readings/economy.ts";
 import { summarizeEconomy } from "../readings/summary.ts";
 import { MONEY_SUPPLY } from "../rules/ledger.ts";

@@ -1,7 +1,7 @@
 /** compute-market: six agents that compete for the training slots of each round. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { platformPreset } from "../../platform/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";

@@ -1,10 +1,10 @@
 // The Auctions page on real runs: the primary button's effect shows within ten seconds, and the bars add up.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { manifest } from "../manifest.ts";
 import { createComputeMarketView } from "../view/economy-views.ts";
 import { auctionOutcome, sortedBids } from "./auction-outcome.ts";

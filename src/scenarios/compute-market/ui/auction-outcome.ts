@@ -1,8 +1,8 @@
 /** What the auction's picture shows and says: the last round's bids in order, and whether misreporting has paid. */
 
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import type { BidResult, Bundle } from "../rules/state.ts";
 import type { ComputeMarketData } from "../view/assigns.ts";

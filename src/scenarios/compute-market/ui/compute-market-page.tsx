@@ -1,19 +1,19 @@
 /** The Auctions page: what each agent bids for training slots, what it gets, and what that does to its accuracy. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
 import type { RuleOf } from "../names.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import type { ComputeMarketData, ShownAuction } from "../view/assigns.ts";

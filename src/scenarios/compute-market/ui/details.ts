@@ -1,15 +1,15 @@
 /** Below the pictures of the Auctions and Incentives pages: the bidders, the resale market, and the mechanisms' rules. */
 
-import { percentText, pluralize } from "../../../beam/base/index.ts";
+import { percentText, pluralize } from "#beam/base/index.ts";
 import {
   type CardPanel,
   defineTable,
   formatCell,
   listActionForms,
   type Sections,
-} from "../../../dashboard/parts/panel-types.ts";
-import type { Stat } from "../../../dashboard/parts/stat-cards.tsx";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+} from "#dashboard/parts/panel-types.ts";
+import type { Stat } from "#dashboard/parts/stat-cards.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
 import { RULES } from "../names.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import { otherAuctionNote } from "../readings/incentives.ts";

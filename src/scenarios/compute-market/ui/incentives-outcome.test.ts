@@ -1,10 +1,10 @@
 // The Incentives page on a real run: agents cheat for 8 s against the mechanisms, and for 10 s without them.
 
 import { beforeAll, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { suggestedDeviator } from "../incentives/suggested-deviators.ts";
 import { MECHANISM_IDS } from "../names.ts";
 import type { IncentivesData } from "../view/assigns.ts";

@@ -1,8 +1,8 @@
 /** What the Incentives page says and offers: whether cheating pays, and the next step of the comparison. */
 
-import { pluralize } from "../../../beam/base/index.ts";
-import type { Action } from "../../../beam/world/faults/action.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
+import { pluralize } from "#beam/base/index.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
 import { isAhead } from "../incentives/scoreboard.ts";
 import { suggestedDeviator } from "../incentives/suggested-deviators.ts";
 import type { Enforcement, MechanismId } from "../names.ts";

@@ -1,15 +1,15 @@
 /** The Incentives page: what cheating earns against each of the nine mechanisms, and what it earns without them. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
 import { isAhead } from "../incentives/scoreboard.ts";
 import type { Enforcement } from "../names.ts";
 import type { IncentiveReading, TallyReading } from "../readings/incentives.ts";

@@ -1,19 +1,19 @@
 /** The Marketplace page: models for sale, the sellers' reputations, the auction of audits, and the prediction markets. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
+import { percentText } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
 import {
   type CardPanel,
   defineTable,
   formatCell,
   listActionForms,
   type PanelList,
-} from "../../../dashboard/parts/panel-types.ts";
-import { Panels } from "../../../dashboard/parts/panels.tsx";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
-import { spelled } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/panel-types.ts";
+import { Panels } from "#dashboard/parts/panels.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
+import { spelled } from "#dashboard/parts/widgets/words.ts";
 import { CONDUCTS, RULES } from "../names.ts";
 import type { MarketplaceData } from "../view/assigns.ts";
 import { describeProgress } from "./details.ts";

@@ -1,7 +1,7 @@
 /** What the economy's pages show while no consensus server runs. */
 
 import type { ReactNode } from "react";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
 
 export function NoEconomy(): ReactNode {
   return (

@@ -1,9 +1,9 @@
 /** An agent's surplus over all auctions, beside what truthful bids against the same rivals would have got it. */
 
 import type { ReactNode } from "react";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
 import type { TraderReading } from "../readings/economy.ts";
 import { biddingText, type SlotBid } from "./auction-outcome.ts";
 

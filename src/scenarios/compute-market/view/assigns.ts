@@ -64,7 +64,7 @@ export interface IncentivesData {
 }
 
 /** `data` is null while no consensus server runs. */
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly "compute-market": { readonly data: ComputeMarketData | null };
     readonly marketplace: { readonly data: MarketplaceData | null };

@@ -1,9 +1,9 @@
 /** Reads the economy into the data of its three pages. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { shownSamples, timeOf } from "../../../worker/views/scenario-series.ts";
-import { featureSample, readMetric } from "../../../mabeam/platform/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { featureSample, readMetric } from "#mabeam/platform/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { shownSamples, timeOf } from "#worker/views/scenario-series.ts";
 import { manifest } from "../manifest.ts";
 import { STALLED_ROUNDS } from "../model/market-data.ts";
 import { roundUsOf } from "../parameters.ts";

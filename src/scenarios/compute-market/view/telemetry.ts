@@ -1,8 +1,8 @@
 /** This feature's rows on the Telemetry page: prices and efficiency. */
 
-import type { Sample } from "../../../analysis/run/samples.ts";
-import type { DeclareTelemetry } from "../../../worker/telemetry-rows.ts";
-import { featureSample } from "../../../mabeam/platform/index.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
+import type { DeclareTelemetry } from "#worker/telemetry-rows.ts";
 import type { EconomySample } from "../readings/summary.ts";
 
 const at = ({ custom }: Sample): EconomySample | null => featureSample(custom, "compute-market");

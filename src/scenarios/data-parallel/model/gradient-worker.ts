@@ -1,15 +1,9 @@
 /** A data-parallel worker: receives weights, computes an update on its own rows, and sends it back. */
 
-import { type Context, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import { cast, defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { getDataset } from "../../../mabeam/agents/core/index.ts";
-import {
-  type BatchCursor,
-  drawRows,
-  type ModelShape,
-  pushOf,
-  startBatches,
-} from "../../../ml/learning/index.ts";
+import { type Context, isTagged, type Term } from "#beam/kernel/index.ts";
+import { cast, defineServer, noreply, started } from "#beam/otp/index.ts";
+import { getDataset } from "#mabeam/agents/core/index.ts";
+import { type BatchCursor, drawRows, type ModelShape, pushOf, startBatches } from "#ml/learning/index.ts";
 import { PARAMETER_SERVER, workerName } from "./parameter-server.ts";
 
 const GRADIENT_WORKER = "gradient_worker";

@@ -3,22 +3,12 @@
  * second it evaluates the model on held-out rows and reports the result.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { type Context, emit, error, type Process } from "../../../beam/kernel/index.ts";
-import {
-  EMPTY_HISTOGRAM,
-  type Histogram,
-  quantileOfHistogram,
-  recordValue,
-} from "../../../beam/numeric/index.ts";
-import { defineServer, noreply, serverStateOf, started } from "../../../beam/otp/index.ts";
-import { getDataset } from "../../../mabeam/agents/core/index.ts";
-import {
-  evaluate,
-  initModel,
-  type ModelShape,
-  withPushes,
-} from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { type Context, emit, error, type Process } from "#beam/kernel/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram, quantileOfHistogram, recordValue } from "#beam/numeric/index.ts";
+import { defineServer, noreply, serverStateOf, started } from "#beam/otp/index.ts";
+import { getDataset } from "#mabeam/agents/core/index.ts";
+import { evaluate, initModel, type ModelShape, withPushes } from "#ml/learning/index.ts";
 import { type Delivery, type Gathered, type Gathering, gather } from "./gathering.ts";
 
 export const PARAMETER_SERVER = "parameter_server";

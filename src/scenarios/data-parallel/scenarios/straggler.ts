@@ -3,16 +3,11 @@
  * One server waits for all workers, one for all but the last, and one for none. Which has learnt most when time is up?
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Module, Node } from "../../../beam/kernel/index.ts";
-import {
-  type ChildSpec,
-  defineSupervisor,
-  namedServer,
-  PLATFORM_MODULES,
-} from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Module, Node } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
 import type {
   ParameterSpec,
   Parameters,
@@ -20,9 +15,9 @@ import type {
   Resources,
   Scenario,
   ScenarioChart,
-} from "../../../beam/world/scenario.ts";
-import { createDatasetModule, createShardModules } from "../../../mabeam/agents/core/index.ts";
-import { DIGITS_SHAPE, digitsOf } from "../../../ml/learning/index.ts";
+} from "#beam/world/scenario.ts";
+import { createDatasetModule, createShardModules } from "#mabeam/agents/core/index.ts";
+import { DIGITS_SHAPE, digitsOf } from "#ml/learning/index.ts";
 import { manifest } from "../manifest.ts";
 import {
   type Gathering,

@@ -1,8 +1,8 @@
 /** What the stragglers cost each mode, in figures and in one sentence. */
 
-import { percentText } from "../../../beam/base/index.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/contract.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/contract.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { ModeRow } from "../view/stragglers-view.ts";
 
 /** The share of the time in which the workers that are no stragglers had nothing to do. */

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
 
 test("the straggler makes seven workers wait, one backup worker ends that, and two stragglers are too many for it", async () => {
   const figure = await openFigure({ scenario: "straggler", startUs: 1_300_000, endUs: 1_400_000 });

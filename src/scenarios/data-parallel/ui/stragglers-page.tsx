@@ -1,24 +1,24 @@
 /** Synchronous SGD with a straggler, and one by one the two modes that wait less. */
 
 import type { ReactNode } from "react";
-import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { percentText } from "../../../beam/base/index.ts";
-import { numberParam } from "../../../worker/live-view.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import type { TopicAction, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { Panel, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { type Point, translate } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { Panel, type Verdict } from "#dashboard/parts/picture/panel.tsx";
 import {
   type Canvas,
   type LegendEntry,
   Picture,
   type PictureProps,
-} from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
+import { numberParam } from "#worker/live-view.ts";
 import type { Gathering } from "../model/index.ts";
 import type { StragglerParameters } from "../scenarios/straggler.ts";
 import type { ModeRow, StragglersAssigns, WorkerLane } from "../view/stragglers-view.ts";

@@ -1,8 +1,8 @@
 /** What each worker has done lately, read from the messages between it and its parameter server. */
 
-import { EVENT_KIND, isTagged, type Node } from "../../../beam/kernel/index.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
+import { EVENT_KIND, isTagged, type Node } from "#beam/kernel/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { type Delivery, gradientsNeeded } from "../model/gathering.ts";
 import { PARAMETER_SERVER, readTraining, type TrainingReading, workerName } from "../model/index.ts";
 import { STEP_US, WORKERS } from "../model/team.ts";
@@ -38,7 +38,7 @@ export interface StragglersAssigns {
   readonly modes: readonly ModeRow[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly stragglers: StragglersAssigns;
   }

@@ -1,10 +1,10 @@
 /** Three presets of the platform: training alone, through a partition, and with a change that is rolled back. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { inviteToCutMinority, inviteToKillLeader } from "../../../analysis/run/invitations.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import type { PlatformFeature } from "../../../mabeam/platform/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { inviteToCutMinority, inviteToKillLeader } from "#analysis/run/invitations.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import type { PlatformFeature } from "#mabeam/platform/index.ts";
 import { platform } from "../../platform/index.ts";
 import { manifest } from "../manifest.ts";
 import { rolloutPreset, trainingPreset } from "./preset.ts";

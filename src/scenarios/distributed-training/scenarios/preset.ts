@@ -1,7 +1,7 @@
 /** The settings that the training presets have in common. */
 
-import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
-import { type PlatformFeature, type Preset, VARIABLES_SETTINGS } from "../../../mabeam/platform/index.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
+import { type PlatformFeature, type Preset, VARIABLES_SETTINGS } from "#mabeam/platform/index.ts";
 import { platformPreset } from "../../platform/index.ts";
 
 type TrainingPreset = Preset & Pick<Scenario, "invitation">;

@@ -1,12 +1,12 @@
 // An input that was stored for the smaller tree of earlier releases hits the same process on the platform.
 
 import { expect, it } from "vitest";
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { findProcess } from "../../../beam/world/find-process.ts";
-import { whyImpossible } from "../../../beam/world/impossible-action.ts";
-import { parseJournal } from "../../../beam/world/journal.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { findProcess } from "#beam/world/find-process.ts";
+import { whyImpossible } from "#beam/world/impossible-action.ts";
+import { parseJournal } from "#beam/world/journal.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 function readTargets(
   scenario: string,

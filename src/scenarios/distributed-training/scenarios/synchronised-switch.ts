@@ -1,13 +1,9 @@
 /** What `variable-rollback` adds to the platform: agents that switch at one moment, and clients that check the reads of a variable. */
 
-import type { ParameterSpec, ParametersOf } from "../../../beam/world/scenario.ts";
-import { type PlatformFeature, VARIABLES_SETTINGS } from "../../../mabeam/platform/index.ts";
-import { readsAreCurrent } from "../../../mabeam/checkers/index.ts";
-import {
-  TICK_US,
-  VARIABLE_CLIENT_MODULE,
-  variableClientChild,
-} from "../../../mabeam/coordination/index.ts";
+import type { ParameterSpec, ParametersOf } from "#beam/world/scenario.ts";
+import { readsAreCurrent } from "#mabeam/checkers/index.ts";
+import { TICK_US, VARIABLE_CLIENT_MODULE, variableClientChild } from "#mabeam/coordination/index.ts";
+import { type PlatformFeature, VARIABLES_SETTINGS } from "#mabeam/platform/index.ts";
 
 const CLIENT = { variable: "momentum", values: [0.5, 0.99], thinkUs: 600_000 } as const;
 

@@ -1,13 +1,13 @@
 // The agents agree on a change, it does harm, and its probation rolls it back. With `alignMs`, they switch at one moment.
 
 import { expect, it } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { readAgent } from "../../../mabeam/agents/core/index.ts";
-import { readVariables } from "../../../mabeam/variables/read-cluster-variables.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { readAgent } from "#mabeam/agents/core/index.ts";
+import { readVariables } from "#mabeam/variables/read-cluster-variables.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 function runFor(
   seconds: number,

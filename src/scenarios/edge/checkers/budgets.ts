@@ -1,9 +1,9 @@
 /** An agent on a device stays within its three budgets. */
 
-import { isTagged, type Node, type Term } from "../../../beam/kernel/index.ts";
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { MEASURED, readTuning } from "../../../mabeam/platform/index.ts";
-import { isProbation, type Report } from "../../../mabeam/tuning/model/index.ts";
+import { isTagged, type Node, type Term } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { MEASURED, readTuning } from "#mabeam/platform/index.ts";
+import { isProbation, type Report } from "#mabeam/tuning/model/index.ts";
 import { memoryBytesOf, SYNC_SHARE, syncBytesOf } from "../model/budgets.ts";
 import { meterOf } from "../model/device.ts";
 import { deviceChecker } from "./device-checker.ts";

@@ -1,9 +1,9 @@
 /** A catch-up brings the agent up to date, and it ends. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { Checker, WorldView } from "../../../beam/world/checkers/checker.ts";
-import { readLeader } from "../../../foundation/consensus/index.ts";
-import { agentsUp, readVariables, variablesOf } from "../../../mabeam/variables/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker, WorldView } from "#beam/world/checkers/checker.ts";
+import { readLeader } from "#foundation/consensus/index.ts";
+import { agentsUp, readVariables, variablesOf } from "#mabeam/variables/index.ts";
 import { syncUsOf } from "../model/budgets.ts";
 import { deviceOf, meterOf, shortageOf } from "../model/device.ts";
 import { syncPauseUs, syncTimeoutUs } from "../model/sync.ts";

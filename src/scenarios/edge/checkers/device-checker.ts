@@ -1,13 +1,13 @@
 /** Base for the checkers of this feature: a rule that sees each turn of an agent on a device, and its state before. */
 
-import type { Node, Pid } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import type { Checker, WorldView } from "../../../beam/world/checkers/checker.ts";
-import { SmallMap } from "../../../beam/world/checkers/memory/small-map.ts";
-import type { ChangeDetector } from "../../../beam/world/checkers/subscriptions.ts";
-import { watch } from "../../../beam/world/checkers/watch.ts";
-import type { AgentState } from "../../../mabeam/platform/index.ts";
-import { LEARNER } from "../../../mabeam/agents/core/index.ts";
+import type { Node, Pid } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { Checker, WorldView } from "#beam/world/checkers/checker.ts";
+import { SmallMap } from "#beam/world/checkers/memory/small-map.ts";
+import type { ChangeDetector } from "#beam/world/checkers/subscriptions.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import { LEARNER } from "#mabeam/agents/core/index.ts";
+import type { AgentState } from "#mabeam/platform/index.ts";
 import { type Device, deviceOf } from "../model/device.ts";
 
 export interface Turn<Note> {

@@ -1,10 +1,10 @@
 /** A device's budgets, and what each kind of work costs of them. The costs follow from the agent's real network and batch size. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import { QUEUE_MAX_US, wireBytes } from "../../../beam/world/link-bandwidth.ts";
-import type { AgentState, RoleWork } from "../../../mabeam/platform/index.ts";
-import { optionsOf, optionsWith } from "../../../mabeam/agents/core/index.ts";
-import { flopsOfForward, type StepOptions, weightCount } from "../../../ml/learning/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { QUEUE_MAX_US, wireBytes } from "#beam/world/link-bandwidth.ts";
+import { optionsOf, optionsWith } from "#mabeam/agents/core/index.ts";
+import type { AgentState, RoleWork } from "#mabeam/platform/index.ts";
+import { flopsOfForward, type StepOptions, weightCount } from "#ml/learning/index.ts";
 import type { EdgeParameters } from "../feature.ts";
 
 /** Devices take these classes in turn, and get this share of every budget. */

@@ -1,8 +1,8 @@
 /** What an agent on a device keeps beside its models, and whether it can afford a piece of work. */
 
-import type { Context, Ref } from "../../../beam/kernel/index.ts";
-import { type AgentState, roleState } from "../../../mabeam/platform/index.ts";
-import { saveAgent } from "../../../mabeam/agents/core/index.ts";
+import type { Context, Ref } from "#beam/kernel/index.ts";
+import { saveAgent } from "#mabeam/agents/core/index.ts";
+import { type AgentState, roleState } from "#mabeam/platform/index.ts";
 import {
   type Budget,
   type Changes,

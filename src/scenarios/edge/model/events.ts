@@ -1,6 +1,6 @@
 /** The domain events of agents on devices. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 
 export const EDGE_EVENTS = {
   "edge.offline": {
@@ -23,6 +23,6 @@ export const EDGE_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof EDGE_EVENTS, { agent: string }> {}
 }

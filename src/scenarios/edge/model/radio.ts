@@ -1,11 +1,11 @@
 /** A device's votes and its messages in protocol sessions. They pass through its role, which pays for each by its size, or drops it. */
 
-import type { Context, Pid, RemoteName, Term } from "../../../beam/kernel/index.ts";
-import type { AgentState } from "../../../mabeam/platform/index.ts";
-import type { HookValue } from "../../../foundation/hooks/index.ts";
-import { deliverVote, VOTE_TRANSPORTS } from "../../../mabeam/agents/core/index.ts";
-import type { AgentVote } from "../../../mabeam/coordination/index.ts";
-import { SESSION_TRANSPORTS } from "../../../mabeam/protocols/index.ts";
+import type { Context, Pid, RemoteName, Term } from "#beam/kernel/index.ts";
+import type { HookValue } from "#foundation/hooks/index.ts";
+import { deliverVote, VOTE_TRANSPORTS } from "#mabeam/agents/core/index.ts";
+import type { AgentVote } from "#mabeam/coordination/index.ts";
+import type { AgentState } from "#mabeam/platform/index.ts";
+import { SESSION_TRANSPORTS } from "#mabeam/protocols/index.ts";
 import type { EdgeParameters } from "../feature.ts";
 import { budgetOf, sendingMjOf } from "./budgets.ts";
 import { type Device, freeMj, meterOf, setBattery, withDevice } from "./device.ts";

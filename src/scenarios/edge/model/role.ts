@@ -1,9 +1,9 @@
 /** The role of every agent in `edge`. On a device it keeps the agent within its budgets; in the cloud it answers syncs. */
 
-import { type Context, emit, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import { reportDone } from "../../../beam/world/outcomes.ts";
-import { type AgentRole, type AgentState, admitHeldJobs, roleOf } from "../../../mabeam/platform/index.ts";
-import { CONSENSUS } from "../../../foundation/consensus/index.ts";
+import { type Context, emit, isTagged, type Term } from "#beam/kernel/index.ts";
+import { reportDone } from "#beam/world/outcomes.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
+import { type AgentRole, type AgentState, admitHeldJobs, roleOf } from "#mabeam/platform/index.ts";
 import type { EdgeParameters } from "../feature.ts";
 import { type Budget, budgetOf, type Changes, jobMjOf, memoryBytesOf } from "./budgets.ts";
 import {

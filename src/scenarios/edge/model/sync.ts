@@ -6,12 +6,12 @@
  * Where another feature forbids sharing models, a device syncs only to catch up, and sends no weights.
  */
 
-import { type Context, emit, isTagged, type Pid, type Term } from "../../../beam/kernel/index.ts";
-import { type AgentState, mayShareModel, observeAgentStep } from "../../../mabeam/platform/index.ts";
-import { type CurrentRead, readCurrentAsync } from "../../../foundation/consensus/index.ts";
-import { localView } from "../../../mabeam/coordination/index.ts";
-import { averageWithPeer } from "../../../ml/learning/index.ts";
-import { agentsUp, type VariablesState, variablesOf } from "../../../mabeam/variables/index.ts";
+import { type Context, emit, isTagged, type Pid, type Term } from "#beam/kernel/index.ts";
+import { type CurrentRead, readCurrentAsync } from "#foundation/consensus/index.ts";
+import { localView } from "#mabeam/coordination/index.ts";
+import { type AgentState, mayShareModel, observeAgentStep } from "#mabeam/platform/index.ts";
+import { agentsUp, type VariablesState, variablesOf } from "#mabeam/variables/index.ts";
+import { averageWithPeer } from "#ml/learning/index.ts";
 import { type Budget, SYNC_SHARE, syncBytesOf, syncUsOf } from "./budgets.ts";
 import { type Device, deviceOf, meterOf, shortageOf, spend, withDevice, withMeter } from "./device.ts";
 import { COUNTS_OLD_SYNC, SYNC_NEVER_RETRIED, SYNCS_EVERY_TICK } from "./names.ts";

@@ -1,6 +1,6 @@
 /** English sentences for the events of this feature. */
 
-import type { CauseSearch, MessagesFor } from "../../../beam/world/messages.ts";
+import type { CauseSearch, MessagesFor } from "#beam/world/messages.ts";
 import type { EdgeParameters } from "../feature.ts";
 import type { EDGE_EVENTS } from "../model/events.ts";
 

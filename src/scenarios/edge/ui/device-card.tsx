@@ -1,15 +1,15 @@
 /** One device: what it is doing, its battery, its link's backlog, its offline work and its version of the settings. */
 
 import type { ReactNode } from "react";
-import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { percentText } from "../../../beam/base/index.ts";
-import { QUEUE_MAX_US } from "../../../beam/world/link-bandwidth.ts";
-import { Gauge } from "../../../dashboard/parts/picture/gauges.tsx";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
-import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { percentText } from "#beam/base/index.ts";
+import { QUEUE_MAX_US } from "#beam/world/link-bandwidth.ts";
+import { Gauge } from "#dashboard/parts/picture/gauges.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import { CONGESTED_US, type DeviceState } from "./devices.ts";
 
 /** A compact card has the figures without their bars, so that several rows of cards stay readable. */

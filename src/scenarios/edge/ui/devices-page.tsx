@@ -1,17 +1,17 @@
 /** The Devices page: each device's link and budgets, and how it catches up after an outage. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { defineTable, formatCell, type Sections } from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicAction, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { useEarlyPress } from "../../../dashboard/parts/picture/use-early-press.ts";
-import { IncidentLine } from "../../../dashboard/shell/incident-line.tsx";
-import { useRun } from "../../../dashboard/shell/state/hooks.ts";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
-import { formatDuration, formatNumber } from "../../../dashboard/parts/widgets/format.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { defineTable, formatCell, type Sections } from "#dashboard/parts/panel-types.ts";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { useEarlyPress } from "#dashboard/parts/picture/use-early-press.ts";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { formatDuration, formatNumber } from "#dashboard/parts/widgets/format.ts";
+import { IncidentLine } from "#dashboard/shell/incident-line.tsx";
+import { useRun } from "#dashboard/shell/state/hooks.ts";
 import type { EdgeParameters } from "../feature.ts";
 import type { DeviceRow, DevicesData } from "../view/devices-view.ts";
 import { nextStep, outcomeOf, tellsLostNodes } from "./devices.ts";

@@ -1,14 +1,14 @@
 /** The cloud, and the devices that hang on it. A click on a link cuts or restores it; one on a device drains or charges it. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../beam/base/index.ts";
-import type { Action } from "../../../worker/protocol.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { percentText } from "#beam/base/index.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { translate } from "#dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import { type LegendEntry, Picture, type PictureProps } from "#dashboard/parts/picture/picture.tsx";
+import { Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { DevicesData } from "../view/devices-view.ts";
 import { CARD_HEIGHTS, type CardSize, DeviceCard } from "./device-card.tsx";
 import { CONGESTED_US, type DeviceState, deviceStates } from "./devices.ts";

@@ -1,7 +1,7 @@
 // What the Devices page shows of real outages and budgets.
 
 import { expect, test } from "vitest";
-import { playPreset } from "../../../testing/testkit/sim/play-preset.ts";
+import { playPreset } from "#testing/testkit/sim/play-preset.ts";
 import { manifest } from "../manifest.ts";
 import { createDevicesView } from "../view/devices-view.ts";
 import { deviceStates, nextStep, outcomeOf, tellsLostNodes } from "./devices.ts";

@@ -1,10 +1,10 @@
 /** Sums up the agents of each device, and says what its link and its budgets have done to it. */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import type { Action } from "../../../worker/protocol.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
-import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { CatchUpRow, DeviceLink, DevicesData } from "../view/devices-view.ts";
 
 /** A queue that is longer than this delays votes and versions visibly. */

@@ -1,11 +1,11 @@
 /** Reads the devices into what the Devices page shows. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { memberNodes, readTeam } from "../../../mabeam/platform/index.ts";
-import { readQuorumStatus } from "../../../foundation/consensus/index.ts";
-import { variableOf, variablesOf } from "../../../mabeam/variables/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import { readQuorumStatus } from "#foundation/consensus/index.ts";
+import { memberNodes, readTeam } from "#mabeam/platform/index.ts";
+import { variableOf, variablesOf } from "#mabeam/variables/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import type { EdgeParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import { budgetOf } from "../model/budgets.ts";
@@ -51,7 +51,7 @@ export interface DevicesData {
   readonly devices: readonly DeviceRow[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios. */
     readonly devices: { readonly data: DevicesData | null };

@@ -3,7 +3,7 @@
  * 2018), Krum and Multi-Krum (Blanchard et al. 2017). All commute with a shift, so they take models instead of differences.
  */
 
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import type { Aggregator } from "./names.ts";
 
 export interface Aggregation {

@@ -4,8 +4,10 @@
  * Invariant: the agent's own model is always a committed global model, so the platform's pages show the federation's result.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { type Context, isTagged } from "../../../beam/kernel/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { type Context, isTagged } from "#beam/kernel/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
+import { getDataset, optionsOf, saveAgent } from "#mabeam/agents/core/index.ts";
 import {
   type AgentRole,
   type AgentState,
@@ -16,9 +18,8 @@ import {
   requestTrialIfDue,
   roleOf,
   roleState,
-} from "../../../mabeam/platform/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
-import { getDataset, optionsOf, saveAgent } from "../../../mabeam/agents/core/index.ts";
+} from "#mabeam/platform/index.ts";
+import { heldAnswer, type Request, requestIn, sendIfAnswer } from "#mabeam/rounds/index.ts";
 import {
   type StepOptions,
   startBatches,
@@ -26,8 +27,7 @@ import {
   WEIGHT_MAX,
   weightsAtWidth,
   withWeights,
-} from "../../../ml/learning/index.ts";
-import { heldAnswer, type Request, requestIn, sendIfAnswer } from "../../../mabeam/rounds/index.ts";
+} from "#ml/learning/index.ts";
 import {
   behaviourOf,
   type GlobalModel,

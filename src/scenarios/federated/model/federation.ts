@@ -1,7 +1,7 @@
 /** The data of a federation: its settings, an agent's update, and the committed global model. */
 
-import { agentName } from "../../../mabeam/platform/index.ts";
-import type { RoundSettings } from "../../../mabeam/rounds/index.ts";
+import { agentName } from "#mabeam/platform/index.ts";
+import type { RoundSettings } from "#mabeam/rounds/index.ts";
 import type { FederatedParameters } from "../feature.ts";
 import type { Aggregator } from "./names.ts";
 import type { Arrow } from "./projection.ts";

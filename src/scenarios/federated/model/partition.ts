@@ -1,6 +1,6 @@
 /** Non-IID shards: the rows of each class are divided in proportions drawn from Dirichlet(α) (Hsu et al. 2019). */
 
-import { createPrng } from "../../../beam/base/index.ts";
+import { createPrng } from "#beam/base/index.ts";
 import {
   exp,
   ln,
@@ -9,8 +9,8 @@ import {
   shuffledIndices,
   sum,
   type UniformSource,
-} from "../../../beam/numeric/index.ts";
-import { type Dataset, takeRows } from "../../../ml/learning/index.ts";
+} from "#beam/numeric/index.ts";
+import { type Dataset, takeRows } from "#ml/learning/index.ts";
 
 /** For regression, the quantiles of the target take the place of classes. */
 const TARGET_BINS = 10;

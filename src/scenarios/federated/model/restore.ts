@@ -5,7 +5,7 @@
  * Invariant: only a majority of a round's updates restores a model, so a few attackers cannot replace it.
  */
 
-import { type AgentState, roleState } from "../../../mabeam/platform/index.ts";
+import { type AgentState, roleState } from "#mabeam/platform/index.ts";
 import { aggregate } from "./aggregators.ts";
 import type { GlobalModel, Update } from "./federation.ts";
 

@@ -1,8 +1,9 @@
 /** The server's side of FedAvg: one step of the round coordinator aggregates the updates and validates the result. */
 
-import { type Context, type EventsOf, emit } from "../../../beam/kernel/index.ts";
-import { MODEL_NAME, shapeFor } from "../../../mabeam/platform/index.ts";
-import { currentRows, initialModelOf } from "../../../mabeam/agents/core/index.ts";
+import { type Context, type EventsOf, emit } from "#beam/kernel/index.ts";
+import { currentRows, initialModelOf } from "#mabeam/agents/core/index.ts";
+import { MODEL_NAME, shapeFor } from "#mabeam/platform/index.ts";
+import type { Agreed, Answer, RoundProtocol } from "#mabeam/rounds/index.ts";
 import {
   type Dataset,
   emptyPredictions,
@@ -12,8 +13,7 @@ import {
   shapeOfWeights,
   weightsAtWidth,
   withWeights,
-} from "../../../ml/learning/index.ts";
-import type { Agreed, Answer, RoundProtocol } from "../../../mabeam/rounds/index.ts";
+} from "#ml/learning/index.ts";
 import { aggregate, trimmedCount, updatesNeeded } from "./aggregators.ts";
 import {
   configure,
@@ -40,7 +40,7 @@ export const FEDERATED_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof FEDERATED_EVENTS> {}
 }
 

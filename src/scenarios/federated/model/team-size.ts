@@ -1,6 +1,6 @@
 /** The bound on the numbers of poisoned agents and stragglers. */
 
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
 
 /** The agents that a run starts with, one for each shard. */
 export function teamSizeOf(parameters: PlatformParameters): number {

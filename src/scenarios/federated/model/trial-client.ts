@@ -1,11 +1,11 @@
 /** An agent's side of trial federations: it asks for them, and judges their results. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { isTagged, type Term } from "../../../beam/kernel/index.ts";
-import { shuffledIndices } from "../../../beam/numeric/index.ts";
-import { type AgentState, roleState } from "../../../mabeam/platform/index.ts";
-import { optionsOf, type TrainingComparison } from "../../../mabeam/agents/core/index.ts";
-import { compareLosses, PENDING, SAMPLE_ROWS } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
+import { shuffledIndices } from "#beam/numeric/index.ts";
+import { optionsOf, type TrainingComparison } from "#mabeam/agents/core/index.ts";
+import { type AgentState, roleState } from "#mabeam/platform/index.ts";
+import { compareLosses, PENDING, SAMPLE_ROWS } from "#ml/learning/index.ts";
 import { keyOfOptions, keyOfTrial, type TrialRequest, type TrialResult } from "./trials.ts";
 
 const ASK_FOR_TRIAL = "ask_for_trial";

@@ -8,8 +8,8 @@
  * Invariant: the challenger starts from the global model, and gets the same agents, examples and attack. It never replaces it.
  */
 
-import type { Plain } from "../../../mabeam/agents/core/index.ts";
-import type { StepOptions } from "../../../ml/learning/index.ts";
+import type { Plain } from "#mabeam/agents/core/index.ts";
+import type { StepOptions } from "#ml/learning/index.ts";
 
 /** After a single round, the smaller step wins merely by having less noise. */
 const TRIAL_ROUNDS = 3;

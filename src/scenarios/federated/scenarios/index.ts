@@ -1,7 +1,7 @@
 /** federated: the platform's agents train one global model by FedAvg, each on its own skewed shard. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { platformPreset } from "../../platform/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";

@@ -1,7 +1,7 @@
 /** Federated training with and without a poisoning attack. */
 
 import { expect } from "vitest";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { summarizeFederation } from "../readings.ts";
 
 /** Ten agents with the default skew, straggler and dropout; on one node and in short rounds, to spend the time on training. */

@@ -1,11 +1,11 @@
 /** The global model's accuracy so far, beside that of the plain mean, with each change of attack or rule. */
 
 import type { ReactNode } from "react";
-import { TimeAxis, ValueAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import { clampShare, type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { scoreText } from "../../../dashboard/parts/picture/score.ts";
-import { Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { TimeAxis, ValueAxis } from "#dashboard/parts/picture/axes.tsx";
+import { clampShare, type Point, translate } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { scoreText } from "#dashboard/parts/picture/score.ts";
+import { Label } from "#dashboard/parts/picture/shapes.tsx";
 import type { FederatedData } from "../view/federated-view.ts";
 import { RULES } from "./outcome.ts";
 

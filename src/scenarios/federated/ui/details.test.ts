@@ -1,7 +1,7 @@
 // The forms below the Federation picture.
 
 import { expect, test } from "vitest";
-import { playPreset } from "../../../testing/testkit/sim/play-preset.ts";
+import { playPreset } from "#testing/testkit/sim/play-preset.ts";
 import { manifest } from "../manifest.ts";
 import { createFederatedView } from "../view/federated-view.ts";
 import { declareDetails } from "./federated-page.tsx";

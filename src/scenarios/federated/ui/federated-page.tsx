@@ -1,22 +1,22 @@
 /** The Federation page: attack the global model, and compare aggregation rules. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../beam/base/index.ts";
-import type { Action } from "../../../worker/protocol.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
+import { percentText } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
 import {
   defineTable,
   formatCell,
   listActionForms,
   type PanelList,
   type Sections,
-} from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections, Panels } from "../../../dashboard/parts/panels.tsx";
-import type { TopicAction, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/panel-types.ts";
+import { PanelSections, Panels } from "#dashboard/parts/panels.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { FederatedData } from "../view/federated-view.ts";
 import { FederationPicture } from "./federation-picture.tsx";
 import { nextStepOf, outcomeOf } from "./outcome.ts";

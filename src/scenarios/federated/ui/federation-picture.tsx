@@ -1,12 +1,17 @@
 /** The clients with their class histograms, the server with their updates, and the model's accuracy. */
 
 import type { ReactNode } from "react";
-import { labelAgent, pluralize } from "../../../beam/base/index.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import type { Path, Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { labelAgent, pluralize } from "#beam/base/index.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import type { Path, Point } from "#dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import {
+  type Canvas,
+  type LegendEntry,
+  Picture,
+  type PictureProps,
+} from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
 import type { ClientRow, FederatedData } from "../view/federated-view.ts";
 import { AccuracyPlot } from "./accuracy-plot.tsx";
 import { isSkewed, outcomeOf, type Tally, tallyOf } from "./outcome.ts";

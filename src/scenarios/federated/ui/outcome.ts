@@ -1,9 +1,9 @@
 /** What the last round did to the global model, in one sentence, and what to try next. */
 
-import { sum } from "../../../beam/numeric/index.ts";
-import { scoreText } from "../../../dashboard/parts/picture/score.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { scoreText } from "#dashboard/parts/picture/score.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { Aggregator } from "../model/names.ts";
 import type { FederatedData } from "../view/federated-view.ts";
 

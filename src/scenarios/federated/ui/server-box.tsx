@@ -1,10 +1,10 @@
 /** The server: the updates of the last round as arrows from the global model, and the step that the rule made of them. */
 
 import type { ReactNode } from "react";
-import { lowerMedian } from "../../../beam/numeric/index.ts";
-import type { Path, Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { lowerMedian } from "#beam/numeric/index.ts";
+import type { Path, Point } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
 import type { Arrow } from "../model/projection.ts";
 import type { FederatedData } from "../view/federated-view.ts";
 import { isPulledBackwards, RULES, tallyOf } from "./outcome.ts";

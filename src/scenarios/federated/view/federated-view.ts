@@ -1,17 +1,12 @@
 /** The Federation page: the global model over time, and each agent's shard and last update. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { percentText } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { shownSamples, timeOf } from "../../../worker/views/scenario-series.ts";
-import {
-  type AgentState,
-  featureSample,
-  readServerState,
-  readTeam,
-} from "../../../mabeam/platform/index.ts";
-import { getDataset } from "../../../mabeam/agents/core/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { getDataset } from "#mabeam/agents/core/index.ts";
+import { type AgentState, featureSample, readServerState, readTeam } from "#mabeam/platform/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { shownSamples, timeOf } from "#worker/views/scenario-series.ts";
 import { manifest } from "../manifest.ts";
 import { shardName } from "../model/client.ts";
 import { type Behaviour, behaviourOf, type Contribution } from "../model/federation.ts";
@@ -50,7 +45,7 @@ export interface FederatedData {
   readonly markers: readonly { readonly atS: number; readonly label: string }[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios, and while no Raft server is running. */
     readonly federated: { readonly data: FederatedData | null };

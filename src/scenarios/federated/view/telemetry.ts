@@ -1,8 +1,8 @@
 /** This feature's rows on the Telemetry page: the global model and its rounds. */
 
-import type { Sample } from "../../../analysis/run/samples.ts";
-import type { DeclareTelemetry } from "../../../worker/telemetry-rows.ts";
-import { featureSample } from "../../../mabeam/platform/index.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
+import type { DeclareTelemetry } from "#worker/telemetry-rows.ts";
 import type { FederationSummary } from "../readings.ts";
 
 const at = ({ custom }: Sample): FederationSummary | null => featureSample(custom, "federated");

@@ -1,9 +1,9 @@
 /** The state of the process that repeats the test, and what an observer records of the tests that sleep. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { serverModuleOf, serverStateOf } from "../../../beam/otp/index.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
-import type { World } from "../../../beam/world/world.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverModuleOf, serverStateOf } from "#beam/otp/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import type { World } from "#beam/world/world.ts";
 
 export const TESTER = "tester";
 export const SERVICE = "slow_starter";

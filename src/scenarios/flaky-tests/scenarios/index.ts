@@ -1,6 +1,6 @@
 /** The scenarios of this feature. */
 
-import { type Scenario, withMessages } from "../../../beam/world/scenario.ts";
+import { type Scenario, withMessages } from "#beam/world/scenario.ts";
 import { labels } from "../text/labels.ts";
 import { trueTests } from "./true-tests.ts";
 

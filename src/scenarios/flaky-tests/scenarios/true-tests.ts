@@ -4,7 +4,7 @@
  * the service afterwards. Which of them can be trusted?
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
+import { summaryIn } from "#analysis/catalog.ts";
 import {
   type Blocking,
   type Context,
@@ -12,8 +12,8 @@ import {
   type Module,
   type Pid,
   receiveWithin,
-} from "../../../beam/kernel/index.ts";
-import { sampleDurationUs, sum } from "../../../beam/numeric/index.ts";
+} from "#beam/kernel/index.ts";
+import { sampleDurationUs, sum } from "#beam/numeric/index.ts";
 import {
   type ChildSpec,
   call,
@@ -25,15 +25,10 @@ import {
   started,
   startLink,
   stopServer,
-} from "../../../beam/otp/index.ts";
-import { intensityKept, permanentChildrenRun } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type {
-  ParameterSpec,
-  ParametersOf,
-  Scenario,
-  ScenarioChart,
-} from "../../../beam/world/scenario.ts";
+} from "#beam/otp/index.ts";
+import { intensityKept, permanentChildrenRun } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario, ScenarioChart } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { measureSleeps, type Plan, SERVICE, TESTER, type Tester, testerOf } from "../model/tester.ts";
 

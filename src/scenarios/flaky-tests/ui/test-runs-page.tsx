@@ -1,18 +1,18 @@
 /** Each run of the test as a bar: how long its service took to be ready, against how long the test waited. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { ValueAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { Panel, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Message } from "../../../dashboard/parts/picture/queue.tsx";
-import { Badge, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { ValueAxis } from "#dashboard/parts/picture/axes.tsx";
+import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { Panel, type Verdict } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Message } from "#dashboard/parts/picture/queue.tsx";
+import { Badge, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
 import type { TrueTestsParameters } from "../scenarios/true-tests.ts";
 import type { Variant } from "../view/test-runs-view.ts";
 

@@ -1,7 +1,7 @@
 /** The newest runs and the totals of the test that sleeps, and of the one that waits for a message. */
 
-import { sum } from "../../../beam/numeric/index.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { sleepsIn, TESTS_KEPT, testerOf } from "../model/tester.ts";
 
 export interface Variant {
@@ -13,7 +13,7 @@ export interface Variant {
   readonly readyUs: readonly (number | null)[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** The one that sleeps comes first. */
     readonly "test-runs": { readonly variants: readonly Variant[] };

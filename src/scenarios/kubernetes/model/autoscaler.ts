@@ -1,6 +1,6 @@
 /** The HorizontalPodAutoscaler, on a per-pod metric with a target average value, and with the default `behavior`. */
 
-import { type Context, emit } from "../../../beam/kernel/index.ts";
+import { type Context, emit } from "#beam/kernel/index.ts";
 import type { Cluster } from "./cluster.ts";
 import { APPLIES_RAW_RECOMMENDATION } from "./names.ts";
 import { scaledUs } from "./settings.ts";

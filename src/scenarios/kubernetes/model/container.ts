@@ -9,9 +9,9 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../../beam/kernel/index.ts";
-import { defineSupervisor, namedServer, supervisor } from "../../../beam/otp/index.ts";
-import { outsideClientsOn, PRE_STOP } from "../../../mabeam/platform/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineSupervisor, namedServer, supervisor } from "#beam/otp/index.ts";
+import { outsideClientsOn, PRE_STOP } from "#mabeam/platform/index.ts";
 import { type KubeletArgs, SIGTERM } from "./kubelet.ts";
 import { KUBELET } from "./names.ts";
 import { type Settings, scaledUs, TERMINATION_GRACE_SECONDS } from "./settings.ts";

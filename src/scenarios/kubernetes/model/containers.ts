@@ -5,8 +5,8 @@
  * Invariant: every step is level-triggered, so a lost message or a restart of the control plane only delays it.
  */
 
-import { type Context, emit } from "../../../beam/kernel/index.ts";
-import { switchNode } from "../../../beam/world/power.ts";
+import { type Context, emit } from "#beam/kernel/index.ts";
+import { switchNode } from "#beam/world/power.ts";
 import { type Cluster, type Pod, type PodStatus, podOf, withPod } from "./cluster.ts";
 import { KUBELET, type Probe, podName } from "./names.ts";
 import { withMachineBack } from "./outages.ts";

@@ -13,10 +13,10 @@ import {
   putDoubleWritten,
   type Ref,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { reportDone } from "../../../beam/world/outcomes.ts";
-import { ENDPOINTS, OUTSIDE_CLIENTS, outsideNode } from "../../../mabeam/platform/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { reportDone } from "#beam/world/outcomes.ts";
+import { ENDPOINTS, OUTSIDE_CLIENTS, outsideNode } from "#mabeam/platform/index.ts";
 import { autoscale } from "./autoscaler.ts";
 import {
   type Cluster,

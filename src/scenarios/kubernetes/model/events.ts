@@ -1,6 +1,6 @@
 /** The domain events of the control plane and the kubelets. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 
 export const KUBERNETES_EVENTS = {
   "k8s.pod_deleted": {
@@ -65,6 +65,6 @@ export const KUBERNETES_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof KUBERNETES_EVENTS, { pod: string }> {}
 }

@@ -9,15 +9,10 @@ import {
   type Pid,
   type Ref,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started, tryCall } from "../../../beam/otp/index.ts";
-import { extraNodeIndex, GEOGRAPHY, READINESS_CHECKS } from "../../../mabeam/platform/index.ts";
-import {
-  CONSENSUS,
-  type LocalRead,
-  readCurrent,
-  transferLeadership,
-} from "../../../foundation/consensus/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, noreply, started, tryCall } from "#beam/otp/index.ts";
+import { CONSENSUS, type LocalRead, readCurrent, transferLeadership } from "#foundation/consensus/index.ts";
+import { extraNodeIndex, GEOGRAPHY, READINESS_CHECKS } from "#mabeam/platform/index.ts";
 import type { PodStatus } from "./cluster.ts";
 import { POD_SPEC } from "./containers.ts";
 import { POD_STATUS } from "./control-plane.ts";

@@ -3,7 +3,7 @@
  * also reaches a control plane that is down or restarting when the outage begins.
  */
 
-import { type Context, isDamaged, type Node, type Term } from "../../../beam/kernel/index.ts";
+import { type Context, isDamaged, type Node, type Term } from "#beam/kernel/index.ts";
 import type { Cluster } from "./cluster.ts";
 
 const STRANDED_KEY = "stranded";

@@ -1,7 +1,7 @@
 /** The scenario's parameters, and Kubernetes' own constants. Durations are in Kubernetes' seconds unless they end in `Us`. */
 
-import type { ParameterSpec, ParametersOf } from "../../../beam/world/scenario.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import type { ParameterSpec, ParametersOf } from "#beam/world/scenario.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
 import { PODS_MAX, PROBES, type Probe } from "./names.ts";
 
 /** Kubernetes' timers run ten times as fast as in a real cluster; Raft and the agents keep their own times. */

@@ -1,6 +1,6 @@
 /** The StatefulSet controller with `podManagementPolicy: Parallel` and a rolling update, and the scheduler. */
 
-import { type Context, emit } from "../../../beam/kernel/index.ts";
+import { type Context, emit } from "#beam/kernel/index.ts";
 import {
   type Cluster,
   type DeletionCause,

@@ -1,8 +1,8 @@
 /** English sentences for the events of this feature. */
 
-import type { EventName } from "../../../beam/kernel/index.ts";
-import type { DomainEvent, EventWith } from "../../../beam/world/domain-log.ts";
-import type { CauseSearch, EventMessage, MessagesFor } from "../../../beam/world/messages.ts";
+import type { EventName } from "#beam/kernel/index.ts";
+import type { DomainEvent, EventWith } from "#beam/world/domain-log.ts";
+import type { CauseSearch, EventMessage, MessagesFor } from "#beam/world/messages.ts";
 import type { KUBERNETES_EVENTS } from "../model/events.ts";
 import { podName } from "../model/names.ts";
 

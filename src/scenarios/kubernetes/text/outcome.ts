@@ -1,7 +1,7 @@
 /** The headline after a rollout or a drain: whether the quorum and the requests survived it. */
 
-import { spanText } from "../../../analysis/narration/facts.ts";
-import type { Messages } from "../../../beam/world/messages.ts";
+import { spanText } from "#analysis/narration/facts.ts";
+import type { Messages } from "#beam/world/messages.ts";
 import { quorumTimeIn } from "../quorum.ts";
 import { readCluster } from "../readings.ts";
 

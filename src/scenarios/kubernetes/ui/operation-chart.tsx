@@ -1,11 +1,11 @@
 /** One rollout or drain over time: a row for each voter's pod, and the quorum that they add up to. */
 
 import type { ReactNode } from "react";
-import { TimeAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Badge, Box, type Fill, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
-import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
+import { TimeAxis } from "#dashboard/parts/picture/axes.tsx";
+import { type Point, translate } from "#dashboard/parts/picture/geometry.ts";
+import { Badge, Box, type Fill, Label } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
 import type { Probe } from "../model/names.ts";
 import type { Step, VoterState } from "../timeline.ts";
 import type { OperationRow } from "../view/pods-view.ts";

@@ -1,8 +1,8 @@
 /** The Pods page: what Kubernetes believes, beside what the Raft members are doing. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
 import {
   type CardPanel,
   defineTable,
@@ -10,13 +10,13 @@ import {
   formatCell,
   listActionForms,
   type Sections,
-} from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { saveFile } from "../../../dashboard/shell/save-file.ts";
-import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
-import { secondsText } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/panel-types.ts";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
+import { secondsText } from "#dashboard/parts/widgets/words.ts";
+import { saveFile } from "#dashboard/shell/save-file.ts";
 import { manifestsOf } from "../manifests.ts";
 import type { OperationRow, PodsData } from "../view/pods-view.ts";
 import { PodsPicture } from "./pods-picture.tsx";

@@ -1,9 +1,14 @@
 /** The pods now, and below them the latest rollout or drain over time, beside the last one with another safeguard. */
 
 import type { ReactNode } from "react";
-import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { QuorumBar } from "../../../dashboard/parts/picture/quorum-bar.tsx";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import {
+  type Canvas,
+  type LegendEntry,
+  Picture,
+  type PictureProps,
+} from "#dashboard/parts/picture/picture.tsx";
+import { QuorumBar } from "#dashboard/parts/picture/quorum-bar.tsx";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
 import type { VoterState } from "../timeline.ts";
 import type { OperationRow, PodsData } from "../view/pods-view.ts";
 import { LOOKS, OperationChart } from "./operation-chart.tsx";

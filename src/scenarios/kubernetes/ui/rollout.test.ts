@@ -1,9 +1,9 @@
 // What the Pods page shows of real rollouts.
 
 import { expect, test } from "vitest";
-import { describeOutcome } from "../../../analysis/faults/outcome.ts";
-import { readIncidents } from "../../../analysis/incident/read-incident.ts";
-import { playPreset } from "../../../testing/testkit/sim/play-preset.ts";
+import { describeOutcome } from "#analysis/faults/outcome.ts";
+import { readIncidents } from "#analysis/incident/read-incident.ts";
+import { playPreset } from "#testing/testkit/sim/play-preset.ts";
 import { manifest } from "../manifest.ts";
 import { createPodsView } from "../view/pods-view.ts";
 import { nextRollout, outcomeOf } from "./rollout.ts";

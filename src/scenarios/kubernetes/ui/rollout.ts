@@ -1,7 +1,7 @@
 /** The page's sentence about the latest rollout or drain, and the rollout that it offers next. */
 
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
-import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
 import { PROBE_NAMES, PROBES, type Probe } from "../model/names.ts";
 import type { OperationRow, PodsData } from "../view/pods-view.ts";
 

@@ -1,9 +1,9 @@
 /** The workers with their pods. Each pod has two lights: what Kubernetes believes, and what Raft is doing. */
 
 import type { ReactNode } from "react";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { type Point, translate } from "#dashboard/parts/picture/geometry.ts";
+import { Badge, Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
 import type { PodRow, PodsData } from "../view/pods-view.ts";
 
 const HEIGHT = 132;

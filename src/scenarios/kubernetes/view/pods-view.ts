@@ -1,8 +1,8 @@
 /** Reads the control plane into what the Pods page shows. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import type { Cluster } from "../model/cluster.ts";
 import { quorumTimeIn, readVoters, timelinesIn } from "../quorum.ts";
 import {
@@ -39,7 +39,7 @@ export interface PodsData
   readonly taskEveryMs: number;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly pods: { readonly data: PodsData | null };
   }

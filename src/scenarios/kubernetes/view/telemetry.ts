@@ -1,8 +1,8 @@
 /** This feature's rows on the Telemetry page: pods, voters and their load. */
 
-import type { Sample } from "../../../analysis/run/samples.ts";
-import type { DeclareTelemetry } from "../../../worker/telemetry-rows.ts";
-import { featureSample } from "../../../mabeam/platform/index.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
+import type { DeclareTelemetry } from "#worker/telemetry-rows.ts";
 import type { ClusterSample } from "../readings.ts";
 
 const at = ({ custom }: Sample): ClusterSample | undefined => featureSample(custom, "kubernetes");

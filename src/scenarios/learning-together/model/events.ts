@@ -1,6 +1,6 @@
 /** The domain events of this feature. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 
 export const SPECIALIST_EVENTS = {
   "specialist.started_sharing": {
@@ -17,6 +17,6 @@ export const SPECIALIST_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof SPECIALIST_EVENTS, { agent: string }> {}
 }

@@ -5,18 +5,18 @@
  * baseline "alone". It costs no virtual time.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { type AgentRole, type AgentState, roleState } from "../../../mabeam/platform/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
-import { getDataset, initialModelOf, optionsOf, type Plain } from "../../../mabeam/agents/core/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
+import { getDataset, initialModelOf, optionsOf, type Plain } from "#mabeam/agents/core/index.ts";
+import { type AgentRole, type AgentState, roleState } from "#mabeam/platform/index.ts";
 import {
   type BatchCursor,
   evaluate,
   type PackedModel,
   startBatches,
   trainSteps,
-} from "../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 import { KEEPS_SHARING, SHARING } from "./names.ts";
 import { specialityName } from "./specialities.ts";
 

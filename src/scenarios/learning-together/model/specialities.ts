@@ -4,8 +4,8 @@
  * decile of the target.
  */
 
-import { memoizeByObject } from "../../../beam/base/index.ts";
-import { type Dataset, takeRows } from "../../../ml/learning/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import { type Dataset, takeRows } from "#ml/learning/index.ts";
 
 const GROUPS_MAX = 10;
 /** Agent `i` gets the groups `i` plus these offsets. They are uneven, so that no two of ten agents have more than one digit in common. */

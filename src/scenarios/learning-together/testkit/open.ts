@@ -1,9 +1,9 @@
 /** The gallery's run of Learning together, for tests. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { manifest } from "../manifest.ts";
 
 export function openTogether(seed: number, plan: readonly string[]): Run {

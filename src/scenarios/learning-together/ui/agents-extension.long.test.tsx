@@ -3,8 +3,8 @@
 
 import { fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { openLivePage } from "../../../testing/testkit/live-page.tsx";
-import { runStore } from "../../../dashboard/shell/state/hooks.ts";
+import { runStore } from "#dashboard/shell/state/hooks.ts";
+import { openLivePage } from "#testing/testkit/live-page.tsx";
 
 const cards = () =>
   [...screen.getByRole("list", { name: "What sharing does" }).children].map(({ textContent }) =>

@@ -1,12 +1,12 @@
 /** Extends the Agents page with this feature's text, button and drawing pad. `topicOf` gives the short form that figures in chapters show. */
 
 import { type ReactNode, useState } from "react";
-import type { ExtensionProps } from "../../../dashboard/page.ts";
-import { TeamPicture } from "../../../dashboard/parts/picture/agents/team-picture.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { AgentsSlots } from "../../../dashboard/parts/slots/agents-slots.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
-import { usePush } from "../../../dashboard/parts/widgets/use-push.ts";
+import type { ExtensionProps } from "#dashboard/page.ts";
+import { TeamPicture } from "#dashboard/parts/picture/agents/team-picture.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { AgentsSlots } from "#dashboard/parts/slots/agents-slots.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { usePush } from "#dashboard/parts/widgets/use-push.ts";
 import { DrawingCard } from "./drawing-card.tsx";
 import { cardsOf, questionOf, switchOf } from "./story.ts";
 

@@ -4,10 +4,10 @@
  */
 
 import { type ReactNode, useRef, useState } from "react";
-import { pixelsOf, type Stroke } from "../../../ml/drawing.ts";
-import { Card } from "../../../dashboard/parts/page.tsx";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
-import { DrawingPad } from "../../../dashboard/parts/widgets/drawing-pad.tsx";
+import { Card } from "#dashboard/parts/page.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { DrawingPad } from "#dashboard/parts/widgets/drawing-pad.tsx";
+import { pixelsOf, type Stroke } from "#ml/drawing.ts";
 import { answersText } from "./story.ts";
 import "./drawing-card.css";
 

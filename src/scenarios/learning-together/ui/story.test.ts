@@ -1,10 +1,10 @@
 // The cards and the picture's legend away from the preset's path: after a second cause, and on a user's table.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { openOnTable } from "../../../testing/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
 import { manifest } from "../manifest.ts";
 import { createAgentsExtension } from "../view/agents-extension.ts";
 import { answersText, cardsOf } from "./story.ts";

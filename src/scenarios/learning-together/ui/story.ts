@@ -1,10 +1,10 @@
 /** What the Agents page says in this feature: its question, its button, and the three cards. */
 
-import { FIGURES } from "../../../analysis/figures/named-figures.ts";
-import { pluralize } from "../../../beam/base/index.ts";
-import type { TeamData } from "../../../worker/assigns/agents.ts";
-import type { StoryCard } from "../../../dashboard/parts/story-cards.tsx";
-import type { AgentsSlots } from "../../../dashboard/parts/slots/agents-slots.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { AgentsSlots } from "#dashboard/parts/slots/agents-slots.ts";
+import type { StoryCard } from "#dashboard/parts/story-cards.tsx";
+import type { TeamData } from "#worker/assigns/agents.ts";
 import type { TogetherData } from "../view/agents-extension.ts";
 
 type Team = Pick<TeamData, "shows" | "target" | "rows">;

@@ -1,11 +1,11 @@
 /** Adds to the Agents view what each agent trains on, the baseline of learning alone, and the answers to a drawing. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { AgentsAdditions } from "../../../worker/assigns/agents.ts";
-import type { ViewExtension } from "../../../worker/live-view.ts";
-import { featureSample, readAgentSteps, readAgents, readMetric } from "../../../mabeam/platform/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { featureSample, readAgentSteps, readAgents, readMetric } from "#mabeam/platform/index.ts";
+import type { AgentsAdditions } from "#worker/assigns/agents.ts";
+import type { ViewExtension } from "#worker/live-view.ts";
 import { manifest } from "../manifest.ts";
 import { readAnswers, readTrainedClasses, type TogetherSample, takeTogetherSample } from "../readings.ts";
 
@@ -20,7 +20,7 @@ export interface TogetherData extends TogetherSample {
   readonly answers: Readonly<Record<string, number>> | null;
 }
 
-declare module "../../../worker/assigns/agents.ts" {
+declare module "#worker/assigns/agents.ts" {
   interface AgentsAdditions {
     readonly together?: TogetherData;
   }

@@ -3,15 +3,9 @@
  * own node's wall clock, and the clocks need not agree.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { nodeName } from "../../../beam/base/index.ts";
-import {
-  type Context,
-  type EventsOf,
-  emit,
-  type Module,
-  type Term,
-} from "../../../beam/kernel/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { type Context, type EventsOf, emit, type Module, type Term } from "#beam/kernel/index.ts";
 import {
   CORE_MODULES,
   defineServer,
@@ -19,10 +13,10 @@ import {
   namedServer,
   noreply,
   started,
-} from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+} from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 
 const WRITER = "writer";
@@ -53,7 +47,7 @@ export const LETTER_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof LETTER_EVENTS> {}
 }
 

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
-import { textsOf } from "../../../testing/testkit/picture-texts.tsx";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { textsOf } from "#testing/testkit/picture-texts.tsx";
 import { relationOf } from "./order.ts";
 
 test("skew reverses the stamps of two messages and changes no vector clock", async () => {

@@ -1,20 +1,20 @@
 /** The Clocks page: the same messages twice, stamped by wall clocks and by vector clocks. */
 
 import type { ReactNode } from "react";
-import { nodeName } from "../../../beam/base/index.ts";
-import type { InputRecord } from "../../../worker/protocol.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { MessageArrow } from "../../../dashboard/parts/sequence-arrow.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { betweenRims, type Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { Panel, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
-import { type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { Lane, timeScale } from "../../../dashboard/parts/picture/time-lanes.tsx";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import { nodeName } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { betweenRims, type Point } from "#dashboard/parts/picture/geometry.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { Panel, type Verdict } from "#dashboard/parts/picture/panel.tsx";
+import { type LegendEntry, Picture, type PictureProps } from "#dashboard/parts/picture/picture.tsx";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { Lane, timeScale } from "#dashboard/parts/picture/time-lanes.tsx";
+import { MessageArrow } from "#dashboard/parts/sequence-arrow.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import type { InputRecord } from "#worker/protocol.ts";
 import type { ClocksData, StampedEvent } from "../view/clocks-view.ts";
 import { isBackwards, type Message, messagesOf, outcomeOf, type Relation, relationOf } from "./order.ts";
 

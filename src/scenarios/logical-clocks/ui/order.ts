@@ -1,6 +1,6 @@
 /** What the two kinds of clock say about the order of events. */
 
-import type { TopicOutcome } from "../../../dashboard/parts/picture/contract.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/contract.ts";
 import type { ClocksData, StampedEvent } from "../view/clocks-view.ts";
 
 export interface Message {

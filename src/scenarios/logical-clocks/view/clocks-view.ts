@@ -1,9 +1,9 @@
 /** One round of messages, with each event's wall-clock stamp and its vector clock. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { nodeName } from "../../../beam/base/index.ts";
-import { isNamed } from "../../../beam/world/domain-log.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { isNamed } from "#beam/world/domain-log.ts";
+import type { LiveView } from "#worker/live-view.ts";
 
 export interface StampedEvent {
   /** As in a link: "n2#22". */
@@ -29,7 +29,7 @@ export interface ClocksData {
   readonly nextUs: number;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly clocks: { readonly data: ClocksData | null };
   }

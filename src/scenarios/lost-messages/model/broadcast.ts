@@ -1,6 +1,6 @@
 /** Best-effort broadcast: only the sender repeats its news, so the news stops spreading when the sender crashes. */
 
-import type { Module } from "../../../beam/kernel/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
 import { defineParticipant, REPEAT_AFTER_US, send, setTimer } from "./participant.ts";
 
 export type Office = {

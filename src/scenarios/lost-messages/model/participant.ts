@@ -1,15 +1,8 @@
 /** The one process on each node of these scenarios. It reports the messages that it sends and receives, for the diagram. */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import {
-  type Context,
-  type EventsOf,
-  emit,
-  isTagged,
-  type Module,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { type Context, type EventsOf, emit, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
 
 export const PARTICIPANT = "participant";
 export const TRIP_US = 20_000;
@@ -47,7 +40,7 @@ export const PARTICIPANT_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents
     extends EventsOf<typeof PARTICIPANT_EVENTS, { id: string; peer: string; message: Message }> {}
 }

@@ -3,7 +3,7 @@
  * has been replaced gives stale answers. There are no retries, no spare node and no transfer of data: those are the lab's.
  */
 
-import type { Context, Module } from "../../../beam/kernel/index.ts";
+import type { Context, Module } from "#beam/kernel/index.ts";
 import { defineParticipant, type Message, send, setTimer, type View } from "./participant.ts";
 
 export type Replica = { readonly role: "replica"; readonly view: View; readonly sold: readonly number[] };

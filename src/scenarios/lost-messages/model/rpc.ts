@@ -1,6 +1,6 @@
 /** A call that is repeated until it is answered, to a server that cannot tell a repeat from a new call. */
 
-import type { Module } from "../../../beam/kernel/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
 import { defineParticipant, REPEAT_AFTER_US, send, setTimer } from "./participant.ts";
 
 export type Shop = {

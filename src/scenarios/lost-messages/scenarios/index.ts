@@ -1,11 +1,11 @@
 /** The scenarios of this feature. Every message takes the same time, so a run is the same for every seed. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Module } from "../../../beam/kernel/index.ts";
-import { CORE_MODULES, defineSupervisor, namedServer } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import { type Scenario, withMessages } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Module } from "#beam/kernel/index.ts";
+import { CORE_MODULES, defineSupervisor, namedServer } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import { type Scenario, withMessages } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { BROADCAST } from "../model/broadcast.ts";
 import { PARTICIPANT, TRIP_US } from "../model/participant.ts";

@@ -2,10 +2,10 @@
 // The three protocols work without faults and fail with them, and the diagram follows the run.
 
 import { expect, test } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
-import { stepThrough } from "../../../testing/testkit/message-steps.ts";
-import { textsOf } from "../../../testing/testkit/picture-texts.tsx";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { stepThrough } from "#testing/testkit/message-steps.ts";
+import { textsOf } from "#testing/testkit/picture-texts.tsx";
 
 test.each([
   ["lost-reply", /has charged 240/, "done (to the shop, lost)"],

@@ -1,17 +1,17 @@
 /** The page of the three protocols. At a step, its sentence says which messages arrive and leave at that instant. */
 
 import type { ReactNode } from "react";
-import { numberParam } from "../../../worker/live-view.ts";
-import type { InputRecord } from "../../../worker/protocol.ts";
-import { NextMessageButton } from "../../../dashboard/parts/figures/next-message-button.tsx";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { MESSAGE_LEGEND, MessageArrow } from "../../../dashboard/parts/sequence-arrow.tsx";
-import type { Stepping, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Link, Token } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { NextMessageButton } from "#dashboard/parts/figures/next-message-button.tsx";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { Stepping, TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Link, Token } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { Picture, type PictureProps } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { MESSAGE_LEGEND, MessageArrow } from "#dashboard/parts/sequence-arrow.tsx";
+import { numberParam } from "#worker/live-view.ts";
+import type { InputRecord } from "#worker/protocol.ts";
 import type { MessagesData, SentMessage } from "../view/messages-view.ts";
 import {
   isStale,

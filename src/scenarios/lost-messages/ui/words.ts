@@ -1,8 +1,8 @@
 /** What the message diagram says: labels, the sentences of a step, and the outcome of each protocol. */
 
-import { listed, nodeName } from "../../../beam/base/index.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/contract.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { listed, nodeName } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/contract.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { Message } from "../model/participant.ts";
 import type { MessagesData, ParticipantState, SentMessage } from "../view/messages-view.ts";
 

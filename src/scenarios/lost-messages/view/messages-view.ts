@@ -1,11 +1,11 @@
 /** The messages that the participants have sent, what became of each, and what each participant now knows. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { isTagged, type Node } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import { eventsNamed } from "../../../beam/world/domain-log.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { faultsNow, nextEventUs } from "../../../worker/views/instant.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { isTagged, type Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { eventsNamed } from "#beam/world/domain-log.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { faultsNow, nextEventUs } from "#worker/views/instant.ts";
 import { manifest } from "../manifest.ts";
 import type { Office } from "../model/broadcast.ts";
 import { type Message, PARTICIPANT, TRIP_US } from "../model/participant.ts";
@@ -48,7 +48,7 @@ export interface MessagesData {
   readonly nextUs: number | null;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly messages: { readonly data: MessagesData | null };
   }

@@ -1,8 +1,8 @@
 /** The rows that sessions work on, and a model's outputs and scores on them. */
 
-import { createPrng, percentText } from "../../../beam/base/index.ts";
-import { nextIndex, sum } from "../../../beam/numeric/index.ts";
-import { type LearningTask, shapeFor } from "../../../mabeam/platform/index.ts";
+import { createPrng, percentText } from "#beam/base/index.ts";
+import { nextIndex, sum } from "#beam/numeric/index.ts";
+import { type LearningTask, shapeFor } from "#mabeam/platform/index.ts";
 import {
   applyLayers,
   type Dataset,
@@ -15,7 +15,7 @@ import {
   softmax,
   takeRows,
   trainOnRows,
-} from "../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 
 export interface SessionData {
   readonly train: Dataset;

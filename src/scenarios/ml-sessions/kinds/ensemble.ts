@@ -1,7 +1,7 @@
 /** An ensemble by soft voting: every agent predicts with its own model, and the predictions are averaged. */
 
-import { sum } from "../../../beam/numeric/index.ts";
-import type { Dataset } from "../../../ml/learning/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { Dataset } from "#ml/learning/index.ts";
 import type { Example, Outcome } from "../model/session.ts";
 import { flopsOfScoring, formatScore, isRegression, predict, predictedClass, scoreOf } from "./data.ts";
 import { TOO_FEW_AGENTS, type Workflow } from "./workflow.ts";

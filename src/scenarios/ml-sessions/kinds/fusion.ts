@@ -1,8 +1,8 @@
 /** Late fusion: each agent trains a new model on one view of the data, a range of its features, and the predictions are averaged. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { nextIndex } from "../../../beam/numeric/index.ts";
-import { type Dataset, takeRows } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { nextIndex } from "#beam/numeric/index.ts";
+import { type Dataset, takeRows } from "#ml/learning/index.ts";
 import { flopsOfScoring, formatScore, predict, scoreOf, trainNewModel } from "./data.ts";
 import { combine } from "./ensemble.ts";
 import type { Workflow } from "./workflow.ts";

@@ -1,6 +1,6 @@
 /** The kinds of session, and what a session has to do next. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Kind } from "../model/names.ts";
 import type { Outcome, Session } from "../model/session.ts";
 import type { SessionData } from "./data.ts";

@@ -3,9 +3,9 @@
  * agent reads one row with its own model and adds it to the agreed total; the most common new total is carried on.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { median, shuffledIndices, sum } from "../../../beam/numeric/index.ts";
-import { type Dataset, takeRows } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { median, shuffledIndices, sum } from "#beam/numeric/index.ts";
+import { type Dataset, takeRows } from "#ml/learning/index.ts";
 import { flopsOfScoring, isRegression, predict, predictedClass } from "./data.ts";
 import { TOO_FEW_AGENTS, type Workflow } from "./workflow.ts";
 

@@ -1,9 +1,9 @@
 /** Random search over learning rate and momentum. The trials run on all agents at once, from the same initial weights. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { nextIndex, nextOpenUnit, power } from "../../../beam/numeric/index.ts";
-import { roundTo2Digits } from "../../../mabeam/agents/core/index.ts";
-import { evaluate } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { nextIndex, nextOpenUnit, power } from "#beam/numeric/index.ts";
+import { roundTo2Digits } from "#mabeam/agents/core/index.ts";
+import { evaluate } from "#ml/learning/index.ts";
 import { flopsOfScoring, trainNewModel } from "./data.ts";
 import type { Workflow } from "./workflow.ts";
 

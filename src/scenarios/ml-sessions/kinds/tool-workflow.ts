@@ -3,8 +3,8 @@
  * sum. The plan is fixed; no language model chooses the tools. The check computes the answer directly, in one place.
  */
 
-import { deviationOf, EMPTY_MOMENTS, mergeMoments, momentsOf, sum } from "../../../beam/numeric/index.ts";
-import type { Dataset } from "../../../ml/learning/index.ts";
+import { deviationOf, EMPTY_MOMENTS, mergeMoments, momentsOf, sum } from "#beam/numeric/index.ts";
+import type { Dataset } from "#ml/learning/index.ts";
 import type { Task, Workflow } from "./workflow.ts";
 
 const PARTS = 3;

@@ -3,9 +3,9 @@
  * match, the model with the lower loss on a random half of the selection rows wins.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { shuffledIndices } from "../../../beam/numeric/index.ts";
-import { evaluate, type PackedModel, takeRows } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { shuffledIndices } from "#beam/numeric/index.ts";
+import { evaluate, type PackedModel, takeRows } from "#ml/learning/index.ts";
 import { ENTRANTS_MAX } from "../model/names.ts";
 import type { Step } from "../model/session.ts";
 import { flopsOfScoring } from "./data.ts";

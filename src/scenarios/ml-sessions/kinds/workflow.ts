@@ -3,8 +3,8 @@
  * work that an agent does for one step.
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { PackedModel } from "../../../ml/learning/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { PackedModel } from "#ml/learning/index.ts";
 import type { Outcome, Session } from "../model/session.ts";
 import type { SessionData } from "./data.ts";
 

@@ -1,6 +1,6 @@
 /** Which agent runs which step. Only the leader's manager knows; a new leader assigns the unfinished steps again. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import type { Task } from "../kinds/workflow.ts";
 import { envelope } from "./messages.ts";
 import { type Kind, WAITS_FOR_LOST_AGENT } from "./names.ts";

@@ -1,7 +1,7 @@
 /** The events of this feature, and which of them a committed command stands for. */
 
-import { type Context, type EventsOf, emit, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import type { Answered } from "../../../foundation/consensus/index.ts";
+import { type Context, type EventsOf, emit, isTagged, type Term } from "#beam/kernel/index.ts";
+import type { Answered } from "#foundation/consensus/index.ts";
 import type { Command } from "./machine.ts";
 import { inWords } from "./names.ts";
 
@@ -32,7 +32,7 @@ export const ML_SESSION_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof ML_SESSION_EVENTS> {}
 }
 

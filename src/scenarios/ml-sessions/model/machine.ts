@@ -5,8 +5,8 @@
  * Invariants: the first result of a step counts, and a session that has ended never changes.
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../foundation/consensus/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { StateMachine } from "#foundation/consensus/index.ts";
 import { ENDS_AGAIN, ML_SESSIONS } from "./names.ts";
 import type { Outcome, Session, SessionsState, Step } from "./session.ts";
 

@@ -1,6 +1,6 @@
 /** The messages of the session manager and the agents. Each travels as `[ML_SESSIONS, message]`. */
 
-import { isTagged, type Pid, type Term } from "../../../beam/kernel/index.ts";
+import { isTagged, type Pid, type Term } from "#beam/kernel/index.ts";
 import { type Kind, ML_SESSIONS } from "./names.ts";
 
 /** `key` names a step of a session. */

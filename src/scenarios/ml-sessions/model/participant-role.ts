@@ -1,11 +1,6 @@
 /** The role of an agent in sessions: it runs the steps that it is sent, between its own training tasks and votes. */
 
-import {
-  type AgentRole,
-  canComputeNow,
-  computeThen,
-  observeAgentStep,
-} from "../../../mabeam/platform/index.ts";
+import { type AgentRole, canComputeNow, computeThen, observeAgentStep } from "#mabeam/platform/index.ts";
 import type { SessionData } from "../kinds/data.ts";
 import { WORKFLOWS } from "../kinds/index.ts";
 import { envelope, messageIn } from "./messages.ts";

@@ -3,9 +3,8 @@
  * sends their steps to agents, commits the results, and ends a session when it has its result or its deadline has passed.
  */
 
-import type { Blocking, Context, Module, Term } from "../../../beam/kernel/index.ts";
-import { defineServer, type NoreplyResult, noreply, started } from "../../../beam/otp/index.ts";
-import { statusOf, type TeamState } from "../../../mabeam/platform/index.ts";
+import type { Blocking, Context, Module, Term } from "#beam/kernel/index.ts";
+import { defineServer, type NoreplyResult, noreply, started } from "#beam/otp/index.ts";
 import {
   handleLogMessage,
   isQueued,
@@ -16,8 +15,9 @@ import {
   pollLog,
   submitOnce,
   tickLog,
-} from "../../../foundation/consensus/index.ts";
-import { childOf } from "../../../foundation/distributed-supervision/index.ts";
+} from "#foundation/consensus/index.ts";
+import { childOf } from "#foundation/distributed-supervision/index.ts";
+import { statusOf, type TeamState } from "#mabeam/platform/index.ts";
 import type { SessionData } from "../kinds/data.ts";
 import { progressOf, WORKFLOWS } from "../kinds/index.ts";
 import { type Assignment, assignSteps, type DueStep, type Worker, withDeclined } from "./assignments.ts";

@@ -1,6 +1,6 @@
 /** A session as the Raft log keeps it. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Kind } from "./names.ts";
 
 /** Accuracy, or R² for regression, on the check rows. */

@@ -1,13 +1,13 @@
 /** Two ways to use many models, side by side: a tournament picks one, and an ensemble asks all. Their scores stand below. */
 
 import type { ReactNode } from "react";
-import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { labelAgent } from "../../../beam/base/index.ts";
-import { type Bar, Bars } from "../../../dashboard/parts/picture/bars.tsx";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { scoreText } from "../../../dashboard/parts/picture/score.ts";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { labelAgent } from "#beam/base/index.ts";
+import { type Bar, Bars } from "#dashboard/parts/picture/bars.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Picture, type PictureProps } from "#dashboard/parts/picture/picture.tsx";
+import { scoreText } from "#dashboard/parts/picture/score.ts";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
 import { ENTRANTS_MAX } from "../model/names.ts";
 import type { Tournament } from "../view/contest.ts";
 import type { ContestData } from "../view/sessions-view.ts";

@@ -1,13 +1,13 @@
 /** One row of the data, each agent's guess and the ensemble's answer, above the other rows that can be chosen. */
 
 import { type ReactNode, useState } from "react";
-import { labelAgent, percentText } from "../../../beam/base/index.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
-import { shortened } from "../../../dashboard/parts/widgets/words.ts";
+import { labelAgent, percentText } from "#beam/base/index.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { type Point, translate } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import { shortened } from "#dashboard/parts/widgets/words.ts";
 import type { ExampleReading, Guess } from "../view/contest.ts";
 import type { ContestData } from "../view/sessions-view.ts";
 

@@ -1,8 +1,8 @@
 /** How the ensemble compares with single agents, in figures and in one sentence. */
 
-import { sum } from "../../../beam/numeric/index.ts";
-import { scoreText } from "../../../dashboard/parts/picture/score.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
+import { sum } from "#beam/numeric/index.ts";
+import { scoreText } from "#dashboard/parts/picture/score.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
 import type { SessionReading } from "../readings.ts";
 import type { ContestData } from "../view/sessions-view.ts";
 

@@ -1,20 +1,20 @@
 /** The ML sessions page: a tournament against an ensemble, and every session with its steps, its answer and the check. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
 import {
   defineTable,
   flagCell,
   formatCell,
   type PanelList,
   type Sections,
-} from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
-import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
+} from "#dashboard/parts/panel-types.ts";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
 import { KINDS, type Kind } from "../model/names.ts";
 import type { SessionReading } from "../readings.ts";
 import type { SessionRow } from "../view/sessions-view.ts";

@@ -1,6 +1,6 @@
 /** The newest tournament and the newest ensemble, for the picture. */
 
-import type { Dataset } from "../../../ml/learning/index.ts";
+import type { Dataset } from "#ml/learning/index.ts";
 import { matchIn } from "../kinds/tournament.ts";
 import type { Example, Session } from "../model/session.ts";
 

@@ -1,8 +1,8 @@
 /** Reads the sessions into what the page shows. */
 
-import type { World } from "../../../beam/world/world.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { readTeam } from "../../../mabeam/platform/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { readTeam } from "#mabeam/platform/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import type { MlSessionsParameters } from "../feature.ts";
 import { isRegression } from "../kinds/data.ts";
 import { sessionsIn } from "../model/session-server.ts";
@@ -21,7 +21,7 @@ export interface ContestData extends Contest {
   readonly waitsUntilUs: number | null;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly "ml-sessions": {
       /** Newest first. */

@@ -3,17 +3,10 @@
  * when they idle, and bills the time that they report.
  */
 
-import {
-  type Context,
-  emit,
-  isTagged,
-  type Module,
-  type Pid,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { EMPTY_HISTOGRAM, type Histogram, recordValue, sum } from "../../../beam/numeric/index.ts";
-import { reportDone, reportRefused } from "../../../beam/world/outcomes.ts";
-import { connectedMembers } from "../../../mabeam/platform/index.ts";
+import { type Context, emit, isTagged, type Module, type Pid, type Term } from "#beam/kernel/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram, recordValue, sum } from "#beam/numeric/index.ts";
+import { reportDone, reportRefused } from "#beam/world/outcomes.ts";
+import { connectedMembers } from "#mabeam/platform/index.ts";
 import { SET_RUNNING, UNAVAILABLE } from "./gateway.ts";
 import { BILLS_STOPPED_AGENTS, DISPATCHER, REGION_GATEWAY, REQUEST_TASKS } from "./names.ts";
 import { INVOKE, type OnDemandSettings, USAGE, type Usage } from "./on-demand-role.ts";

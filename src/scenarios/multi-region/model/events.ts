@@ -1,6 +1,6 @@
 /** The domain events of the client and the dispatcher. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 
 export const REGION_EVENTS = {
   "regions.writes_failing": {
@@ -29,6 +29,6 @@ export const REGION_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof REGION_EVENTS> {}
 }

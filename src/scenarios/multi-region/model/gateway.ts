@@ -1,9 +1,9 @@
 /** A node's entry point for the client: it commits writes through Raft, and passes on requests to start and stop agents. */
 
-import { type Context, isTagged, type Module, type Pid, type Term } from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { AGENT_MANAGER, LIFECYCLE } from "../../../mabeam/platform/index.ts";
-import { CONSENSUS, type StateMachine, submitAsync } from "../../../foundation/consensus/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { CONSENSUS, type StateMachine, submitAsync } from "#foundation/consensus/index.ts";
+import { AGENT_MANAGER, LIFECYCLE } from "#mabeam/platform/index.ts";
 import { ACKS_BEFORE_COMMIT, DISPATCHER, REGION_GATEWAY } from "./names.ts";
 import type { OnDemandSettings } from "./on-demand-role.ts";
 

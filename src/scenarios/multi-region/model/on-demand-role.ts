@@ -1,7 +1,7 @@
 /** An on-demand agent: it warms up after every start, trains only for a request, and reports how long it has run. */
 
-import { type Context, isTagged, type Pid, type Ref } from "../../../beam/kernel/index.ts";
-import { type AgentRole, type AgentState, computeThen, roleState } from "../../../mabeam/platform/index.ts";
+import { type Context, isTagged, type Pid, type Ref } from "#beam/kernel/index.ts";
+import { type AgentRole, type AgentState, computeThen, roleState } from "#mabeam/platform/index.ts";
 import { DISPATCHER } from "./names.ts";
 
 /** `[USAGE, Usage]` to the dispatcher, which may answer `[INVOKE, request]`. */

@@ -10,10 +10,10 @@ import {
   putDoubleWritten,
   type Ref,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { readServerState } from "../../../mabeam/platform/index.ts";
-import { mayWrite } from "../../../foundation/service/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { mayWrite } from "#foundation/service/index.ts";
+import { readServerState } from "#mabeam/platform/index.ts";
 
 const TICK_US = 200_000;
 

@@ -1,7 +1,7 @@
 /** A client outside the cluster that sends one write a tick to the nearest node that works, and times the answers. */
 
-import { type Context, emit, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
-import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../beam/numeric/index.ts";
+import { type Context, emit, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "#beam/numeric/index.ts";
 import { WRITE, WRITE_TIMEOUT_US, WRITTEN } from "./gateway.ts";
 import { REGION_GATEWAY, WRITE_CLIENT } from "./names.ts";
 import { defineStoredServer } from "./stored-server.ts";

@@ -1,7 +1,7 @@
 /** Where the regions and the client stand. The default regions have places on a map; any others fill a grid. */
 
-import type { Path, Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { pointOn } from "../../../dashboard/parts/picture/geometry.ts";
+import type { Path, Point } from "#dashboard/parts/picture/geometry.ts";
+import { pointOn } from "#dashboard/parts/picture/geometry.ts";
 import { type Domain, domainsIn } from "./regions.ts";
 
 export interface Rect extends Point {

@@ -1,14 +1,19 @@
 /** The map: regions, the round trips between them, the client's route, the quorum and the latest writes. */
 
 import type { ReactNode } from "react";
-import { formatRoundedDuration } from "../../../analysis/figures/numbers.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { type Path, type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { type Canvas, type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { QuorumBar } from "../../../dashboard/parts/picture/quorum-bar.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import { shortened } from "../../../dashboard/parts/widgets/words.ts";
+import { formatRoundedDuration } from "#analysis/figures/numbers.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { type Path, type Point, translate } from "#dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import {
+  type Canvas,
+  type LegendEntry,
+  Picture,
+  type PictureProps,
+} from "#dashboard/parts/picture/picture.tsx";
+import { QuorumBar } from "#dashboard/parts/picture/quorum-bar.tsx";
+import { Badge, Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import { shortened } from "#dashboard/parts/widgets/words.ts";
 import { placeName } from "../model/names.ts";
 import type { NodeRow, RegionsData } from "../view/regions-view.ts";
 import {

@@ -1,7 +1,7 @@
 // What the map and its sentence show of real runs, and that any regions fit on it.
 
 import { expect, test } from "vitest";
-import { playPreset } from "../../../testing/testkit/sim/play-preset.ts";
+import { playPreset } from "#testing/testkit/sim/play-preset.ts";
 import { manifest } from "../manifest.ts";
 import { createRegionsView } from "../view/regions-view.ts";
 import { layOutMap } from "./map-layout.ts";

@@ -1,8 +1,8 @@
 /** Groups the nodes by region and zone, and says what an outage has done to the client's writes. */
 
-import { formatRoundedDuration } from "../../../analysis/figures/numbers.ts";
-import { listed, pluralize } from "../../../beam/base/index.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
+import { formatRoundedDuration } from "#analysis/figures/numbers.ts";
+import { listed, pluralize } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
 import { type Level, placeName } from "../model/names.ts";
 import type { NodeRow, RegionsData } from "../view/regions-view.ts";
 

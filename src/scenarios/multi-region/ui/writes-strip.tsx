@@ -1,10 +1,10 @@
 /** One bar for each of the last seconds: how long its writes took to commit, or that they timed out. */
 
 import type { ReactNode } from "react";
-import { formatRoundedDuration } from "../../../analysis/figures/numbers.ts";
-import { translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { formatRoundedDuration } from "#analysis/figures/numbers.ts";
+import { translate } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
 import type { RegionsData } from "../view/regions-view.ts";
 import type { WriteSecond } from "../view/write-history.ts";
 import type { Rect } from "./map-layout.ts";

@@ -1,10 +1,10 @@
 /** Reads the client's measurements and the nodes' sites into what the Regions page shows. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Sample } from "../../../analysis/run/samples.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { type QuorumStatus, readQuorumStatus } from "../../../foundation/consensus/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { type QuorumStatus, readQuorumStatus } from "#foundation/consensus/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import {
   candidatePlacements,
   type Layout,
@@ -50,7 +50,7 @@ export interface RegionsData extends Figures, WriteHistory {
   readonly inputs: readonly InputRecord[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly regions: { readonly data: RegionsData | null };
   }

@@ -1,8 +1,8 @@
 /** This feature's rows on the Telemetry page: the clients' writes. */
 
-import type { Sample } from "../../../analysis/run/samples.ts";
-import { type DeclareTelemetry, growthOf } from "../../../worker/telemetry-rows.ts";
-import { featureSample } from "../../../mabeam/platform/index.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
+import { type DeclareTelemetry, growthOf } from "#worker/telemetry-rows.ts";
 import type { RegionSample } from "../readings.ts";
 
 const at = ({ custom }: Sample): RegionSample => featureSample(custom, "multi-region");

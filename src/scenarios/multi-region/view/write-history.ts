@@ -1,7 +1,7 @@
 /** The client's writes second by second, and its commit latency now and before an outage. */
 
-import type { Sample } from "../../../analysis/run/samples.ts";
-import { featureSample } from "../../../mabeam/platform/index.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
 import { MULTI_REGION } from "../model/names.ts";
 import type { RegionSample } from "../readings.ts";
 

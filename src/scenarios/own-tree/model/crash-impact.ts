@@ -3,10 +3,10 @@
  * killed again whenever the tree has settled, until the root supervisor exits.
  */
 
-import type { Node, Pid, Process } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import { World } from "../../../beam/world/world.ts";
+import type { Node, Pid, Process } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { World } from "#beam/world/world.ts";
 import { treeModules } from "./processes.ts";
 import { processesOf, type Tree } from "./tree.ts";
 

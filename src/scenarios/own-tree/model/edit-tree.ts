@@ -1,6 +1,6 @@
 /** The editor's changes to a tree. Each result is read again, so it is valid or says why not. */
 
-import { err, type Result } from "../../../beam/base/index.ts";
+import { err, type Result } from "#beam/base/index.ts";
 import { readTree } from "./read-tree.ts";
 import { type ProcessSpec, processesOf, type SupervisorSpec, type Tree } from "./tree.ts";
 import { nameOf, unusedName } from "./tree-names.ts";

@@ -11,8 +11,8 @@ import {
   Raise,
   receive,
   receiveWithin,
-} from "../../../beam/kernel/index.ts";
-import { ln } from "../../../beam/numeric/index.ts";
+} from "#beam/kernel/index.ts";
+import { ln } from "#beam/numeric/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -26,7 +26,7 @@ import {
   stop,
   stopInit,
   supervisor,
-} from "../../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { type ProcessSpec, processesOf, type SupervisorSpec, type Tree, type WorkerSpec } from "./tree.ts";
 
 export const TREE_EVENTS = {
@@ -44,7 +44,7 @@ export const TREE_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof TREE_EVENTS> {}
 }
 

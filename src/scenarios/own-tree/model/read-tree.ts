@@ -1,8 +1,8 @@
 /** Reads a tree from JSON, as the dump script, the Elixir importer and the editor write it. Every refusal names the process. */
 
 import * as v from "valibot";
-import { err, nearestName, ok, parseJson, type Result } from "../../../beam/base/index.ts";
-import type { Shutdown } from "../../../beam/otp/index.ts";
+import { err, nearestName, ok, parseJson, type Result } from "#beam/base/index.ts";
+import type { Shutdown } from "#beam/otp/index.ts";
 import {
   AUTO_SHUTDOWNS,
   CRASHES_PER_MINUTE_MAX,

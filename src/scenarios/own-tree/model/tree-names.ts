@@ -1,6 +1,6 @@
 /** From the ids that a user wrote to the names that the processes are registered under. */
 
-import { NAME_LETTERS } from "../../../beam/world/faults/targets.ts";
+import { NAME_LETTERS } from "#beam/world/faults/targets.ts";
 
 const ID_LENGTH_MAX = 80;
 const NOT_IN_NAMES = new RegExp(`[^${NAME_LETTERS}.@/-]+`, "gu");

@@ -1,6 +1,6 @@
 /** A user's supervision tree as data, with every default filled in. `read-tree.ts` makes it from JSON. */
 
-import type { AutoShutdown, RestartType, Shutdown } from "../../../beam/otp/index.ts";
+import type { AutoShutdown, RestartType, Shutdown } from "#beam/otp/index.ts";
 
 export const STRATEGIES = ["one_for_one", "one_for_all", "rest_for_one", "dynamic"] as const;
 export const RESTART_TYPES = ["permanent", "transient", "temporary"] as const;

@@ -1,9 +1,9 @@
 /** own-tree: one node that runs the user's supervision tree, or an example until there is one. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { decodeBytes, mistake, type Result } from "../../../beam/base/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import type { ParameterSpec, ParametersOf, Resources, Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { decodeBytes, mistake, type Result } from "#beam/base/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import type { ParameterSpec, ParametersOf, Resources, Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { measureImpacts } from "../model/crash-impact.ts";
 import { EXAMPLE_TREE } from "../model/example.ts";

@@ -2,16 +2,16 @@
 
 import { type ChangeEvent, type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import type { ProjectFile } from "../../../elixir/project/bundle.ts";
-import { isElixirFile } from "../../../elixir/project/files.ts";
-import { decodeFile, err, ok, type Result } from "../../../beam/base/index.ts";
-import { evaluateInWorker, type Switches } from "../../../worker/elixir/evaluate-in-worker.ts";
-import { DUMP_ADVICE, TREE_LIMITS, treeSourceOf } from "../../../worker/elixir/tree-source.ts";
-import { Card } from "../../../dashboard/parts/page.tsx";
-import { saveFile } from "../../../dashboard/shell/save-file.ts";
-import { type Item, itemsOfFiles, readProject } from "../../../dashboard/shell/state/project-files.ts";
-import { treeFiles } from "../../../dashboard/shell/state/tree-import.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import { decodeFile, err, ok, type Result } from "#beam/base/index.ts";
+import { Card } from "#dashboard/parts/page.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { saveFile } from "#dashboard/shell/save-file.ts";
+import { type Item, itemsOfFiles, readProject } from "#dashboard/shell/state/project-files.ts";
+import { treeFiles } from "#dashboard/shell/state/tree-import.ts";
+import type { ProjectFile } from "#elixir/project/bundle.ts";
+import { isElixirFile } from "#elixir/project/files.ts";
+import { evaluateInWorker, type Switches } from "#worker/elixir/evaluate-in-worker.ts";
+import { DUMP_ADVICE, TREE_LIMITS, treeSourceOf } from "#worker/elixir/tree-source.ts";
 import { readTree, readTreeText } from "../model/read-tree.ts";
 import type { Tree } from "../model/tree.ts";
 import type { ApplyTree } from "./process-editor.tsx";

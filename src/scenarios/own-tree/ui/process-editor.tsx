@@ -1,11 +1,11 @@
 /** The form for the selected process, and the buttons that change the shape of the tree around it. */
 
 import { type ReactNode, useState } from "react";
-import type { Result } from "../../../beam/base/index.ts";
-import { Form } from "../../../dashboard/parts/form.tsx";
-import type { Field, FieldValue } from "../../../dashboard/parts/form-fields.ts";
-import { Card } from "../../../dashboard/parts/page.tsx";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import type { Result } from "#beam/base/index.ts";
+import { Form } from "#dashboard/parts/form.tsx";
+import type { Field, FieldValue } from "#dashboard/parts/form-fields.ts";
+import { Card } from "#dashboard/parts/page.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { addChild, moveProcess, newChildId, removeProcess, updateProcess } from "../model/edit-tree.ts";
 import {
   CRASHES_PER_MINUTE_MAX,

@@ -1,8 +1,8 @@
 // What the page draws and says after a crash, from real runs.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
 import { ownTree } from "../scenarios/index.ts";
 import { createTreeView } from "../view/tree-view.ts";
 import { preselected, shownRestart, treeLanes, treeOutcome } from "./tree-page.tsx";

@@ -1,22 +1,22 @@
 /** The user's supervision tree: its picture, and below it the import, the editor and what a crash of each process does. */
 
 import type { ReactNode } from "react";
-import type { Result } from "../../../beam/base/index.ts";
-import type { Restart } from "../../../worker/assigns/supervision.ts";
-import type { AssignsByView } from "../../../worker/assigns/views.ts";
-import { attach } from "../../../worker/attachments/attach.ts";
-import type { Action } from "../../../worker/protocol.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Choice } from "../../../dashboard/parts/choice.tsx";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import type { CardPanel } from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicAction, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { type Lane, lanesOf, restartOutcome } from "../../../dashboard/parts/picture/supervision/restart-lanes.ts";
-import { RestartPicture, ROWS_MAX } from "../../../dashboard/parts/picture/supervision/restart-picture.tsx";
-import { Details, type TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
-import { useSession } from "../../../dashboard/shell/session-context.tsx";
+import type { Result } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Choice } from "#dashboard/parts/choice.tsx";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { CardPanel } from "#dashboard/parts/panel-types.ts";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicAction, TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { type Lane, lanesOf, restartOutcome } from "#dashboard/parts/picture/supervision/restart-lanes.ts";
+import { RestartPicture, ROWS_MAX } from "#dashboard/parts/picture/supervision/restart-picture.tsx";
+import { Details, type TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import type { Restart } from "#worker/assigns/supervision.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { CrashImpact } from "../model/crash-impact.ts";
 import { type Placed, processesOf, type Tree } from "../model/tree.ts";
 import { crashesText, impactSentence, listText } from "./impact-text.ts";

@@ -1,14 +1,14 @@
 /** The tree with its measured crash impacts, which of its processes run now, and the last restart. */
 
-import type { Crash } from "../../../analysis/crash/crash.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import { enterRestart, readSupervisor } from "../../../beam/otp/index.ts";
-import { valueText } from "../../../beam/world/messages.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
-import type { World } from "../../../beam/world/world.ts";
-import type { Restart } from "../../../worker/assigns/supervision.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { type DrawnExit, restartOf } from "../../../worker/views/restart-steps.ts";
+import type { Crash } from "#analysis/crash/crash.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { enterRestart, readSupervisor } from "#beam/otp/index.ts";
+import { valueText } from "#beam/world/messages.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import type { World } from "#beam/world/world.ts";
+import type { Restart } from "#worker/assigns/supervision.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { type DrawnExit, restartOf } from "#worker/views/restart-steps.ts";
 import { type CrashImpact, measureImpacts } from "../model/crash-impact.ts";
 import { processesOf, type Tree } from "../model/tree.ts";
 import { ownTree, treeOf } from "../scenarios/index.ts";
@@ -18,7 +18,7 @@ interface Measured {
   readonly impacts: readonly CrashImpact[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly "tree-editor": Measured & {
       readonly running: readonly string[];

@@ -1,6 +1,6 @@
 /** Domain events of a search. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 
 export const SEARCH_EVENTS = {
   "search.improved": {
@@ -11,6 +11,6 @@ export const SEARCH_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof SEARCH_EVENTS> {}
 }

@@ -1,7 +1,7 @@
 /** A team's notebook: the server that records its trials, suggests the next point and tracks the best. */
 
-import { type Context, emit, type Process, type Term } from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, reply, serverStateOf, started } from "../../../beam/otp/index.ts";
+import { type Context, emit, type Process, type Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, reply, serverStateOf, started } from "#beam/otp/index.ts";
 import { lossAt } from "./objective.ts";
 import { nextPoint, type StrategyName, type Trial } from "./strategies.ts";
 

@@ -1,6 +1,6 @@
 /** A search agent: asks its team's notebook for a point, trains with it for a while, and reports the loss. */
 
-import { cast, defineServer, noreply, started, tryCall } from "../../../beam/otp/index.ts";
+import { cast, defineServer, noreply, started, tryCall } from "#beam/otp/index.ts";
 import { lossAt } from "./objective.ts";
 
 export const SEARCHER = "searcher";

@@ -3,12 +3,12 @@
  * in one each agent hill-climbs alone, and in one the agents share their results.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Module, Term } from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Module, Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import {
   NOTEBOOK,

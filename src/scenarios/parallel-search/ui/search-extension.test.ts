@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
 import { lossAt } from "../model/index.ts";
 import { CLOSE_ENOUGH, trialsNeeded } from "./search-messages.ts";
 

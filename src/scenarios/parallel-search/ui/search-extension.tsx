@@ -1,24 +1,24 @@
 /** Shows the teams' searches in place of the Tuning page. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../beam/base/index.ts";
-import type { ExtensionProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import type { PlotPanel, Sections } from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link, Polyline } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { Panel } from "../../../dashboard/parts/picture/panel.tsx";
+import { percentText } from "#beam/base/index.ts";
+import type { ExtensionProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { PlotPanel, Sections } from "#dashboard/parts/panel-types.ts";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Link, Polyline } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { Panel } from "#dashboard/parts/picture/panel.tsx";
 import {
   type Canvas,
   type LegendEntry,
   Picture,
   type PictureProps,
-} from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import { lossAt } from "../model/objective.ts";
 import type { EightAgentsParameters } from "../scenarios/eight-agents.ts";
 import type { SearchRow } from "../view/search-assigns.ts";

@@ -1,8 +1,8 @@
 /** Text and figures for a search: team names, and when a team got close enough to the optimum. */
 
-import { listed } from "../../../beam/base/index.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/contract.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { listed } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/contract.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { SearchRow } from "../view/search-assigns.ts";
 
 export const TEAM_TITLES: Readonly<Record<string, string>> = {

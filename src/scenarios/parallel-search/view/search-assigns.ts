@@ -15,7 +15,7 @@ export interface SearchRow {
   readonly optimum: number;
 }
 
-declare module "../../../worker/assigns/tuning.ts" {
+declare module "#worker/assigns/tuning.ts" {
   interface TuningAdditions {
     /** By the name of their strategy. */
     readonly searches?: Readonly<Record<string, SearchRow>>;

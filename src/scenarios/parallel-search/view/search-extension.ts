@@ -1,6 +1,6 @@
 /** Adds the teams' trials to the Tuning view. */
 
-import type { ViewExtension } from "../../../worker/live-view.ts";
+import type { ViewExtension } from "#worker/live-view.ts";
 import type { Notebook } from "../model/index.ts";
 import { readSearches } from "../readings/searches.ts";
 import type { SearchRow } from "./search-assigns.ts";

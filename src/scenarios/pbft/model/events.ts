@@ -1,6 +1,6 @@
 /** The events of the replicas and the trainer. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 
 export const PBFT_SCENARIO_EVENTS = {
   "pbft.request_accepted": {
@@ -23,6 +23,6 @@ export const PBFT_SCENARIO_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof PBFT_SCENARIO_EVENTS> {}
 }

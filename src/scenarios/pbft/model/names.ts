@@ -1,7 +1,7 @@
 /** Names that the actions and the page need without loading the model. */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import { BEHAVIOURS } from "../../../mabeam/pbft/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { BEHAVIOURS } from "#mabeam/pbft/index.ts";
 
 export const REPLICA = "replica";
 export const TRAINER = "trainer";

@@ -1,7 +1,7 @@
 /** The replicated service: a model registry that promotes a model if it is more accurate than the one in service. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { Service } from "../../../mabeam/pbft/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { Service } from "#mabeam/pbft/index.ts";
 
 export type ModelVersion = { readonly version: number; readonly digest: string; readonly accuracy: number };
 

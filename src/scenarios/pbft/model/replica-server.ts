@@ -13,8 +13,8 @@ import {
   isTagged,
   putDoubleWritten,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
 import {
   type ClientRequest,
   createReplica,
@@ -28,7 +28,7 @@ import {
   slotAt,
   stepWithFault,
   type Timer,
-} from "../../../mabeam/pbft/index.ts";
+} from "#mabeam/pbft/index.ts";
 import { REPLICA, type ReplicaBehaviour, SET_BEHAVIOUR, TRAINER } from "./names.ts";
 import { CLIENT_LANE, laneOf, type Receipt, recordsReceipts, withReceipt } from "./receipts.ts";
 import { describeOperation, MODEL_REGISTRY } from "./registry.ts";

@@ -1,7 +1,7 @@
 /** The scenario's parameters, and what follows from them: the group, the faulty replicas and the trainer's node. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { type Behaviour, createGroup, type Group } from "../../../mabeam/pbft/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { type Behaviour, createGroup, type Group } from "#mabeam/pbft/index.ts";
 import type { PbftParameters } from "../scenarios/index.ts";
 import type { ReplicaBehaviour } from "./names.ts";
 

@@ -1,6 +1,6 @@
 /** The PBFT client: an agent that trains on the digits and submits each new model to the replicated registry. */
 
-import { createPrng } from "../../../beam/base/index.ts";
+import { createPrng } from "#beam/base/index.ts";
 import {
   type Context,
   emit,
@@ -9,8 +9,17 @@ import {
   type Module,
   putDoubleWritten,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import {
+  type ClientRequest,
+  createRequest,
+  digestOf,
+  type Group,
+  membersOf,
+  type Reply,
+  tallyReply,
+} from "#mabeam/pbft/index.ts";
 import {
   type BatchCursor,
   type Dataset,
@@ -21,16 +30,7 @@ import {
   packModel,
   startBatches,
   trainSteps,
-} from "../../../ml/learning/index.ts";
-import {
-  type ClientRequest,
-  createRequest,
-  digestOf,
-  type Group,
-  membersOf,
-  type Reply,
-  tallyReply,
-} from "../../../mabeam/pbft/index.ts";
+} from "#ml/learning/index.ts";
 import { REPLICA, TRAINER } from "./names.ts";
 import { CLIENT_LANE, type Receipt, withReceipt } from "./receipts.ts";
 import { isModelVersion, type ModelVersion } from "./registry.ts";

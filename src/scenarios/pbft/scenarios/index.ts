@@ -1,18 +1,13 @@
 /** pbft: one replica of a model registry on each node, and a trainer that submits its models to them. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
-import {
-  type ChildSpec,
-  defineSupervisor,
-  namedServer,
-  PLATFORM_MODULES,
-} from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
-import { digitsOf } from "../../../ml/learning/index.ts";
-import { BEHAVIOURS } from "../../../mabeam/pbft/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
+import { BEHAVIOURS } from "#mabeam/pbft/index.ts";
+import { digitsOf } from "#ml/learning/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { SAFETY_CHECKERS } from "../checkers.ts";
 import { liveness } from "../liveness.ts";

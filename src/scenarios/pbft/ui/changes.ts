@@ -1,8 +1,8 @@
 /** What the primary button and a click on a replica do. */
 
-import { pluralize } from "../../../beam/base/index.ts";
-import type { Action, InputRecord } from "../../../beam/world/input.ts";
-import { quorumSize, toleratedFaults } from "../../../mabeam/pbft/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import { quorumSize, toleratedFaults } from "#mabeam/pbft/index.ts";
 import type { ReplicaBehaviour } from "../model/names.ts";
 import type { PbftAssigns, ReplicaRow } from "../view/pbft-view.ts";
 

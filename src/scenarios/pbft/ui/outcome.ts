@@ -1,7 +1,7 @@
 /** The state of agreement, and its cause, in one sentence. */
 
-import { quorumSize, toleratedFaults } from "../../../mabeam/pbft/index.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
+import { quorumSize, toleratedFaults } from "#mabeam/pbft/index.ts";
 import type { PbftAssigns } from "../view/pbft-view.ts";
 import { faultyText, isBroken, isByzantine } from "./changes.ts";
 import { sideOf } from "./quorum-layout.ts";

@@ -1,10 +1,9 @@
 /** The PBFT page: who claims what for one request, with the message sequence and the tables below. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../beam/base/index.ts";
-import { quorumSize, toleratedFaults } from "../../../mabeam/pbft/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
+import { percentText } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
 import {
   type CardPanel,
   defineTable,
@@ -12,17 +11,18 @@ import {
   listActionForms,
   type PanelList,
   type Sections,
-} from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import { TimedSequence } from "../../../dashboard/parts/timed-sequence.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { betweenRims, type Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
+} from "#dashboard/parts/panel-types.ts";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { betweenRims, type Point } from "#dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import { TimedSequence } from "#dashboard/parts/timed-sequence.tsx";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
+import { quorumSize, toleratedFaults } from "#mabeam/pbft/index.ts";
 import type { Claims, Value } from "../view/claims.ts";
 import type { PbftAssigns, ReplicaRow } from "../view/pbft-view.ts";
 import {

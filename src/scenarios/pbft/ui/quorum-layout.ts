@@ -1,7 +1,7 @@
 /** Where the two quorums and their replicas are drawn: side by side, or one above the other in a narrow room. */
 
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import type { Canvas } from "../../../dashboard/parts/picture/picture.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import type { Canvas } from "#dashboard/parts/picture/picture.tsx";
 import type { Claims, Value } from "../view/claims.ts";
 
 export type Side = Value | "both" | "none";

@@ -1,7 +1,7 @@
 // The top of the PBFT page on real runs: what the primary button does, and what the picture and the sentence then say.
 
 import { expect, test } from "vitest";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { manifest } from "../manifest.ts";
 import { createPbftView } from "../view/pbft-view.ts";
 import { changeOf, inputsFromStart, primaryChange, turnsFor } from "./changes.ts";

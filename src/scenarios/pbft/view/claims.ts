@@ -1,6 +1,6 @@
 /** Which value each replica has backed for one request, as the correct replicas have witnessed it. */
 
-import { lowWatermark, type Slot, slotAt } from "../../../mabeam/pbft/index.ts";
+import { lowWatermark, type Slot, slotAt } from "#mabeam/pbft/index.ts";
 import { replicaName } from "../model/names.ts";
 import { isModelVersion } from "../model/registry.ts";
 import type { ReplicaServer } from "../model/replica-server.ts";

@@ -1,8 +1,8 @@
 /** Reads the replicas and the trainer into what the PBFT page shows. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { type LiveView, numberParam } from "../../../worker/live-view.ts";
-import { type Group, lowWatermark, membersOf, primaryOf } from "../../../mabeam/pbft/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type Group, lowWatermark, membersOf, primaryOf } from "#mabeam/pbft/index.ts";
+import { type LiveView, numberParam } from "#worker/live-view.ts";
 import { type ReplicaBehaviour, replicaName } from "../model/names.ts";
 import { CLIENT_LANE, laneOf, OWN_LANES, type Receipt } from "../model/receipts.ts";
 import { isModelVersion } from "../model/registry.ts";
@@ -55,7 +55,7 @@ export interface PbftAssigns {
   readonly shown: (Sequence & { readonly version: number }) | null;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly pbft: PbftAssigns;
   }

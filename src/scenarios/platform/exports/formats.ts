@@ -1,6 +1,6 @@
 /** Declares the CSV export of the state fields of a user's own agents. */
 
-import type { FeatureFormat } from "../../../analysis/exports/formats.ts";
+import type { FeatureFormat } from "#analysis/exports/formats.ts";
 
 export const FORMATS: readonly FeatureFormat[] = [
   {

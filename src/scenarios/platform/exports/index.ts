@@ -1,16 +1,10 @@
 /** Writes the fields of a user's own agents, with one line for each agent and whole virtual second. */
 
-import { csvTable } from "../../../analysis/exports/csv.ts";
-import type { FormatWriters } from "../../../analysis/exports/export-format.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import { ensure, SECOND_US } from "../../../beam/base/index.ts";
-import {
-  indexOfAgent,
-  kindAt,
-  listFieldNames,
-  ownAgentsIn,
-  ownTeamOf,
-} from "../../../mabeam/platform/index.ts";
+import { csvTable } from "#analysis/exports/csv.ts";
+import type { FormatWriters } from "#analysis/exports/export-format.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { ensure, SECOND_US } from "#beam/base/index.ts";
+import { indexOfAgent, kindAt, listFieldNames, ownAgentsIn, ownTeamOf } from "#mabeam/platform/index.ts";
 
 const FIRST_COLUMNS = ["time_s", "agent", "kind"];
 

@@ -1,11 +1,11 @@
 // The agent's timing and counters, observed in small clusters.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { readAgents, readStoredEvents } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { readAgents, readStoredEvents } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "./platform.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };

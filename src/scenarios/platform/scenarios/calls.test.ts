@@ -1,10 +1,10 @@
 // The hot calls and the data service on the running platform.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { HOT_CALLS, readAgentStates, readCalls, SESSION_HOT_CALLS } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { HOT_CALLS, readAgentStates, readCalls, SESSION_HOT_CALLS } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "./platform.ts";
 
 function open(plan: string, more = {}) {

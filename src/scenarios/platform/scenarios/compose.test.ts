@@ -1,13 +1,13 @@
 /** How a list of features becomes one scenario. */
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { defineServer, defineSupervisor, namedServer, started } from "../../../beam/otp/index.ts";
-import { resolveParameters, settled } from "../../../beam/world/scenario.ts";
-import { ADDED_ALERT_RULES, conditionRule, readStatus } from "../../../mabeam/platform/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
-import { asService, HEALTHY } from "../../../foundation/service/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { defineServer, defineSupervisor, namedServer, started } from "#beam/otp/index.ts";
+import { resolveParameters, settled } from "#beam/world/scenario.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
+import { asService, HEALTHY } from "#foundation/service/index.ts";
+import { ADDED_ALERT_RULES, conditionRule, readStatus } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform, platformPreset } from "./platform.ts";
 
 const feature = (id, more = {}) => ({ id, title: id, summary: "", ...more });

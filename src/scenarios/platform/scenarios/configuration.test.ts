@@ -1,11 +1,11 @@
 // Resetting the configuration, and pushing changes to the agents.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { readAgentStates, readConfig } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { readAgentStates, readConfig } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs: 60_000 };
 

@@ -1,12 +1,12 @@
 // Every code of the error taxonomy is reported by a running service, for the cause that `ERROR_CODES` names.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { sendFromOutside } from "../../../beam/kernel/index.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { inspectError, readErrorRows } from "../../../dashboard/pages/shared/view/errors.ts";
-import { ERROR_CODES, readErrors } from "../../../foundation/errors/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { sendFromOutside } from "#beam/kernel/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { inspectError, readErrorRows } from "#dashboard/pages/shared/view/errors.ts";
+import { ERROR_CODES, readErrors } from "#foundation/errors/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "./platform.ts";
 
 const SMALL = { nodes: 1, agentsPerNode: 1, trialEveryTasks: 0 };

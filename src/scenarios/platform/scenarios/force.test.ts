@@ -1,13 +1,13 @@
 // `force`: a user's change without a vote, from the plan line to what the pages and the summary say of it.
 
 import { expect, test } from "vitest";
-import { describeRequest } from "../../../analysis/incident/request-outcome.ts";
-import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
-import { playFeatures } from "../../../testing/testkit/sim/run-with-features.ts";
-import { inspectProposal } from "../../../worker/views/inspect-variable.ts";
-import { readHistory } from "../../../dashboard/pages/overview/view/history.ts";
-import { createSearchReading } from "../../../dashboard/pages/shared/view/search-reading.ts";
-import { readVariableValues } from "../../../mabeam/platform/index.ts";
+import { describeRequest } from "#analysis/incident/request-outcome.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { readHistory } from "#dashboard/pages/overview/view/history.ts";
+import { createSearchReading } from "#dashboard/pages/shared/view/search-reading.ts";
+import { readVariableValues } from "#mabeam/platform/index.ts";
+import { playFeatures } from "#testing/testkit/sim/run-with-features.ts";
+import { inspectProposal } from "#worker/views/inspect-variable.ts";
 
 const SMALL = {
   nodes: 3,

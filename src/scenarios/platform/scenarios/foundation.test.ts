@@ -1,16 +1,9 @@
 // The Foundation under real faults, on three nodes with consensus, variables and one client process each.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { scenarioNamed } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import {
-  type Context,
-  messageFromOutside,
-  type Node,
-  type Pid,
-  type Term,
-} from "../../../beam/kernel/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { type Context, messageFromOutside, type Node, type Pid, type Term } from "#beam/kernel/index.ts";
 import {
   CORE_MODULES,
   defineServer,
@@ -18,12 +11,32 @@ import {
   noreply,
   serverStateOf,
   started,
-} from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import type { Action } from "../../../beam/world/input.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+} from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { REGISTRY_CHECKERS } from "#foundation/checkers/index.ts";
+import { readSettings } from "#foundation/config/config-client.ts";
+import {
+  CONFIG_NOT_PERSISTED,
+  CONFIG_NOT_VALIDATED,
+  type ConfigClient,
+  createConfigClient,
+  handleConfigMessage,
+} from "#foundation/config/index.ts";
+import { CONSENSUS_ACTIONS } from "#foundation/consensus/index.ts";
+import {
+  createEvent,
+  createEventBuffer,
+  type EventBuffer,
+  offerEvent,
+} from "#foundation/event-store/index.ts";
+import { readRegistry } from "#foundation/registry/index.ts";
+import type { SettingValue } from "#foundation/service/index.ts";
+import { readMetrics } from "#foundation/telemetry/index.ts";
+import { AGENT_MODULES, agentNodeChildren } from "#mabeam/agents/core/index.ts";
 import {
   FOUNDATION_CHECKERS,
   FOUNDATION_SERVICES,
@@ -37,28 +50,9 @@ import {
   readStoredEvents,
   stateOn,
   withServiceBehaviour,
-} from "../../../mabeam/platform/index.ts";
-import { REGISTRY_CHECKERS } from "../../../foundation/checkers/index.ts";
-import { readSettings } from "../../../foundation/config/config-client.ts";
-import {
-  CONFIG_NOT_PERSISTED,
-  CONFIG_NOT_VALIDATED,
-  type ConfigClient,
-  createConfigClient,
-  handleConfigMessage,
-} from "../../../foundation/config/index.ts";
-import { CONSENSUS_ACTIONS } from "../../../foundation/consensus/index.ts";
-import {
-  createEvent,
-  createEventBuffer,
-  type EventBuffer,
-  offerEvent,
-} from "../../../foundation/event-store/index.ts";
-import { readRegistry } from "../../../foundation/registry/index.ts";
-import type { SettingValue } from "../../../foundation/service/index.ts";
-import { readMetrics } from "../../../foundation/telemetry/index.ts";
-import { AGENT_MODULES, agentNodeChildren } from "../../../mabeam/agents/core/index.ts";
-import { VARIABLE_ACTIONS } from "../../../mabeam/variables/index.ts";
+} from "#mabeam/platform/index.ts";
+import { VARIABLE_ACTIONS } from "#mabeam/variables/index.ts";
+import { scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 
 /** One setting, or `fallback` while neither the server nor the cache has it. */
 function readSetting<V extends SettingValue>(

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { whyImpossible } from "../../../beam/world/impossible-action.ts";
+import { Run } from "#analysis/run/run.ts";
+import { whyImpossible } from "#beam/world/impossible-action.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 test.each([0, 1, 2, 3, 4])("a plan can name every process that runs at stage %i", (stage) => {
   const parameters = { nodes: 1, agentsPerNode: 1, trialEveryTasks: 0, stage };

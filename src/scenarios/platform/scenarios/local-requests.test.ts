@@ -1,10 +1,10 @@
 // Users' requests that do not go through the Raft log also keep their order and get an outcome.
 
 import { expect, it } from "vitest";
-import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
-import { openRun, scenarioNamed } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { CONFIG_SERVER } from "../../../foundation/service/index.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { CONFIG_SERVER } from "#foundation/service/index.ts";
+import { openRun, scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 
 function play(untilS: number, ...plan: string[]) {
   const run = openRun("platform", 1, {

@@ -1,10 +1,10 @@
 // The landing page's team against its well-tuned learner, and a change of network beside the features that use agents' models.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { NARROW_START, play, WIDEN, widthsIn } from "../../../testing/testkit/sim/network-change.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { takePlatformSample } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { takePlatformSample } from "#mabeam/platform/index.ts";
+import { NARROW_START, play, WIDEN, widthsIn } from "#testing/testkit/sim/network-change.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { gapOf, LANDING_SEED } from "../testkit/team-accuracy.ts";
 
 // Seed 2 is among the worst of the sample in network.soak.test.ts.

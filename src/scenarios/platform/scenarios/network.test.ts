@@ -1,12 +1,12 @@
 // The optimiser and the width as variables of a running team.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { NARROW_START, play, WIDEN, widthsIn } from "../../../testing/testkit/sim/network-change.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { openOnTable } from "../../../testing/testkit/sim/run-on-table.ts";
-import { variablesIn } from "../../../beam/world/scenario.ts";
-import { readAccuracy, readAgentStates, readBestModel } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { variablesIn } from "#beam/world/scenario.ts";
+import { readAccuracy, readAgentStates, readBestModel } from "#mabeam/platform/index.ts";
+import { NARROW_START, play, WIDEN, widthsIn } from "#testing/testkit/sim/network-change.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
 import { platformPreset } from "../index.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, taskEveryMs: 500 };

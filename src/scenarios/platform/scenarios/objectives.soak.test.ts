@@ -1,8 +1,8 @@
 // Runs without faults raise no false alert, and each fault that no server's health check shows raises one.
 
 import { expect, test } from "vitest";
-import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { scenarioNamed } from "../../../testing/testkit/sim/open-run.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 import { expectTrueAlert } from "../testkit/true-alert.ts";
 import { watchHealth } from "../testkit/watch-health.ts";
 

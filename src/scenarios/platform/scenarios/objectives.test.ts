@@ -1,8 +1,8 @@
 // Outcomes drive health: objectives, open circuits and full disks, and one reading of it everywhere.
 
 import { expect, test } from "vitest";
-import { readAgents, readTeam } from "../../../mabeam/platform/index.ts";
-import { readLeader } from "../../../foundation/consensus/index.ts";
+import { readLeader } from "#foundation/consensus/index.ts";
+import { readAgents, readTeam } from "#mabeam/platform/index.ts";
 import { watchHealth } from "../testkit/watch-health.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, taskEveryMs: 500, trialEveryTasks: 0 };

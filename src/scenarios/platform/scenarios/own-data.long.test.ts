@@ -2,19 +2,16 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { type Parameters, resolveParameters } from "../../../beam/world/scenario.ts";
-import { readPredictions, summarizePlatform } from "../../../mabeam/platform/index.ts";
-import { provideTableReader } from "../../../ml/learning/index.ts";
-import { readTableTask } from "../../../ml/tables/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { type Parameters, resolveParameters } from "#beam/world/scenario.ts";
+import { readPredictions, summarizePlatform } from "#mabeam/platform/index.ts";
+import { provideTableReader } from "#ml/learning/index.ts";
+import { readTableTask } from "#ml/tables/index.ts";
 import { platform } from "./platform.ts";
 
 provideTableReader(readTableTask);
 
-const PENGUINS = readFileSync(
-  new URL("../../../ml/learning/data/penguins.csv", import.meta.url),
-  "utf8",
-);
+const PENGUINS = readFileSync(new URL("../../../ml/learning/data/penguins.csv", import.meta.url), "utf8");
 
 function runOn(text: string, given: Parameters, seconds: number, seed = 1): Run {
   const resolved = resolveParameters(platform, { data: "table.csv", ...given });

@@ -1,14 +1,14 @@
 // The Foundation inside the platform scenario, with training agents and real faults.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { drawFaults } from "../../../testing/testkit/sim/random-faults.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import type { Action } from "../../../beam/world/input.ts";
-import { readAlertHistory, readHealth, readServices } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { readAlertHistory, readHealth, readServices } from "#mabeam/platform/index.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { drawFaults } from "#testing/testkit/sim/random-faults.ts";
 
 /** Runs with these actions, each at its second. `tasks` counts the training tasks from second 3 on. */
 function play(steps: readonly (readonly [number, Action])[], untilSecond: number, seed = 1) {

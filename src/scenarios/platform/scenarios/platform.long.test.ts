@@ -1,14 +1,14 @@
 // The platform's claims: it learns, it degrades gracefully, and it breaks no invariant.
 
 import { expect, test } from "vitest";
-import { runSeed } from "../../../analysis/campaign/seed-run.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
-import { PHASES } from "../../../testing/testkit/sim/bug-seeds.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readServices, summarizePlatform, takePlatformSample } from "../../../mabeam/platform/index.ts";
+import { runSeed } from "#analysis/campaign/seed-run.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { readServices, summarizePlatform, takePlatformSample } from "#mabeam/platform/index.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { PHASES } from "#testing/testkit/sim/bug-seeds.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { missesAmong } from "../testkit/team-accuracy.ts";
 
 const ALL = Number.POSITIVE_INFINITY;

@@ -1,10 +1,10 @@
 // The platform as a user drives it: by plans, read through the dashboard's readers, with every checker on.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { readConfiguration } from "#foundation/consensus/index.ts";
 import {
   describeAgentEvent,
   type PlatformSample,
@@ -18,9 +18,9 @@ import {
   readTeam,
   summarizePlatform,
   takePlatformSample,
-} from "../../../mabeam/platform/index.ts";
-import { readConfiguration } from "../../../foundation/consensus/index.ts";
-import { variablesOf } from "../../../mabeam/variables/index.ts";
+} from "#mabeam/platform/index.ts";
+import { variablesOf } from "#mabeam/variables/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "./platform.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };

@@ -1,13 +1,18 @@
 /** platform: the Foundation services, Raft, distributed supervision and the learning agents, running as one system. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { readLosses } from "../../../analysis/cluster/losses.ts";
-import { inBaseUnit } from "../../../analysis/exports/prometheus-names.ts";
-import { scrape } from "../../../analysis/exports/scrape.ts";
-import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
-import { NETWORK_CHECKERS } from "../../../beam/world/checkers/network/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { readLosses } from "#analysis/cluster/losses.ts";
+import { inBaseUnit } from "#analysis/exports/prometheus-names.ts";
+import { scrape } from "#analysis/exports/scrape.ts";
+import { inviteToKillLeader } from "#analysis/run/invitations.ts";
+import { NETWORK_CHECKERS } from "#beam/world/checkers/network/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { ALERT_ACTIONS } from "#foundation/alerts/index.ts";
+import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "#foundation/checkers/index.ts";
+import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "#foundation/consensus/index.ts";
+import { copiesMatchOwner, keepsMetadata } from "#foundation/registry/switching/index.ts";
+import { VARIABLE_CHECKERS } from "#mabeam/checkers/index.ts";
 import {
   agentName,
   CALL_CHECKERS,
@@ -41,19 +46,14 @@ import {
   takePlatformSample,
   takeTelemetrySample,
   whyExpected,
-} from "../../../mabeam/platform/index.ts";
-import { ALERT_ACTIONS } from "../../../foundation/alerts/index.ts";
-import { FENCED_PLACEMENT_CHECKERS, REGISTRY_CHECKERS } from "../../../foundation/checkers/index.ts";
-import { CONSENSUS_ACTIONS, RAFT_CHECKERS } from "../../../foundation/consensus/index.ts";
-import { copiesMatchOwner, keepsMetadata } from "../../../foundation/registry/switching/index.ts";
-import { VARIABLE_CHECKERS } from "../../../mabeam/checkers/index.ts";
+} from "#mabeam/platform/index.ts";
 import {
   MINORITY_CHECKERS,
   PROTOCOL_CHECKERS,
   SAFEGUARD_CHECKERS,
   whyLieExpected,
-} from "../../../mabeam/protocols/index.ts";
-import { VARIABLE_ACTIONS } from "../../../mabeam/variables/index.ts";
+} from "#mabeam/protocols/index.ts";
+import { VARIABLE_ACTIONS } from "#mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 import { PLATFORM_MESSAGES } from "../text/messages.ts";
 

@@ -1,15 +1,15 @@
 // Prometheus's own engine, given the same scrapes, computes the same values and fires the same alerts. Needs `promtool` on PATH.
 
 import { beforeAll, expect, test } from "vitest";
-import { seriesOf } from "../../../analysis/exports/scrape.ts";
-import { compileQuery, FUNCTION_NAMES } from "../../../analysis/promql/compile.ts";
-import { RuleEvaluator } from "../../../analysis/promql/evaluator.ts";
-import { formatLabels } from "../../../analysis/promql/labels.ts";
-import { readRules } from "../../../analysis/promql/rules-file.ts";
-import { promtoolVersion, testRules } from "../../../testing/testkit/promql/answers.ts";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { PROMETHEUS_RULES, readAlertHistory } from "../../../mabeam/platform/index.ts";
+import { seriesOf } from "#analysis/exports/scrape.ts";
+import { compileQuery, FUNCTION_NAMES } from "#analysis/promql/compile.ts";
+import { RuleEvaluator } from "#analysis/promql/evaluator.ts";
+import { formatLabels } from "#analysis/promql/labels.ts";
+import { readRules } from "#analysis/promql/rules-file.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { PROMETHEUS_RULES, readAlertHistory } from "#mabeam/platform/index.ts";
+import { promtoolVersion, testRules } from "#testing/testkit/promql/answers.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "./platform.ts";
 
 const PLAN = `at 4 s: suspend n2:config_server for 4 s

@@ -1,12 +1,12 @@
 // What becomes of the platform's entries when the backend changes or their holder dies, on one node.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
-import { readRegistry } from "../../../foundation/registry/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { readRegistry } from "#foundation/registry/index.ts";
+import { readRegistryStatus } from "#foundation/registry/switching/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "../index.ts";
 
 const SMALL = { nodes: 1, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs: 5_000 };

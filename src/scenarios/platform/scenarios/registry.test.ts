@@ -1,16 +1,13 @@
 // The registry of the platform, driven by plans on one node.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { LEGACY_FAULTS, REGISTRY_FLAGS } from "../../../mabeam/platform/index.ts";
-import {
-  type RegistryStatus,
-  readRegistryStatus,
-} from "../../../foundation/registry/switching/index.ts";
-import { readRegistry } from "../../../foundation/registry/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { readRegistry } from "#foundation/registry/index.ts";
+import { type RegistryStatus, readRegistryStatus } from "#foundation/registry/switching/index.ts";
+import { LEGACY_FAULTS, REGISTRY_FLAGS } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "../index.ts";
 
 const SMALL = { nodes: 1, agentsPerNode: 2, trialEveryTasks: 0, taskEveryMs: 1_000 };

@@ -1,10 +1,10 @@
 // The state that is rebuilt from the event stores equals the live state, whichever nodes crash.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readStoredHistory, summarizePlatform } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { readStoredHistory, summarizePlatform } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 function open(plan: string) {
   const options = optionsFor("platform", 4, {

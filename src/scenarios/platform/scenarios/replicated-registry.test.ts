@@ -1,10 +1,10 @@
 // The replicated backend as a switch target of the running platform, with every checker on.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readClusterNames, readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { readClusterNames, readRegistryStatus } from "#foundation/registry/switching/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "./platform.ts";
 
 function open(plan) {

@@ -1,13 +1,13 @@
 // Users' requests under partitions and crashes: each takes effect once, in order, and gets an outcome.
 
 import { describe, expect, test } from "vitest";
-import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { ManagerState } from "../../../mabeam/platform/index.ts";
-import { memberOf, readServerState, readTeam } from "../../../mabeam/platform/index.ts";
-import { variableOf } from "../../../mabeam/variables/index.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { ManagerState } from "#mabeam/platform/index.ts";
+import { memberOf, readServerState, readTeam } from "#mabeam/platform/index.ts";
+import { variableOf } from "#mabeam/variables/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "./platform.ts";
 
 const QUIET = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0, taskEveryMs: 2_000 };

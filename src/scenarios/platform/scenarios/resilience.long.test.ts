@@ -1,14 +1,14 @@
 // Every named server is health-checked, and a healthy run raises no alert.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { FEATURE_SUMMARIES } from "../../../catalog/summaries.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import type { Node, Process } from "../../../beam/kernel/index.ts";
-import { readSupervisor } from "../../../beam/otp/index.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { PARAMETERS, readAlertHistory, stateOn } from "../../../mabeam/platform/index.ts";
-import { HEALTH_MONITOR, healthStateOf } from "../../../foundation/health/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { Node, Process } from "#beam/kernel/index.ts";
+import { readSupervisor } from "#beam/otp/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { FEATURE_SUMMARIES } from "#catalog/summaries.ts";
+import { HEALTH_MONITOR, healthStateOf } from "#foundation/health/index.ts";
+import { PARAMETERS, readAlertHistory, stateOn } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 const PROTOCOLS = PARAMETERS.find(({ name }) => name === "protocol").choices;
 

@@ -1,17 +1,17 @@
 // Outages of single servers: what is noticed, and what goes on working.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import {
   readAgentStates,
   readAlertHistory,
   readHealth,
   readStatus,
   summarizePlatform,
-} from "../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 const SMALL = { nodes: 1, agentsPerNode: 2 };
 

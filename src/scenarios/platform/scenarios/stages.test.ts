@@ -1,11 +1,10 @@
 // Stages and flags, set by parameters and by plans.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { reportOf } from "../../../api/run-report.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { Run } from "#analysis/run/run.ts";
+import { reportOf } from "#api/run-report.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import {
   FLAGS,
   flagsAtStage,
@@ -14,7 +13,8 @@ import {
   readHealth,
   readProposals,
   readStage,
-} from "../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { platform } from "../index.ts";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, trialEveryTasks: 0 };

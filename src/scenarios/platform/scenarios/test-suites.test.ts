@@ -1,11 +1,11 @@
 // The platform's own benchmarks, on one node so that Raft answers at once.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readTests } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { readTests } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 const BENCHMARK = "at 2 s: run the benchmark tests on n1";
 

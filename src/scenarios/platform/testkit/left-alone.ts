@@ -1,10 +1,10 @@
 /** The landing run without any input: when its decisions begin and end, and its alerts. */
 
 import { expect } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { readAlertHistory, readProposals, readTuning } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { readAlertHistory, readProposals, readTuning } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 /**
  * A whole decision reaches from the start of the winning trial to its rejection, or else to the end of its probation.

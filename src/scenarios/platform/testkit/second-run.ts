@@ -4,23 +4,23 @@
  */
 
 import { expect } from "vitest";
-import { readTrafficSeconds, type TrafficSecond } from "../../../analysis/cluster/traffic.ts";
-import { cardText } from "../../../analysis/incident/card.ts";
-import { incidentCards } from "../../../analysis/incident/cards.ts";
-import type { Incident, Timeline, TimelineBar } from "../../../analysis/incident/incident.ts";
-import { readActionRecords, readIncident, readIncidents } from "../../../analysis/incident/read-incident.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import type { RunCapture } from "../../../analysis/run/run-capture.ts";
-import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { nodeName, SECOND_US } from "../../../beam/base/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { type DomainEvent, eventsNamed } from "../../../beam/world/domain-log.ts";
-import { findProcess } from "../../../beam/world/find-process.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import type { Action, InputRecord } from "../../../beam/world/input.ts";
-import { readOffers } from "../../../dashboard/pages/shared/view/offers.ts";
-import { readClientFigures } from "../../../mabeam/platform/index.ts";
+import { readTrafficSeconds, type TrafficSecond } from "#analysis/cluster/traffic.ts";
+import { cardText } from "#analysis/incident/card.ts";
+import { incidentCards } from "#analysis/incident/cards.ts";
+import type { Incident, Timeline, TimelineBar } from "#analysis/incident/incident.ts";
+import { readActionRecords, readIncident, readIncidents } from "#analysis/incident/read-incident.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { RunCapture } from "#analysis/run/run-capture.ts";
+import { nodeName, SECOND_US } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { type DomainEvent, eventsNamed } from "#beam/world/domain-log.ts";
+import { findProcess } from "#beam/world/find-process.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { readOffers } from "#dashboard/pages/shared/view/offers.ts";
+import { readClientFigures } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 /** The titles of the buttons that are pressed in pairs. */
 export const BUTTONS = {

@@ -1,11 +1,11 @@
 /** The team's accuracy against its two baselines: the well-tuned learner and the control. */
 
 import { expect } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { DEFAULT_SCENARIO } from "../../../catalog/provided.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { readHistory } from "../../../dashboard/pages/overview/view/history.ts";
-import { summarizePlatform } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { readHistory } from "#dashboard/pages/overview/view/history.ts";
+import { summarizePlatform } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 export const LANDING_SEED = 42;
 

@@ -4,11 +4,11 @@
  */
 
 import { expect } from "vitest";
-import { memoizeByObject } from "../../../beam/base/index.ts";
-import { barsOf, type Histogram, subtractHistogram, sumBy } from "../../../beam/numeric/index.ts";
-import { readAgentStates, readTuning, VALIDATION_SET } from "../../../mabeam/platform/index.ts";
-import { getDataset } from "../../../mabeam/agents/core/index.ts";
-import { type PackedModel, validationOf } from "../../../ml/learning/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import { barsOf, type Histogram, subtractHistogram, sumBy } from "#beam/numeric/index.ts";
+import { getDataset } from "#mabeam/agents/core/index.ts";
+import { readAgentStates, readTuning, VALIDATION_SET } from "#mabeam/platform/index.ts";
+import { type PackedModel, validationOf } from "#ml/learning/index.ts";
 import { readClients } from "../../serving/read-clients.ts";
 import type { watchHealth } from "./watch-health.ts";
 

@@ -1,11 +1,10 @@
 /** Runs the platform, and checks ten times a second that the health word, the score and the alerts agree. */
 
 import { expect } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import type { World } from "../../../beam/world/world.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   type ClusterStatus,
   type PlatformSample,
@@ -13,7 +12,8 @@ import {
   readObjectives,
   readStatus,
   type summarizePlatform,
-} from "../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 const STEP_US = 100_000;
 

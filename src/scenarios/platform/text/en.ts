@@ -1,9 +1,9 @@
 /** English sentences for the events of this feature. */
 
-import type { MessagesFor } from "../../../beam/world/messages.ts";
-import type { CALL_EVENTS, PLATFORM_EVENTS } from "../../../mabeam/platform/index.ts";
-import type { COMMS_EVENTS } from "../../../mabeam/comms/index.ts";
-import type { PROTOCOL_EVENTS } from "../../../mabeam/protocols/index.ts";
+import type { MessagesFor } from "#beam/world/messages.ts";
+import type { COMMS_EVENTS } from "#mabeam/comms/index.ts";
+import type { CALL_EVENTS, PLATFORM_EVENTS } from "#mabeam/platform/index.ts";
+import type { PROTOCOL_EVENTS } from "#mabeam/protocols/index.ts";
 
 export const en = {
   "agent.trial_finished": { operator: "{agent} tried {settings}; the verdict is {verdict}." },

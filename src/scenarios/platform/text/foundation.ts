@@ -1,12 +1,12 @@
 /** Sentences for the events of the Foundation's services. */
 
-import { field } from "../../../analysis/narration/facts.ts";
-import type { DeclaredMessages, EventMessages, MessagesFor } from "../../../beam/world/messages.ts";
-import { REGISTRY_MESSAGES } from "../../../mabeam/platform/index.ts";
-import type { CONFIG_EVENTS } from "../../../foundation/config/index.ts";
-import type { HEALTH_EVENTS } from "../../../foundation/health/index.ts";
-import type { SERVICE_EVENTS } from "../../../foundation/service/index.ts";
-import type { COORDINATION_HEALTH_EVENTS } from "../../../mabeam/coordination/index.ts";
+import { field } from "#analysis/narration/facts.ts";
+import type { DeclaredMessages, EventMessages, MessagesFor } from "#beam/world/messages.ts";
+import type { CONFIG_EVENTS } from "#foundation/config/index.ts";
+import type { HEALTH_EVENTS } from "#foundation/health/index.ts";
+import type { SERVICE_EVENTS } from "#foundation/service/index.ts";
+import type { COORDINATION_HEALTH_EVENTS } from "#mabeam/coordination/index.ts";
+import { REGISTRY_MESSAGES } from "#mabeam/platform/index.ts";
 
 const SERVICE_MESSAGES = {
   "service.started": { operator: "The service {service} started on {node}." },

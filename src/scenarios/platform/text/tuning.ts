@@ -1,13 +1,13 @@
 /** The tuning loop's events in plain words. They record text with identifiers, so their facts are read from the trials. */
 
-import { PROPOSAL_DECIDED } from "../../../analysis/narration/english/agents.ts";
-import type { WorldMessage } from "../../../analysis/narration/narrate.ts";
-import { RETURN_NOTE } from "../../../analysis/trials/returns.ts";
-import { variableNames, withCapitalArticle, withTitles } from "../../../analysis/narration/variable-wording.ts";
-import { countedBallots, decidingRule } from "../../../analysis/narration/vote-wording.ts";
-import { figureText } from "../../../analysis/trials/wording.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import type { World } from "../../../beam/world/world.ts";
+import { PROPOSAL_DECIDED } from "#analysis/narration/english/agents.ts";
+import type { WorldMessage } from "#analysis/narration/narrate.ts";
+import { variableNames, withCapitalArticle, withTitles } from "#analysis/narration/variable-wording.ts";
+import { countedBallots, decidingRule } from "#analysis/narration/vote-wording.ts";
+import { RETURN_NOTE } from "#analysis/trials/returns.ts";
+import { figureText } from "#analysis/trials/wording.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   isReturn,
   readEvidence,
@@ -17,7 +17,7 @@ import {
   readTrialResult,
   readTuning,
   TUNING_MESSAGES,
-} from "../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 
 type TrialEvent = DomainEvent<
   "tuning.trial_started" | "tuning.trial_ended" | "tuning.vote_overruled" | "tuning.probation_waits"

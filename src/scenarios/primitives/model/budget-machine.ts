@@ -10,8 +10,8 @@
  * | refill, period | raises the limit, if `period` is the current one |
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../foundation/consensus/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { StateMachine } from "#foundation/consensus/index.ts";
 import { BUDGET } from "./names.ts";
 import { ALL_ON, type Switches, withSwitches } from "./switches.ts";
 

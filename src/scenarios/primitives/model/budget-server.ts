@@ -10,8 +10,8 @@ import {
   type Module,
   type Pid,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { cast, defineServer, noreply, started } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { cast, defineServer, noreply, started } from "#beam/otp/index.ts";
 import {
   handleLogMessage,
   type LogClient,
@@ -19,8 +19,8 @@ import {
   openLog,
   submitOnce,
   tickLog,
-} from "../../../foundation/consensus/index.ts";
-import { count, readOwnCount } from "../../../foundation/shared-data/index.ts";
+} from "#foundation/consensus/index.ts";
+import { count, readOwnCount } from "#foundation/shared-data/index.ts";
 import type { Budget, ShareRequest } from "./budget-machine.ts";
 import { BUDGET, PERIOD_US } from "./names.ts";
 import { isOff } from "./switches.ts";

@@ -3,11 +3,7 @@
  * earlier, if its weights went into the other's average, or through a chain of these.
  */
 
-import {
-  type Causality,
-  compareClocks,
-  type VectorClock,
-} from "../../../foundation/shared-data/index.ts";
+import { type Causality, compareClocks, type VectorClock } from "#foundation/shared-data/index.ts";
 
 export const SHARED = "sync.weights_shared";
 export const RECEIVED = "sync.average_received";

@@ -1,7 +1,7 @@
 /** Domain events of the synchronous rounds, the model store and the compute budget. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
-import type { Catalogue } from "../../../foundation/telemetry/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
+import type { Catalogue } from "#foundation/telemetry/index.ts";
 
 export const SYNC_EVENTS = {
   "sync.weights_shared": {
@@ -51,6 +51,6 @@ export const SYNC_EVENTS = {
   },
 } as const satisfies Catalogue;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof SYNC_EVENTS> {}
 }

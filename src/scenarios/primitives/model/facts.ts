@@ -1,6 +1,6 @@
 /** What the processes leave for the Event store tab and the summary, filed by round. It outlives a crashed node. */
 
-import type { Context, ObservationLog } from "../../../beam/kernel/index.ts";
+import type { Context, ObservationLog } from "#beam/kernel/index.ts";
 import type { EventRef, ModelEvent } from "./causality.ts";
 
 export const FACTS: ObservationLog = { name: "sync_facts", keysKept: 20 };

@@ -8,9 +8,9 @@
  * | write, model | the outcome |
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { Applied, AppliedEntry, StateMachine } from "../../../foundation/consensus/index.ts";
-import { type Fence, OPEN_FENCE, pass } from "../../../foundation/election/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { Applied, AppliedEntry, StateMachine } from "#foundation/consensus/index.ts";
+import { type Fence, OPEN_FENCE, pass } from "#foundation/election/index.ts";
 import { MODEL_STORE } from "./names.ts";
 import { ALL_ON, isOff, type Switches, withSwitches } from "./switches.ts";
 

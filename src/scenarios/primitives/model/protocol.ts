@@ -1,6 +1,6 @@
 /** The messages and times of a synchronous round. */
 
-import type { VectorClock } from "../../../foundation/shared-data/index.ts";
+import type { VectorClock } from "#foundation/shared-data/index.ts";
 import type { EventRef } from "./causality.ts";
 import type { Switches } from "./switches.ts";
 

@@ -1,7 +1,9 @@
 /** The agents' side: a permit for each task, and in each round their weights out and the average in, with a vector clock. */
 
-import { type Context, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import { taskStart } from "../../../beam/otp/index.ts";
+import { type Context, isTagged, type Term } from "#beam/kernel/index.ts";
+import { taskStart } from "#beam/otp/index.ts";
+import { countOf, mergeClocks, NO_CLOCK, tick } from "#foundation/shared-data/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import {
   type AgentRole,
   type AgentState,
@@ -9,15 +11,8 @@ import {
   observeAgentStep,
   publishAsAgent,
   roleState,
-} from "../../../mabeam/platform/index.ts";
-import { countOf, mergeClocks, NO_CLOCK, tick } from "../../../foundation/shared-data/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
-import {
-  areWeightsOf,
-  type PackedModel,
-  shapeOfWeights,
-  weightsAtWidth,
-} from "../../../ml/learning/index.ts";
+} from "#mabeam/platform/index.ts";
+import { areWeightsOf, type PackedModel, shapeOfWeights, weightsAtWidth } from "#ml/learning/index.ts";
 import { requestPermit } from "./budget-server.ts";
 import { type ModelEvent, RECEIVED, SHARED } from "./causality.ts";
 import { note } from "./facts.ts";

@@ -4,8 +4,8 @@
  * `[ROUNDS, "open"]` answers with the new state, and `[ROUNDS, "close", outcome]` counts how a round has ended.
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { StateMachine } from "../../../foundation/consensus/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { StateMachine } from "#foundation/consensus/index.ts";
 import { ROUNDS } from "./names.ts";
 import { ALL_ON, type Switches, withSwitches } from "./switches.ts";
 

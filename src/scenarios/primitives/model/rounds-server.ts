@@ -5,9 +5,8 @@
  * A round's members are the agents that were heard from in the round before, so a silent agent costs the others one round.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
-import { type CallResult, defineServer, noreply, reply, started } from "../../../beam/otp/index.ts";
-import { shapeFor, taskOf } from "../../../mabeam/platform/index.ts";
+import { type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { type CallResult, defineServer, noreply, reply, started } from "#beam/otp/index.ts";
 import {
   handleLogMessage,
   type LogClient,
@@ -15,13 +14,14 @@ import {
   openLog,
   submitOnce,
   tickLog,
-} from "../../../foundation/consensus/index.ts";
-import { asService, HEALTHY } from "../../../foundation/service/index.ts";
-import { mergeClocks, NO_CLOCK } from "../../../foundation/shared-data/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
-import { localView } from "../../../mabeam/coordination/index.ts";
-import { shapeOfWeights, weightsAtWidth } from "../../../ml/learning/index.ts";
-import { agentsUp } from "../../../mabeam/variables/index.ts";
+} from "#foundation/consensus/index.ts";
+import { asService, HEALTHY } from "#foundation/service/index.ts";
+import { mergeClocks, NO_CLOCK } from "#foundation/shared-data/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
+import { localView } from "#mabeam/coordination/index.ts";
+import { shapeFor, taskOf } from "#mabeam/platform/index.ts";
+import { agentsUp } from "#mabeam/variables/index.ts";
+import { shapeOfWeights, weightsAtWidth } from "#ml/learning/index.ts";
 import { note } from "./facts.ts";
 import type { Write } from "./model-store.ts";
 import { MODEL_STORE, ROUNDS } from "./names.ts";

@@ -1,7 +1,7 @@
 /** The safeguards that a user has switched off, as part of a state machine's state. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { AppliedEntry, StateMachine } from "../../../foundation/consensus/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { AppliedEntry, StateMachine } from "#foundation/consensus/index.ts";
 import { BUG_OF, type Safeguard } from "./names.ts";
 
 export type Switches = {

@@ -7,12 +7,12 @@ import {
   type Pid,
   receiveWithin,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { cast, tryCall } from "../../../beam/otp/index.ts";
-import { submit } from "../../../foundation/consensus/index.ts";
-import { acquireLock, awaitBarrier, releaseLock } from "../../../foundation/primitives/index.ts";
-import { getDataset } from "../../../mabeam/agents/core/index.ts";
-import { evaluate, type ModelShape } from "../../../ml/learning/index.ts";
+} from "#beam/kernel/index.ts";
+import { cast, tryCall } from "#beam/otp/index.ts";
+import { submit } from "#foundation/consensus/index.ts";
+import { acquireLock, awaitBarrier, releaseLock } from "#foundation/primitives/index.ts";
+import { getDataset } from "#mabeam/agents/core/index.ts";
+import { evaluate, type ModelShape } from "#ml/learning/index.ts";
 import { note } from "./facts.ts";
 import type { PublishedModel } from "./model-store.ts";
 import { MODEL_STORE, ROUNDS, UPLOADER } from "./names.ts";

@@ -1,7 +1,7 @@
 /** primitives: five agents of unequal speed train in synchronous rounds, on a budget that is too small for them. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { platformPreset } from "../../platform/index.ts";
 import { FEATURE } from "../feature.ts";
 import { manifest } from "../manifest.ts";

@@ -1,7 +1,7 @@
 /** What became of the write of a lock holder that was paused. */
 
-import { isNamed } from "../../../beam/world/domain-log.ts";
-import type { Messages } from "../../../beam/world/messages.ts";
+import { isNamed } from "#beam/world/domain-log.ts";
+import type { Messages } from "#beam/world/messages.ts";
 
 /** The search for a holder, and the rest of its upload after the pause. */
 const MARGIN_US = 3_000_000;

@@ -1,12 +1,12 @@
 /** Puts the causal order of the agents' stored events on the Event store tab. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../beam/base/index.ts";
-import type { ExtensionProps } from "../../../dashboard/page.ts";
-import { type CardPanel, defineTable, flagCell, listActionForms } from "../../../dashboard/parts/panel-types.ts";
-import { Panels } from "../../../dashboard/parts/panels.tsx";
-import { EventStoreSlot } from "../../../dashboard/parts/slots/event-store-slot.ts";
-import { usePush } from "../../../dashboard/parts/widgets/use-push.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { ExtensionProps } from "#dashboard/page.ts";
+import { type CardPanel, defineTable, flagCell, listActionForms } from "#dashboard/parts/panel-types.ts";
+import { Panels } from "#dashboard/parts/panels.tsx";
+import { EventStoreSlot } from "#dashboard/parts/slots/event-store-slot.ts";
+import { usePush } from "#dashboard/parts/widgets/use-push.ts";
 import type { CausalOrder } from "../view/causal-order.ts";
 
 export function Extension({ Base, ...props }: ExtensionProps<"events">): ReactNode {

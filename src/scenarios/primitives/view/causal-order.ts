@@ -1,9 +1,9 @@
 /** The stored events of the last rounds, each compared with a selected one by its stored clock and by the messages. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { textParam, type ViewExtension, type ViewParams } from "../../../worker/live-view.ts";
-import { readStoredEvents } from "../../../mabeam/platform/index.ts";
-import { type Causality, countOf } from "../../../foundation/shared-data/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { type Causality, countOf } from "#foundation/shared-data/index.ts";
+import { readStoredEvents } from "#mabeam/platform/index.ts";
+import { textParam, type ViewExtension, type ViewParams } from "#worker/live-view.ts";
 import { comparePairs, idOf, type ModelEvent, RECEIVED, SHARED } from "../model/causality.ts";
 import { type History, readHistory, readMachines } from "../readings.ts";
 import { countPairs, type PairCounts, recentEvents } from "../summary.ts";
@@ -25,7 +25,7 @@ export interface CausalOrder extends PairCounts {
   readonly rows: readonly EventRow[];
 }
 
-declare module "../../../worker/assigns/events.ts" {
+declare module "#worker/assigns/events.ts" {
   interface EventsAssigns {
     readonly causalOrder?: CausalOrder | null;
   }

@@ -1,6 +1,6 @@
 /** The worker's side of this feature's card on the Events page and its Telemetry rows, loaded on demand. */
 
-import type { FeatureViews } from "../../../worker/live-view.ts";
+import type { FeatureViews } from "#worker/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   extensions: { events: async () => (await import("./causal-order.ts")).createEventsExtension },

@@ -1,9 +1,9 @@
 /** Four configurations of the platform, each with a script that shows why its protocol matters. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
-import type { PlatformParameters, Preset } from "../../../mabeam/platform/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
+import type { PlatformParameters, Preset } from "#mabeam/platform/index.ts";
 import { platform, platformPreset } from "../../platform/index.ts";
 import { SERVING } from "../../serving/index.ts";
 import { manifest, SERVED_VOTE } from "../manifest.ts";

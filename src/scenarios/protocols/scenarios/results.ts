@@ -3,9 +3,9 @@
  * medians.
  */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { RunResult } from "../../../beam/world/run-result.ts";
-import { costsOf, readSessions } from "../../../mabeam/platform/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { RunResult } from "#beam/world/run-result.ts";
+import { costsOf, readSessions } from "#mabeam/platform/index.ts";
 
 export function voteResults(nodes: readonly Node[]): readonly RunResult[] {
   const { decisionMs, messages, fanIn } = costsOf(readSessions(nodes));

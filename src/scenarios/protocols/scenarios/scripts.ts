@@ -5,8 +5,8 @@
  * "speak for" assigns an interest to an agent.
  */
 
-import { hasContestedWeights } from "../../../analysis/variants/contested-weights.ts";
-import type { PlatformParameters } from "../../../mabeam/platform/index.ts";
+import { hasContestedWeights } from "#analysis/variants/contested-weights.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
 
 /**
  * The script that compares protocols. From a batch size of 16, each protocol ends at a different value: majority at 2,

@@ -1,6 +1,6 @@
 /** What the Telemetry page opens on: the vote, the agents that take part, and what the protocol did. */
 
-import type { DeclareTelemetry } from "../../../worker/telemetry-rows.ts";
+import type { DeclareTelemetry } from "#worker/telemetry-rows.ts";
 
 export const declareTelemetry: DeclareTelemetry = () => ({
   rows: [],

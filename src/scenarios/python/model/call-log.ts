@@ -1,13 +1,6 @@
 /** A server on each node that keeps the latest calls, so that a traceback outlives the process that it ended. */
 
-import {
-  type Context,
-  isTagged,
-  type Module,
-  type Node,
-  type Pid,
-  type Term,
-} from "../../../beam/kernel/index.ts";
+import { type Context, isTagged, type Module, type Node, type Pid, type Term } from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -15,8 +8,8 @@ import {
   noreply,
   serverStateOf,
   started,
-} from "../../../beam/otp/index.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
+} from "#beam/otp/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
 import { type Failure, functionIn, type Language, type Outcome, type State } from "./contract.ts";
 
 const CALLS_KEPT = 20;

@@ -1,7 +1,7 @@
 /** Calls the scenario's function from a process. */
 
-import { ensure } from "../../../beam/base/index.ts";
-import { type Context, type EventsOf, emit, exit, type Term } from "../../../beam/kernel/index.ts";
+import { ensure } from "#beam/base/index.ts";
+import { type Context, type EventsOf, emit, exit, type Term } from "#beam/kernel/index.ts";
 import { logCall } from "./call-log.ts";
 import { functionIn, PYTHON, type State } from "./contract.ts";
 import { NULL_FOR_NONE, STATE_DROPPED } from "./names.ts";
@@ -18,7 +18,7 @@ export const PYTHON_EVENTS = {
   "elixir.call_failed": CALL_FAILED,
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof PYTHON_EVENTS> {}
 }
 

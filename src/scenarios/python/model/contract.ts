@@ -1,6 +1,6 @@
 /** A user's function in Python or Elixir as simulated code sees it: pure, `(input, state) → (result, state)`. */
 
-import type { Code, Module, Term } from "../../../beam/kernel/index.ts";
+import type { Code, Module, Term } from "#beam/kernel/index.ts";
 
 /** The names of a run's processes, events and invariants begin with `id`. */
 export interface Language {

@@ -1,7 +1,7 @@
 /** The role by which an agent asks the user's function for its vote. The policy's state is in the agent, and a restart clears it. */
 
-import { type AgentRole, changesForPolicy, roleState } from "../../../mabeam/platform/index.ts";
-import type { Decision } from "../../../mabeam/variables/index.ts";
+import { type AgentRole, changesForPolicy, roleState } from "#mabeam/platform/index.ts";
+import type { Decision } from "#mabeam/variables/index.ts";
 import { callFunction } from "./call.ts";
 import type { Language, State } from "./contract.ts";
 

@@ -1,9 +1,9 @@
 /** A worker that asks the study for a point, calls the Python objective there and reports the value. */
 
-import type { Module } from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started, tryCall } from "../../../beam/otp/index.ts";
-import { type Assignment, STUDY } from "../../studies/index.ts";
+import type { Module } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started, tryCall } from "#beam/otp/index.ts";
 import { type Evaluation, evaluationOf, reportOf } from "../../black-box/index.ts";
+import { type Assignment, STUDY } from "../../studies/index.ts";
 import { callFunction } from "./call.ts";
 import { type State as FunctionState, PYTHON } from "./contract.ts";
 

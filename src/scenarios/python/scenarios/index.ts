@@ -1,8 +1,8 @@
 /** The scenarios as the gallery opens them: with built-in functions, so that Python is fetched only when a file is run. */
 
-import { ensure } from "../../../beam/base/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import { OBJECTIVES } from "../../../ml/samplers/index.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { OBJECTIVES } from "#ml/samplers/index.ts";
 import { standIn } from "../model/contract.ts";
 import { objectiveScenario } from "./objective.ts";
 import { policyScenario } from "./policy.ts";

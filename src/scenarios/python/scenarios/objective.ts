@@ -1,11 +1,11 @@
 /** python-objective: the black-box study, with workers that call a Python function. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, namedServer } from "../../../beam/otp/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import { STUDY } from "../../studies/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "#beam/otp/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { type Problem, type StudyParameters, studyOf } from "../../black-box/index.ts";
+import { STUDY } from "../../studies/index.ts";
 import { callCheckers } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
 import { callLogChild, callLogModule, readCallTotals } from "../model/call-log.ts";

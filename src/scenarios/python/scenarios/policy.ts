@@ -1,13 +1,9 @@
 /** The platform, whose agents vote by a user's function: python-policy, and its counterpart in Elixir. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { adaptScenario, type FeatureSummary, type PlatformFeature } from "#mabeam/platform/index.ts";
 import { platformPreset } from "../../platform/index.ts";
-import {
-  adaptScenario,
-  type FeatureSummary,
-  type PlatformFeature,
-} from "../../../mabeam/platform/index.ts";
 import { callCheckers } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
 import { callLogChild, callLogModule, readCallTotals } from "../model/call-log.ts";

@@ -1,19 +1,19 @@
 /** The calls of a user's function: their counts, the latest failure and the latest calls. */
 
 import { type ReactNode, useState } from "react";
-import { pluralize } from "../../../beam/base/index.ts";
-import { fileNameOf } from "../../../beam/world/attachments.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { fileNameOf } from "#beam/world/attachments.ts";
 import {
   type CardPanel,
   defineTable,
   flagCell,
   formatCell,
   type PanelList,
-} from "../../../dashboard/parts/panel-types.ts";
-import { Panels } from "../../../dashboard/parts/panels.tsx";
-import { useRunState } from "../../../dashboard/shell/state/hooks.ts";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
-import { secondsText } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/panel-types.ts";
+import { Panels } from "#dashboard/parts/panels.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
+import { secondsText } from "#dashboard/parts/widgets/words.ts";
+import { useRunState } from "#dashboard/shell/state/hooks.ts";
 import { withFileName } from "../model/contract.ts";
 import type { CallRow, CallsAssigns } from "../view/python-view.ts";
 

@@ -1,9 +1,9 @@
 /** Buttons that open a Python example in the editor and run it. */
 
 import type { ReactNode } from "react";
-import { withCode } from "../../../dashboard/shell/loading/retry.ts";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { withCode } from "#dashboard/shell/loading/retry.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
 
 const EXAMPLES = [
   { fileName: "voting-policy.py", label: "Run the voting policy" },
@@ -14,7 +14,7 @@ const EXAMPLES = [
 export function runTemplate(fileName: string): void {
   void withCode(
     "The editor",
-    () => import("../../../dashboard/tools/editor/drafts.ts"),
+    () => import("#dashboard/tools/editor/drafts.ts"),
     ({ requestRun }) => {
       requestRun(fileName);
       uiStore.setState({ editorOpen: true });

@@ -1,11 +1,11 @@
 /** The calls of the user's voting policy in Elixir. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { Button } from "../../../dashboard/parts/widgets/button.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { Calls } from "./calls.tsx";
 import { runTemplate } from "./examples.tsx";
 import { votesTopic } from "./votes-topic.tsx";

@@ -2,11 +2,11 @@
 
 import "./python-page.css";
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { trialsTopic } from "../../../dashboard/parts/picture/trials/trials-topic.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { trialsTopic } from "#dashboard/parts/picture/trials/trials-topic.tsx";
 import { Calls } from "./calls.tsx";
 import { Examples, runTemplate } from "./examples.tsx";
 import { votesTopic } from "./votes-topic.tsx";

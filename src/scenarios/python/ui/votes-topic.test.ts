@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { createPythonView } from "../view/python-view.ts";
 import { votesTopic } from "./votes-topic.tsx";
 

@@ -1,13 +1,13 @@
 /** One vote by a user's policy: what each agent measured, the function that it called, and what that returned. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../beam/base/index.ts";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { type Canvas, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { AgentShape, Badge, Box, Label, type Sign } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
-import { counted, shortened } from "../../../dashboard/parts/widgets/words.ts";
+import { labelAgent } from "#beam/base/index.ts";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { type Canvas, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { AgentShape, Badge, Box, Label, type Sign } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import { counted, shortened } from "#dashboard/parts/widgets/words.ts";
 import type { Ballot } from "../model/voter.ts";
 import type { CallRow, CallsAssigns } from "../view/python-view.ts";
 

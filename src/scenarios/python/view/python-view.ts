@@ -1,8 +1,8 @@
 /** Reads the nodes' call logs into the rows that the page shows. */
 
-import type { StudyData } from "../../../analysis/trials/study-data.ts";
-import type { World } from "../../../beam/world/world.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
+import type { StudyData } from "#analysis/trials/study-data.ts";
+import type { World } from "#beam/world/world.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { createStudyReader } from "../../black-box/index.ts";
 import { type CallTotals, type LoggedCall, readCallLog, readCallTotals } from "../model/call-log.ts";
 import {
@@ -38,7 +38,7 @@ export interface CallsAssigns extends CallTotals, Pick<UserFunction, "name" | "s
   readonly rows: readonly CallRow[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios. */
     readonly python: { readonly python: CallsAssigns | null; readonly study: StudyData | null };

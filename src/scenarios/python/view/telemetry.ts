@@ -1,8 +1,8 @@
 /** What the Telemetry page opens on: the policy's calls and failures, and the votes that they cast. */
 
-import type { Sample } from "../../../analysis/run/samples.ts";
-import { type DeclareTelemetry, growthOf } from "../../../worker/telemetry-rows.ts";
-import { featureSample } from "../../../mabeam/platform/index.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
+import { type DeclareTelemetry, growthOf } from "#worker/telemetry-rows.ts";
 import type { CallTotals } from "../model/call-log.ts";
 
 const totalsAt = ({ telemetry }: Sample): CallTotals => featureSample(telemetry, "python-policy");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Json } from "../../../beam/world/client-events.ts";
+import type { Json } from "#beam/world/client-events.ts";
 import { clientCallsIn } from "./client-calls.ts";
 
 type Row = readonly [

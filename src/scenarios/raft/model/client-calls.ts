@@ -1,7 +1,7 @@
 /** What the register clients asked and got, read from their events, with the reads that are provably stale. */
 
-import type { Invoked, Json } from "../../../beam/world/client-events.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
+import type { Invoked, Json } from "#beam/world/client-events.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
 
 export interface ClientCall {
   readonly node: number;

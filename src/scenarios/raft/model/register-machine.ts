@@ -5,10 +5,10 @@
  * (null when there is none), `"ok"`, and whether the register was changed.
  */
 
-import { sameJson } from "../../../analysis/linearizability/operation.ts";
-import type { Module, Term } from "../../../beam/kernel/index.ts";
-import type { Json } from "../../../beam/world/client-events.ts";
-import type { AppliedEntry, StateMachine } from "../../../foundation/consensus/index.ts";
+import { sameJson } from "#analysis/linearizability/operation.ts";
+import type { Module, Term } from "#beam/kernel/index.ts";
+import type { Json } from "#beam/world/client-events.ts";
+import type { AppliedEntry, StateMachine } from "#foundation/consensus/index.ts";
 
 export type Registers = { readonly [key: string]: Term };
 

@@ -1,8 +1,8 @@
 /** The steward: a process that cycles through a list of membership changes. */
 
-import { become, type Context, type Module, receiveWithin } from "../../../beam/kernel/index.ts";
-import type { ChildSpec } from "../../../beam/otp/index.ts";
-import { changeMembership, type MembershipChange } from "../../../foundation/consensus/index.ts";
+import { become, type Context, type Module, receiveWithin } from "#beam/kernel/index.ts";
+import type { ChildSpec } from "#beam/otp/index.ts";
+import { changeMembership, type MembershipChange } from "#foundation/consensus/index.ts";
 
 const STEWARD = "membership_steward";
 

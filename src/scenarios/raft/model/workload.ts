@@ -18,9 +18,9 @@ import {
   type Module,
   receiveWithin,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import type { ChildSpec } from "../../../beam/otp/index.ts";
-import type { Invoked, Json, Returned } from "../../../beam/world/client-events.ts";
+} from "#beam/kernel/index.ts";
+import type { ChildSpec } from "#beam/otp/index.ts";
+import type { Invoked, Json, Returned } from "#beam/world/client-events.ts";
 import {
   logTimeUs,
   type ReadOptions,
@@ -28,7 +28,7 @@ import {
   readLocal,
   type SubmitResult,
   submit,
-} from "../../../foundation/consensus/index.ts";
+} from "#foundation/consensus/index.ts";
 import { type Registers, registerIn } from "./register-machine.ts";
 
 const REGISTER_CLIENT = "register_client";

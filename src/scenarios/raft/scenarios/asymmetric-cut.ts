@@ -3,9 +3,9 @@
  * check-quorum this lasts for ever. Later, a follower can receive but not send.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { optionalScript } from "../../../beam/world/fault-script.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { optionalScript } from "#beam/world/fault-script.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { registersUnderFire } from "./under-fire.ts";
 

@@ -1,10 +1,10 @@
 // The commit latency of a healthy cluster, in one-way network trips, is exactly what theory predicts.
 
 import { describe, expect, it } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import { readLeader, readServer } from "../../../foundation/consensus/readings/cluster.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { readLeader, readServer } from "#foundation/consensus/readings/cluster.ts";
 import { consensusFive } from "./consensus-five.ts";
 
 const TRIP_US = 10_000;

@@ -5,7 +5,7 @@
  * The client is registered as "variables", the name that takes proposals: bursts and herds reach it.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
+import { type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
 import {
   CORE_MODULES,
   defineServer,
@@ -13,11 +13,11 @@ import {
   type NoreplyResult,
   noreply,
   started,
-} from "../../../beam/otp/index.ts";
-import { NETWORK_CHECKERS } from "../../../beam/world/checkers/network/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
+} from "#beam/otp/index.ts";
+import { NETWORK_CHECKERS } from "#beam/world/checkers/network/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,
@@ -26,8 +26,8 @@ import {
   RAFT_CHECKERS,
   type StateMachine,
   submitAsync,
-} from "../../../foundation/consensus/index.ts";
-import { VARIABLE_ACTIONS } from "../../../mabeam/variables/index.ts";
+} from "#foundation/consensus/index.ts";
+import { VARIABLE_ACTIONS } from "#mabeam/variables/index.ts";
 
 const NODES = 5;
 const MACHINE = "register_machine";

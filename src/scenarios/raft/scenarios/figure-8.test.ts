@@ -1,9 +1,9 @@
 // Shows what happens in figure 8 of the Raft paper if a leader commits an earlier term's entry by counting its replicas.
 
 import { expect, it } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
-import { readConsensus } from "../../../testing/testkit/sim/read-consensus.ts";
+import { Run } from "#analysis/run/run.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
+import { readConsensus } from "#testing/testkit/sim/read-consensus.ts";
 import { figure8 } from "./figure-8.ts";
 
 const END_US = 7_000_000;

@@ -6,10 +6,10 @@
  * the same constant latency, so the timing is the same for every seed.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { type ConsensusFiveParameters, consensusFive } from "./consensus-five.ts";
 

@@ -3,9 +3,9 @@
  * a moment two servers believe that they are leader. Which one do the others follow?
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { optionalScript } from "../../../beam/world/fault-script.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { optionalScript } from "#beam/world/fault-script.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { registersUnderFire } from "./under-fire.ts";
 

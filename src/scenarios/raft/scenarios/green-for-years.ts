@@ -3,9 +3,9 @@
  * seeded bug goes unnoticed, because every live server has written an entry before the leader gets the first acknowledgement.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { twoHalves } from "./two-halves.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { nodeLanes } from "../../../testing/testkit/node-lanes.ts";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
+import { nodeLanes } from "#testing/testkit/node-lanes.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 
 const inputsOn = (target) => [
   { atUs: 1_000_000, action: { kind: "freeze", target } },

@@ -1,6 +1,6 @@
 /** The scenarios of this feature. */
 
-import { type Scenario, withMessages } from "../../../beam/world/scenario.ts";
+import { type Scenario, withMessages } from "#beam/world/scenario.ts";
 import { en } from "../text/en.ts";
 import { trainerOutcome } from "../text/trainer-outcome.ts";
 import { asymmetricCut } from "./asymmetric-cut.ts";

@@ -4,8 +4,8 @@
  * With `changes=once` it only replaces them, and with `changes=none` there is no steward.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { type Rota, STEWARD_MODULE } from "../model/steward.ts";
 import { type RegistersParameters, registersBoot, registersScenario } from "./registers.ts";

@@ -3,7 +3,7 @@
  * demotions and joint changes, some of which take the vote from the leader itself.
  */
 
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { type Rota, STEWARD_MODULE } from "../model/steward.ts";
 import { registersBoot, registersScenario } from "./registers.ts";
 import { staggered } from "./under-fire.ts";

@@ -3,9 +3,9 @@
  * every message. n1 stands in the first election, whatever the seed.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { type ConsensusFiveParameters, consensusFive } from "./consensus-five.ts";
 

@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { judgeRegisters } from "../../../analysis/linearizability/judge.ts";
-import { isCompleted, type Operation } from "../../../analysis/linearizability/operation.ts";
-import { historyOf, recordHistory } from "../../../analysis/linearizability/recorded-run.ts";
-import { verdictLine } from "../../../analysis/linearizability/verdict.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { ParameterValue } from "../../../beam/world/scenario.ts";
-import { resolveParameters } from "../../../beam/world/scenario.ts";
+import { judgeRegisters } from "#analysis/linearizability/judge.ts";
+import { isCompleted, type Operation } from "#analysis/linearizability/operation.ts";
+import { historyOf, recordHistory } from "#analysis/linearizability/recorded-run.ts";
+import { verdictLine } from "#analysis/linearizability/verdict.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { ParameterValue } from "#beam/world/scenario.ts";
+import { resolveParameters } from "#beam/world/scenario.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { registersScenario } from "./registers.ts";
 
 /** Two nodes are cut off for three seconds, one crashes meanwhile and comes back. */

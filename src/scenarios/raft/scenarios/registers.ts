@@ -3,21 +3,21 @@
  * and checked for linearizability.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
-import type { Mfa, Term } from "../../../beam/kernel/index.ts";
-import { CORE_MODULES, defineSupervisor } from "../../../beam/otp/index.ts";
-import { NETWORK_CHECKERS } from "../../../beam/world/checkers/network/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { inviteToKillLeader } from "#analysis/run/invitations.ts";
+import type { Mfa, Term } from "#beam/kernel/index.ts";
+import { CORE_MODULES, defineSupervisor } from "#beam/otp/index.ts";
+import { NETWORK_CHECKERS } from "#beam/world/checkers/network/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,
   type ConsensusArgs,
   consensusModule,
   RAFT_CHECKERS,
-} from "../../../foundation/consensus/index.ts";
+} from "#foundation/consensus/index.ts";
 import { manifest } from "../manifest.ts";
 import { REGISTERS, REGISTERS_MACHINE } from "../model/register-machine.ts";
 import { type Rota, stewardChild } from "../model/steward.ts";

@@ -7,31 +7,13 @@
  * So any trainer that may still train at that moment has already read the change.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { inviteToKillLeader } from "../../../analysis/run/invitations.ts";
-import {
-  type Context,
-  type EventsOf,
-  emit,
-  isTagged,
-  type Module,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import {
-  CORE_MODULES,
-  defineServer,
-  defineSupervisor,
-  noreply,
-  started,
-} from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type {
-  ParameterSpec,
-  ParametersOf,
-  Scenario,
-  VariableAction,
-} from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { inviteToKillLeader } from "#analysis/run/invitations.ts";
+import { type Context, type EventsOf, emit, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { CORE_MODULES, defineServer, defineSupervisor, noreply, started } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario, VariableAction } from "#beam/world/scenario.ts";
 import {
   CONSENSUS,
   CONSENSUS_ACTIONS,
@@ -40,8 +22,8 @@ import {
   type StateMachine,
   submitAsync,
   subscribe,
-} from "../../../foundation/consensus/index.ts";
-import { VARIABLE_ACTIONS } from "../../../mabeam/variables/index.ts";
+} from "#foundation/consensus/index.ts";
+import { VARIABLE_ACTIONS } from "#mabeam/variables/index.ts";
 import { manifest } from "../manifest.ts";
 
 const NODES = 7;
@@ -115,7 +97,7 @@ export const TRAINER_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof TRAINER_EVENTS> {}
 }
 

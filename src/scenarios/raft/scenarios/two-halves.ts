@@ -3,9 +3,9 @@
  * of the Raft paper (150–300 ms). Small and quick, to cut in two and to look at what each half can still do.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { inviteToCutMinority } from "../../../analysis/run/invitations.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { inviteToCutMinority } from "#analysis/run/invitations.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { type ConsensusFiveParameters, consensusFive } from "./consensus-five.ts";
 

@@ -3,7 +3,7 @@
  * n1 leads first and the next node takes over.
  */
 
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { registersBoot, registersScenario } from "./registers.ts";
 
 /** The difference between the minimum election timeouts of consecutive nodes: longer than an election takes. */

@@ -1,12 +1,12 @@
 /** The outcome of a proposal to the trainers: agreed, refused, or in use by how many. */
 
-import { final, waiting } from "../../../analysis/faults/aftermath.ts";
-import type { OutcomeText } from "../../../analysis/faults/outcome.ts";
-import { numberOf, spanText, textOf } from "../../../analysis/narration/facts.ts";
-import type { DeclaredEvents, EventName } from "../../../beam/kernel/index.ts";
-import { type AnyEvent, type DomainEvent, eventsNamed } from "../../../beam/world/domain-log.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { World } from "../../../beam/world/world.ts";
+import { final, waiting } from "#analysis/faults/aftermath.ts";
+import type { OutcomeText } from "#analysis/faults/outcome.ts";
+import { numberOf, spanText, textOf } from "#analysis/narration/facts.ts";
+import type { DeclaredEvents, EventName } from "#beam/kernel/index.ts";
+import { type AnyEvent, type DomainEvent, eventsNamed } from "#beam/world/domain-log.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { World } from "#beam/world/world.ts";
 
 type TrainerEvent = Extract<EventName, `trainer.${string}`>;
 

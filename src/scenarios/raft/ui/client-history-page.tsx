@@ -1,19 +1,19 @@
 /** The Client history page: every call of the register clients on a time axis, by node and by the way it was served. */
 
 import type { ReactNode } from "react";
-import { listed, nodeName } from "../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { TimeAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { type Canvas, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { timeScale } from "../../../dashboard/parts/picture/time-lanes.tsx";
-import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { listed, nodeName } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { TimeAxis } from "#dashboard/parts/picture/axes.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { type Canvas, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { timeScale } from "#dashboard/parts/picture/time-lanes.tsx";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 import type { ClientCall } from "../model/client-calls.ts";
 import type { ClientHistory } from "../view/client-history-view.ts";
 

@@ -1,19 +1,19 @@
 /** The page that steps through Raft's messages. At a step, its sentence says what the servers do at that instant. */
 
 import type { ReactNode } from "react";
-import { NextMessageButton } from "../../../dashboard/parts/figures/next-message-button.tsx";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { MESSAGE_LEGEND, MessageArrow } from "../../../dashboard/parts/sequence-arrow.tsx";
-import type { Stepping, TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { Ring } from "../../../dashboard/parts/picture/gauges.tsx";
-import { Link, Polyline, Token } from "../../../dashboard/parts/picture/links.tsx";
-import { type LogCell, LogMark, LogRow } from "../../../dashboard/parts/picture/log.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { NextMessageButton } from "#dashboard/parts/figures/next-message-button.tsx";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { Stepping, TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { Ring } from "#dashboard/parts/picture/gauges.tsx";
+import { Link, Polyline, Token } from "#dashboard/parts/picture/links.tsx";
+import { type LogCell, LogMark, LogRow } from "#dashboard/parts/picture/log.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { type LegendEntry, Picture, type PictureProps } from "#dashboard/parts/picture/picture.tsx";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { MESSAGE_LEGEND, MessageArrow } from "#dashboard/parts/sequence-arrow.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { ProtocolData, ProtocolMessage, ProtocolRow } from "../view/protocol-assigns.ts";
 import type { RaftServer } from "../view/raft-assigns.ts";
 import { electionTextOf, labelOf, stepTextOf } from "./protocol-words.ts";

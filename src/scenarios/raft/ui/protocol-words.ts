@@ -1,7 +1,7 @@
 /** What the picture of Raft's messages says: the label of each message, and the sentences of a step. */
 
-import { groupBy, listed } from "../../../beam/base/index.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { groupBy, listed } from "#beam/base/index.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { Position, ProtocolData, ProtocolMessage, ServerStep } from "../view/protocol-assigns.ts";
 
 type Append = Extract<ProtocolMessage, { kind: "AppendEntries" }>;

@@ -1,8 +1,8 @@
 /** The primary button of the Raft picture: the fault that the scenario is about, and then its repair. */
 
-import { listed } from "../../../beam/base/index.ts";
-import type { Action } from "../../../worker/protocol.ts";
-import type { TopicAction, TopicInput } from "../../../dashboard/parts/picture/contract.ts";
+import { listed } from "#beam/base/index.ts";
+import type { TopicAction, TopicInput } from "#dashboard/parts/picture/contract.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { JointParameters } from "../scenarios/joint-consensus.ts";
 import type { RaftData, RaftServer } from "../view/raft-assigns.ts";
 

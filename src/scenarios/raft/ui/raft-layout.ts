@@ -1,7 +1,7 @@
 /** Where the two sides, the servers and their logs stand in the Raft picture. */
 
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import type { Canvas } from "../../../dashboard/parts/picture/picture.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import type { Canvas } from "#dashboard/parts/picture/picture.tsx";
 import { LOG_COLUMNS, type RaftData, type RaftServer } from "../view/raft-assigns.ts";
 import { isAside } from "./raft-words.ts";
 

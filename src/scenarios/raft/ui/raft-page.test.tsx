@@ -2,8 +2,8 @@
 // The Raft picture on real runs: what its button does, and what the picture and the sentence then say.
 
 import { expect, test } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
-import { textsOf } from "../../../testing/testkit/picture-texts.tsx";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { textsOf } from "#testing/testkit/picture-texts.tsx";
 import { storyOf } from "./raft-page.tsx";
 
 const startUs = 1_000_000;

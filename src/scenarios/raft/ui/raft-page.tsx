@@ -1,13 +1,13 @@
 /** The first page of the Raft scenarios. The Consensus page has the entries, votes and terms in full. */
 
 import type { ReactNode } from "react";
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 import type { JointParameters } from "../scenarios/joint-consensus.ts";
 import type { RaftData } from "../view/raft-assigns.ts";
 import { actionOf, toggleOf } from "./raft-action.ts";

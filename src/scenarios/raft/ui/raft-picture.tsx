@@ -1,22 +1,22 @@
 /** The Raft picture: each server with its log, the side that has a majority and the one that has not, and who led when. */
 
 import type { ReactNode } from "react";
-import { TimeAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { Ring } from "../../../dashboard/parts/picture/gauges.tsx";
-import { betweenRims, type Path, type Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { type EntryLook, type LogCell, LogMark, LogRow } from "../../../dashboard/parts/picture/log.tsx";
-import { Pill, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
-import { PartitionGap, Side } from "../../../dashboard/parts/picture/partition.tsx";
+import { TimeAxis } from "#dashboard/parts/picture/axes.tsx";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { Ring } from "#dashboard/parts/picture/gauges.tsx";
+import { betweenRims, type Path, type Point } from "#dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import { type EntryLook, type LogCell, LogMark, LogRow } from "#dashboard/parts/picture/log.tsx";
+import { Pill, type Verdict } from "#dashboard/parts/picture/panel.tsx";
+import { PartitionGap, Side } from "#dashboard/parts/picture/partition.tsx";
 import {
   type Canvas,
   type LegendEntry,
   Picture,
   type PictureProps,
-} from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import { Lane, Span, timeScale } from "../../../dashboard/parts/picture/time-lanes.tsx";
+} from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import { Lane, Span, timeScale } from "#dashboard/parts/picture/time-lanes.tsx";
 import { LOG_COLUMNS, type RaftData, type RaftEntry, type RaftServer } from "../view/raft-assigns.ts";
 import { COLUMN_PITCH, layOut, NODE_RADIUS, type Place, type RaftLayout, sizesOf } from "./raft-layout.ts";
 import {

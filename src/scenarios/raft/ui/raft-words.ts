@@ -1,9 +1,9 @@
 /** What the Raft picture says: the outcome, the verdict of each side, and the labels of each server. */
 
-import { listed } from "../../../beam/base/index.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/contract.ts";
-import type { Verdict } from "../../../dashboard/parts/picture/panel.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { listed } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/contract.ts";
+import type { Verdict } from "#dashboard/parts/picture/panel.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { RaftData, RaftServer } from "../view/raft-assigns.ts";
 
 export const namesOf = (servers: readonly RaftServer[]): string => listed(servers.map(({ name }) => name));

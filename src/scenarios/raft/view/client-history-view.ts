@@ -1,7 +1,7 @@
 /** The register clients' latest calls, for the Client history page. */
 
-import { recentEventsOfNames } from "../../../analysis/run/event-index.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
+import { recentEventsOfNames } from "#analysis/run/event-index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { type ClientCall, clientCallsIn } from "../model/client-calls.ts";
 
 export interface ClientHistory {
@@ -12,7 +12,7 @@ export interface ClientHistory {
   readonly calls: readonly ClientCall[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly "client-history": ClientHistory;
   }

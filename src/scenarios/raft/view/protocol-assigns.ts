@@ -71,7 +71,7 @@ export interface ProtocolData {
   readonly nextUs: number | null;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly "raft-messages": { readonly data: ProtocolData | null };
   }

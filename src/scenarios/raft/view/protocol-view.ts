@@ -1,15 +1,15 @@
 /** The view of Raft's messages. It reads them from the network's flights, so it shows only what the servers have sent. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { nodeName } from "../../../beam/base/index.ts";
-import { EVENT_KIND, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import { isNamed } from "../../../beam/world/domain-log.ts";
-import type { Flight } from "../../../beam/world/flights.ts";
-import { clusterNodes } from "../../../beam/world/scenario.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { type DiskMemory, type Lane, raftMessageIn, readLane } from "../../../worker/raft-log/reading.ts";
-import { faultsNow, nextEventUs } from "../../../worker/views/instant.ts";
-import type { RaftMessage } from "../../../foundation/consensus/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { EVENT_KIND, isTagged, type Term } from "#beam/kernel/index.ts";
+import { isNamed } from "#beam/world/domain-log.ts";
+import type { Flight } from "#beam/world/flights.ts";
+import { clusterNodes } from "#beam/world/scenario.ts";
+import type { RaftMessage } from "#foundation/consensus/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { type DiskMemory, type Lane, raftMessageIn, readLane } from "#worker/raft-log/reading.ts";
+import { faultsNow, nextEventUs } from "#worker/views/instant.ts";
 import {
   type Content,
   PROTOCOL_COLUMNS,

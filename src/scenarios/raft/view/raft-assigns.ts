@@ -1,7 +1,7 @@
 /** Assigns of the Raft picture: the servers on the two sides of a fault, the entries that tell its story, and who led when. */
 
-import type { OutageWindow } from "../../../analysis/faults/fault.ts";
-import type { ConsensusMembership, ConsensusServerRole } from "../../../worker/assigns/raft-log.ts";
+import type { OutageWindow } from "#analysis/faults/fault.ts";
+import type { ConsensusMembership, ConsensusServerRole } from "#worker/assigns/raft-log.ts";
 
 /** Columns of log entries. */
 export const LOG_COLUMNS = 11;
@@ -86,7 +86,7 @@ export interface RaftData extends OutageWindow {
   readonly unsafe: { readonly index: number; readonly holders: readonly string[] } | null;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly raft: { readonly data: RaftData | null };
   }

@@ -1,27 +1,21 @@
 /** The view of the Raft picture, which all Raft scenarios share. */
 
-import { type Fault, type OutageWindow, readOutageWindow } from "../../../analysis/faults/fault.ts";
-import type { InputNote } from "../../../analysis/run/input-note.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Timeline } from "../../../analysis/timeline/timeline.ts";
-import { nodeName } from "../../../beam/base/index.ts";
-import { isDamaged, isTagged, type Node, type Term } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import { fieldOf } from "../../../beam/world/faults/action.ts";
-import { clusterNodes } from "../../../beam/world/scenario.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { type Context, contextOf } from "../../../worker/raft-log/context.ts";
-import { historyOf } from "../../../worker/raft-log/history.ts";
-import {
-  type DiskMemory,
-  type Lane,
-  membershipOf,
-  readLane,
-  timerOf,
-} from "../../../worker/raft-log/reading.ts";
-import { termsOf } from "../../../worker/raft-log/story.ts";
-import { isServerHung } from "../../../foundation/consensus/index.ts";
-import { readErrors } from "../../../foundation/errors/index.ts";
+import { type Fault, type OutageWindow, readOutageWindow } from "#analysis/faults/fault.ts";
+import type { InputNote } from "#analysis/run/input-note.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Timeline } from "#analysis/timeline/timeline.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { isDamaged, isTagged, type Node, type Term } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { fieldOf } from "#beam/world/faults/action.ts";
+import { clusterNodes } from "#beam/world/scenario.ts";
+import { isServerHung } from "#foundation/consensus/index.ts";
+import { readErrors } from "#foundation/errors/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { type Context, contextOf } from "#worker/raft-log/context.ts";
+import { historyOf } from "#worker/raft-log/history.ts";
+import { type DiskMemory, type Lane, membershipOf, readLane, timerOf } from "#worker/raft-log/reading.ts";
+import { termsOf } from "#worker/raft-log/story.ts";
 import type { Trainer } from "../scenarios/seven-trainers.ts";
 import {
   type Leadership,

@@ -1,6 +1,6 @@
 /** What an observer records of each gateway: the requests of its last two bursts. */
 
-import type { World } from "../../../beam/world/world.ts";
+import type { World } from "#beam/world/world.ts";
 import { BURST_US, readGateway } from "./gateway.ts";
 
 export type Burst = readonly { readonly atUs: number; readonly isAllowed: boolean }[];

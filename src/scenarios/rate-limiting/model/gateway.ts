@@ -1,9 +1,9 @@
 /** A gateway that gets a burst of requests across every second window boundary, and asks the rate limiter about each. */
 
-import { type Context, type EventsOf, emit, type Node, type Pid } from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, serverStateOf, started } from "../../../beam/otp/index.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
-import { checkRate, rateLimiterModule } from "../../../foundation/rate-limiter/index.ts";
+import { type Context, type EventsOf, emit, type Node, type Pid } from "#beam/kernel/index.ts";
+import { defineServer, noreply, serverStateOf, started } from "#beam/otp/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import { checkRate, rateLimiterModule } from "#foundation/rate-limiter/index.ts";
 import { GATEWAY, KEY_PER_REQUEST } from "./names.ts";
 
 /** By the index of the node that runs it. `burstFactor`: the multiple of the limit that may pass within one window. */
@@ -22,7 +22,7 @@ export const GATEWAY_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof GATEWAY_EVENTS> {}
 }
 

@@ -1,11 +1,11 @@
 /** rate-limiting: three nodes with one algorithm each, the same limit and the same bursts. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { defineSupervisor, namedServer, PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
-import { rateLimiterChild, rateLimiterModule } from "../../../foundation/rate-limiter/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { defineSupervisor, namedServer, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
+import { rateLimiterChild, rateLimiterModule } from "#foundation/rate-limiter/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { burstBounded } from "../checkers.ts";
 import { manifest } from "../manifest.ts";

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
-import type { AssignsByView } from "../../../worker/assigns/views.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
 
 test("a fixed window allows twice the limit, until the bursts are no larger than it", async () => {
   const figure = await openFigure({

@@ -1,17 +1,17 @@
 /** The three algorithms side by side. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { defineTable, type Sections } from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { Panel, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+import { pluralize } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { defineTable, type Sections } from "#dashboard/parts/panel-types.ts";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { Panel, type Verdict } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
 import { GATEWAY } from "../model/names.ts";
 import type { GatewayRow } from "../view/rate-limits-view.ts";
 

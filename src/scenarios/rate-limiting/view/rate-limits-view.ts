@@ -1,6 +1,6 @@
 /** Reads the gateways into the rows that the page shows. */
 
-import type { LiveView } from "../../../worker/live-view.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { type Burst, lastBurstOn } from "../model/bursts.ts";
 import { ALGORITHMS, BURST_US, type Gateway, readGateway, WINDOW_US } from "../model/gateway.ts";
 
@@ -12,7 +12,7 @@ export interface GatewayRow
   readonly burst: Burst;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly "rate-limits": {
       readonly rows: readonly GatewayRow[];

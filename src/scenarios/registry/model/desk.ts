@@ -10,7 +10,7 @@ import {
   isTagged,
   type Pid,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -18,9 +18,9 @@ import {
   namedServer,
   noreply,
   started,
-} from "../../../beam/otp/index.ts";
-import { PROCESS_REGISTRY, register } from "../../../foundation/registry/index.ts";
-import { record } from "../../../foundation/telemetry/index.ts";
+} from "#beam/otp/index.ts";
+import { PROCESS_REGISTRY, register } from "#foundation/registry/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 
 export const DESKS = ["archive", "cashier", "post"] as const;
 const NAMESPACE = "desks";
@@ -46,7 +46,7 @@ export const DESK_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof DESK_EVENTS> {}
 }
 

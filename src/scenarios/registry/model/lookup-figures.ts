@@ -3,8 +3,8 @@
  * measuring costs no message.
  */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
-import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../beam/numeric/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "#beam/numeric/index.ts";
 
 export type LookupFigures = {
   /** The configured backend, which is not necessarily the one in use. */

@@ -4,16 +4,16 @@
  * Both nodes run the same registry. They differ in one line: whether the administrator applies the new setting or only stores it.
  */
 
-import { type Blocking, type Context, emit, type Module } from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started, supervisor } from "../../../beam/otp/index.ts";
-import { BACKEND_MONITOR, orderMessage } from "../../../foundation/registry/switching/index.ts";
+import { type Blocking, type Context, emit, type Module } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started, supervisor } from "#beam/otp/index.ts";
 import {
   listEntries,
   lookup,
   REGISTRY_SUPERVISOR,
   register,
   registryChild,
-} from "../../../foundation/registry/index.ts";
+} from "#foundation/registry/index.ts";
+import { BACKEND_MONITOR, orderMessage } from "#foundation/registry/switching/index.ts";
 import { noteLookup, noteSetting, openFigures } from "./lookup-figures.ts";
 import { ADMIN } from "./names.ts";
 

@@ -4,15 +4,15 @@
  * roles. When it heals, one of each pair of holders steps down and hands over its work.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { defineSupervisor, PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import { REGISTRY_CHECKERS, SHARED_NAME_CHECKERS } from "../../../foundation/checkers/index.ts";
-import { REGISTRY_MODULES, registryChild } from "../../../foundation/registry/index.ts";
-import { REPLICATED_BACKEND } from "../../../foundation/registry/backends/replicated/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { defineSupervisor, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { REGISTRY_CHECKERS, SHARED_NAME_CHECKERS } from "#foundation/checkers/index.ts";
+import { REPLICATED_BACKEND } from "#foundation/registry/backends/replicated/index.ts";
+import { REGISTRY_MODULES, registryChild } from "#foundation/registry/index.ts";
 import { manifest } from "../manifest.ts";
 import { DESKS, deskChild, deskModule } from "../model/desk.ts";
 

@@ -1,9 +1,9 @@
 // The two ways in which n2 can switch its backend.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import type { LookupFigures } from "../model/lookup-figures.ts";
 import { readLookups } from "../readings/lookups.ts";
 

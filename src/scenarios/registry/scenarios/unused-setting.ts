@@ -4,27 +4,15 @@
  * results as before. Which of them has become faster?
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { quantileOfHistogram } from "../../../beam/numeric/index.ts";
-import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type {
-  ParameterSpec,
-  ParametersOf,
-  Scenario,
-  ScenarioChart,
-} from "../../../beam/world/scenario.ts";
-import { REGISTRY_CHECKERS } from "../../../foundation/checkers/index.ts";
-import {
-  managedRegistryChild,
-  managedRegistryModules,
-} from "../../../foundation/registry/switching/index.ts";
-import {
-  MAP_BACKEND,
-  REGISTRY_MODULES,
-  registryChild,
-} from "../../../foundation/registry/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { quantileOfHistogram } from "#beam/numeric/index.ts";
+import { type ChildSpec, defineSupervisor, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario, ScenarioChart } from "#beam/world/scenario.ts";
+import { REGISTRY_CHECKERS } from "#foundation/checkers/index.ts";
+import { MAP_BACKEND, REGISTRY_MODULES, registryChild } from "#foundation/registry/index.ts";
+import { managedRegistryChild, managedRegistryModules } from "#foundation/registry/switching/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
 import type { LookupFigures } from "../model/lookup-figures.ts";

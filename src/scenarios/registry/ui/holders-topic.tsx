@@ -1,13 +1,13 @@
 /** A row for each global name and a column for each node, with the sides of a partition drawn apart. */
 
 import type { ReactNode } from "react";
-import { listed, nodeName } from "../../../beam/base/index.ts";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import type { Verdict } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { listed, nodeName } from "#beam/base/index.ts";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import type { Verdict } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { NameRow, SharedNames } from "../view/names-view.ts";
 
 const HEIGHT = 284;

@@ -1,18 +1,18 @@
 /** The path that lookups really take on each node, beside the backend that the node is configured to use. */
 
 import type { ReactNode } from "react";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Panel, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, Picture } from "../../../dashboard/parts/picture/picture.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Panel, type Verdict } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, Picture } from "#dashboard/parts/picture/picture.tsx";
 import {
   CallPath,
   READ_PATH_HEIGHT,
   READ_PATH_LEGEND,
   TablePath,
-} from "../../../dashboard/parts/picture/read-paths.tsx";
-import { Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { formatDuration } from "../../../dashboard/parts/widgets/format.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/picture/read-paths.tsx";
+import { Label } from "#dashboard/parts/picture/shapes.tsx";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { UnusedSettingParameters } from "../scenarios/unused-setting.ts";
 import type { LookupNode } from "../view/names-view.ts";
 

@@ -1,14 +1,14 @@
 /** How each node of `unused-setting` serves its lookups, and who holds each name in `split-heal-registry`. */
 
-import { eventsOfNames } from "../../../analysis/run/event-index.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { quantileOfHistogram } from "../../../beam/numeric/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import { islandsOf } from "../../../beam/world/islands.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { PROCESS_REGISTRY } from "../../../foundation/registry/index.ts";
+import { eventsOfNames } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { quantileOfHistogram } from "#beam/numeric/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { islandsOf } from "#beam/world/islands.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import { PROCESS_REGISTRY } from "#foundation/registry/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { DESKS, type Desk } from "../model/desk.ts";
 import { BACKENDS, type LookupPlan } from "../model/name-lookups.ts";
 import { ADMIN } from "../model/names.ts";
@@ -44,7 +44,7 @@ export interface SharedNames {
   readonly names: readonly NameRow[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** At most one of them is set. */
     readonly names: { readonly lookups: readonly LookupNode[] | null; readonly shared: SharedNames | null };

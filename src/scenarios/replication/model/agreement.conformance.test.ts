@@ -1,11 +1,11 @@
 /** Tests every protocol against the guarantees in `protocol.ts`: without faults, with partitions, crashes and a faulty network. */
 
 import { describe, expect, it } from "vitest";
-import type { NetworkProfile } from "../../../testing/testkit/raft/cluster.ts";
-import { ServiceCluster } from "../../../testing/testkit/raft/service-cluster.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { tryCall } from "../../../beam/otp/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { tryCall } from "#beam/otp/index.ts";
+import type { NetworkProfile } from "#testing/testkit/raft/cluster.ts";
+import { ServiceCluster } from "#testing/testkit/raft/service-cluster.ts";
 import { PROTOCOL_NAMES, type ProtocolName, STRICT_PROTOCOLS } from "./protocol-names.ts";
 import { REPLICA_MODULES, replicaChild } from "./replica.ts";
 import { readReplica } from "./replica-state.ts";

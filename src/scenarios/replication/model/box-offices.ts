@@ -3,23 +3,9 @@
  * still be sold a seat.
  */
 
-import {
-  type Context,
-  emit,
-  isTagged,
-  type Module,
-  type Ref,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { type Distribution, recordValue, sampleDurationUs } from "../../../beam/numeric/index.ts";
-import {
-  type ChildSpec,
-  cast,
-  defineServer,
-  namedServer,
-  noreply,
-  started,
-} from "../../../beam/otp/index.ts";
+import { type Context, emit, isTagged, type Module, type Ref, type Term } from "#beam/kernel/index.ts";
+import { type Distribution, recordValue, sampleDurationUs } from "#beam/numeric/index.ts";
+import { type ChildSpec, cast, defineServer, namedServer, noreply, started } from "#beam/otp/index.ts";
 import { PROTOCOL_NAMES, type ProtocolName } from "./index.ts";
 import { NO_STUBS, type Stubs, type StubsByProtocol, storedStubs, storeStubs } from "./ticket-stubs.ts";
 

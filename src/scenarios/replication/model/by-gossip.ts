@@ -3,9 +3,9 @@
  * Further losses depend on the merge function.
  */
 
-import { err, nodeName, ok } from "../../../beam/base/index.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
-import { GROWING_COUNTER, type Mergeable } from "../../../foundation/shared-data/index.ts";
+import { err, nodeName, ok } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { GROWING_COUNTER, type Mergeable } from "#foundation/shared-data/index.ts";
 import type { Book } from "./ledger.ts";
 import type { AgreementConfig, AgreementInput, AgreementProtocol } from "./protocol.ts";
 import type { ProtocolName } from "./protocol-names.ts";

@@ -3,8 +3,8 @@
  * sold without a leader.
  */
 
-import { type Draft, unreachable } from "../../../beam/base/index.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
+import { type Draft, unreachable } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import {
   createRaft,
   type Durable,
@@ -14,7 +14,7 @@ import {
   type RaftMessage,
   type RaftState,
   step,
-} from "../../../foundation/consensus/index.ts";
+} from "#foundation/consensus/index.ts";
 import { type Book, entered, settled } from "./ledger.ts";
 import type { AgreementConfig, AgreementInput, AgreementProtocol } from "./protocol.ts";
 import { type Turn, takeTurn } from "./turn.ts";

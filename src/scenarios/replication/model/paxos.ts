@@ -7,8 +7,8 @@
  * - A replica proposes for the first sale whose outcome it does not know, so all ledgers have the same order.
  */
 
-import { type Draft, unreachable } from "../../../beam/base/index.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
+import { type Draft, unreachable } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { type Book, entered, settled } from "./ledger.ts";
 import type { AgreementConfig, AgreementInput, AgreementProtocol } from "./protocol.ts";
 import { anyOther, backOffUs, isMajority, type Turn, takeTurn, tellOthers } from "./turn.ts";

@@ -13,7 +13,7 @@
  * and may be wrong.
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { Book } from "./ledger.ts";
 import type { ProtocolName } from "./protocol-names.ts";
 

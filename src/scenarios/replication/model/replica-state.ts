@@ -1,7 +1,7 @@
 /** A replica's state beside its protocol, and its read-only view. */
 
-import type { Process, Ref, Term } from "../../../beam/kernel/index.ts";
-import { type From, serverStateOf } from "../../../beam/otp/index.ts";
+import type { Process, Ref, Term } from "#beam/kernel/index.ts";
+import { type From, serverStateOf } from "#beam/otp/index.ts";
 import type { Book } from "./ledger.ts";
 
 export type ReplicaState<S extends Term = Term> = {

@@ -16,7 +16,7 @@ import {
   type Module,
   putDoubleWritten,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   cast,
@@ -27,7 +27,7 @@ import {
   reply,
   replyTo,
   started,
-} from "../../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { LAST_WRITE_WINS, MERGED_COUNTERS } from "./by-gossip.ts";
 import { RAFT_LOG } from "./by-log.ts";
 import { settled } from "./ledger.ts";

@@ -1,12 +1,7 @@
 /** The outcomes of a node's buyers, by protocol. They are on disk, so a crash does not erase a purchase. */
 
-import {
-  type Context,
-  getDoubleWritten,
-  putDoubleWritten,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { EMPTY_HISTOGRAM, type Histogram } from "../../../beam/numeric/index.ts";
+import { type Context, getDoubleWritten, putDoubleWritten, type Term } from "#beam/kernel/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram } from "#beam/numeric/index.ts";
 import type { ProtocolName } from "./index.ts";
 
 export type Stubs = {

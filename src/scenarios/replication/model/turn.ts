@@ -1,7 +1,7 @@
 /** A protocol step in progress: a mutable draft of the next state, and the step's outputs. */
 
-import type { Draft } from "../../../beam/base/index.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Draft } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { AgreementConfig, AgreementMoment, AgreementStep, Answer, Outgoing } from "./protocol.ts";
 
 type Configured = { readonly config: AgreementConfig };

@@ -7,8 +7,8 @@
  * - A replica's sales are numbered without gaps and complete in order.
  */
 
-import { type Draft, unreachable } from "../../../beam/base/index.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
+import { type Draft, unreachable } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import { type Book, settled } from "./ledger.ts";
 import type { AgreementConfig, AgreementInput, AgreementProtocol } from "./protocol.ts";
 import { backOffUs, isMajority, othersOf, type Turn, takeTurn, tellOthers } from "./turn.ts";

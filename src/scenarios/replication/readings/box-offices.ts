@@ -1,7 +1,7 @@
 /** Reads each replica's state, its messages to the others, and its buyers' outcomes. */
 
-import { isDamaged, type Node } from "../../../beam/kernel/index.ts";
-import { mergeHistograms, quantileOfHistogram } from "../../../beam/numeric/index.ts";
+import { isDamaged, type Node } from "#beam/kernel/index.ts";
+import { mergeHistograms, quantileOfHistogram } from "#beam/numeric/index.ts";
 import { PROTOCOL_NAMES, type ProtocolName, readReplica } from "../model/index.ts";
 import { NO_STUBS, STUBS, type Stubs, type StubsByProtocol } from "../model/ticket-stubs.ts";
 

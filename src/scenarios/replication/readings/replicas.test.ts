@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { readSales } from "./box-offices.ts";
 import { readCounters } from "./replicas.ts";
 

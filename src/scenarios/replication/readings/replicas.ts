@@ -1,7 +1,7 @@
 /** Reads a replica's inner state, and the counters that gossip. */
 
-import type { Node, Term } from "../../../beam/kernel/index.ts";
-import { countOf, type VectorClock } from "../../../foundation/shared-data/index.ts";
+import type { Node, Term } from "#beam/kernel/index.ts";
+import { countOf, type VectorClock } from "#foundation/shared-data/index.ts";
 import type { GossipState } from "../model/by-gossip.ts";
 import type { ProtocolName } from "../model/index.ts";
 import type { ReplicaState } from "../model/replica-state.ts";

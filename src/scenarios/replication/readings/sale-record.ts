@@ -1,6 +1,6 @@
 /** What an observer records of the two-phase commit protocol: how far each of the latest sales has got on each node. */
 
-import type { World } from "../../../beam/world/world.ts";
+import type { World } from "#beam/world/world.ts";
 import type { TwoPhaseState } from "../model/two-phase-commit.ts";
 import { coreAt } from "./replicas.ts";
 

@@ -3,18 +3,13 @@
  * away. One protocol stops, two continue on the majority side, and two continue everywhere and oversell.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { defineSupervisor, PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { optionalScript } from "../../../beam/world/fault-script.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type {
-  ParameterSpec,
-  ParametersOf,
-  Scenario,
-  ScenarioChart,
-} from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { defineSupervisor, PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { optionalScript } from "#beam/world/fault-script.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario, ScenarioChart } from "#beam/world/scenario.ts";
 import { AGREEMENT_CHECKERS } from "../checkers.ts";
 import { manifest } from "../manifest.ts";
 import { PEOPLE_MODULES, peopleChild } from "../model/box-offices.ts";

@@ -1,18 +1,18 @@
 /** The two-phase commit page: the messages and locks of one sale, and the sales so far beside those of Raft. */
 
 import type { ReactNode } from "react";
-import { listed, nodeName } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { Bars } from "../../../dashboard/parts/picture/bars.tsx";
-import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { Pill } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { Lane, Span } from "../../../dashboard/parts/picture/time-lanes.tsx";
-import { secondsText } from "../../../dashboard/parts/widgets/words.ts";
+import { listed, nodeName } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { Bars } from "#dashboard/parts/picture/bars.tsx";
+import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { Pill } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, Picture, type PictureProps } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { Lane, Span } from "#dashboard/parts/picture/time-lanes.tsx";
+import { secondsText } from "#dashboard/parts/widgets/words.ts";
 import type { Sale } from "../readings/sale-record.ts";
 import type { CommitAssigns } from "../view/replica-views.ts";
 import type { SalesAssigns } from "../view/sales-assigns.ts";

@@ -1,7 +1,7 @@
 /** Compares the protocols: seats sold, buyers refused, cost, and each replica's count. */
 
-import { defineTable, flagCell, formatCell, type PanelList } from "../../../dashboard/parts/panel-types.ts";
-import { formatCount, formatNumber } from "../../../dashboard/parts/widgets/format.ts";
+import { defineTable, flagCell, formatCell, type PanelList } from "#dashboard/parts/panel-types.ts";
+import { formatCount, formatNumber } from "#dashboard/parts/widgets/format.ts";
 import type { SaleRow, SalesAssigns } from "../view/sales-assigns.ts";
 
 const WORDS: Readonly<Record<string, readonly [name: string, how: string]>> = {

@@ -1,6 +1,6 @@
 /** The pages of this feature, and what it adds to the consensus page, loaded on demand. */
 
-import type { FeaturePages } from "../../../dashboard/page.ts";
+import type { FeaturePages } from "#dashboard/page.ts";
 
 export const PAGES: FeaturePages = {
   pages: {

@@ -1,7 +1,7 @@
 /** What the pages of the box offices show in other scenarios. */
 
 import type { ReactNode } from "react";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
 
 export function NoSales(): ReactNode {
   return (

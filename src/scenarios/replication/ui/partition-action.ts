@@ -1,7 +1,7 @@
 /** The button of the pictures about a partition. A partition matters only while there are seats left to disagree about. */
 
-import { listed } from "../../../beam/base/index.ts";
-import type { TopicAction, TopicInput } from "../../../dashboard/parts/picture/contract.ts";
+import { listed } from "#beam/base/index.ts";
+import type { TopicAction, TopicInput } from "#dashboard/parts/picture/contract.ts";
 import type { SalesAssigns } from "../view/sales-assigns.ts";
 
 const target = "network";

@@ -2,8 +2,8 @@
 // The pictures of the box offices on real runs.
 
 import { expect, test } from "vitest";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
-import { textsOf } from "../../../testing/testkit/picture-texts.tsx";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { textsOf } from "#testing/testkit/picture-texts.tsx";
 
 const options = { scenario: "last-seats", startUs: 1_500_000 };
 

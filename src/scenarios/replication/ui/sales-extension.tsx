@@ -1,8 +1,8 @@
 /** Shows the protocols side by side in place of the consensus page. */
 
-import type { ExtensionProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { Panels } from "../../../dashboard/parts/panels.tsx";
+import type { ExtensionProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { Panels } from "#dashboard/parts/panels.tsx";
 import { declareSales } from "./details.ts";
 
 export function Extension({ Base, ...props }: ExtensionProps<"decision-log">) {

@@ -1,6 +1,6 @@
 /** The views of this feature, and what it adds to the consensus view, loaded on demand. */
 
-import type { FeatureViews } from "../../../worker/live-view.ts";
+import type { FeatureViews } from "#worker/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   views: {

@@ -1,8 +1,8 @@
 /** The views of the box offices: the hall on the two sides of a partition, one two-phase commit, and the counters that gossip. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { World } from "../../../beam/world/world.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { World } from "#beam/world/world.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { readSales } from "../readings/box-offices.ts";
 import { readCounters } from "../readings/replicas.ts";
 import { isOpen, type Sale, type SaleRecord, saleRecordIn } from "../readings/sale-record.ts";
@@ -39,7 +39,7 @@ export interface CounterAssigns extends Offices {
   readonly counters: ReturnType<typeof readCounters>;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly seats: SeatsAssigns;
     readonly "two-phase-commit": CommitAssigns;

@@ -24,7 +24,7 @@ export interface SaleRow {
   readonly known: readonly (number | null)[];
 }
 
-declare module "../../../worker/assigns/raft-log.ts" {
+declare module "#worker/assigns/raft-log.ts" {
   interface ConsensusExtras {
     /** Null in a run without box offices. */
     readonly sales?: SalesAssigns | null;

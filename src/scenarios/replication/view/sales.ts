@@ -1,6 +1,6 @@
 /** What each protocol has made of the same stock and the same buyers. */
 
-import type { World } from "../../../beam/world/world.ts";
+import type { World } from "#beam/world/world.ts";
 import { readSales, type SaleReading } from "../readings/box-offices.ts";
 import type { LastSeatsParameters } from "../scenarios/last-seats.ts";
 import type { SaleRow, SalesAssigns } from "./sales-assigns.ts";

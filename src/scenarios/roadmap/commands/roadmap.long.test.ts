@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { runBinary } from "../../../testing/testkit/binary.ts";
+import { runBinary } from "#testing/testkit/binary.ts";
 
 const roadmap = (options: string) => runBinary(`roadmap ${options}`);
 

@@ -1,6 +1,6 @@
 /** The seeded bugs that criteria must catch, each with what goes wrong. The faulty code asks for its name with `ctx.hasDefect`. */
 
-import type { MeasuredBugs } from "../../../analysis/seeded-bug.ts";
+import type { MeasuredBugs } from "#analysis/seeded-bug.ts";
 
 export const CRITERION_BUGS: MeasuredBugs = {
   // Registry

@@ -1,8 +1,8 @@
 /** The contract of a success criterion, and of the experiment that measures it. `testing.ts` has criteria to copy. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
 
 /** A stage of the roadmap, and the flags that are switched against it. */
 export interface Configuration {

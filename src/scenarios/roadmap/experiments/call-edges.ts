@@ -1,8 +1,8 @@
 /** Counts blocking calls in the kernel, by caller and callee. The platform's own metrics play no part. */
 
-import type { Process } from "../../../beam/kernel/index.ts";
-import { serverModuleOf } from "../../../beam/otp/index.ts";
-import { LEARNER } from "../../../mabeam/agents/core/index.ts";
+import type { Process } from "#beam/kernel/index.ts";
+import { serverModuleOf } from "#beam/otp/index.ts";
+import { LEARNER } from "#mabeam/agents/core/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
 
 interface CallEdge {

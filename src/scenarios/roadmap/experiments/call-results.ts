@@ -1,9 +1,9 @@
 /** Judges traced operations: how long each took until its correct result was there. */
 
-import type { Node, Term } from "../../../beam/kernel/index.ts";
-import { sameTerm } from "../../../beam/otp/index.ts";
-import { readCallTrace, type TracedCall } from "../../../foundation/call-trace/index.ts";
-import { CONSENSUS } from "../../../foundation/consensus/index.ts";
+import type { Node, Term } from "#beam/kernel/index.ts";
+import { sameTerm } from "#beam/otp/index.ts";
+import { readCallTrace, type TracedCall } from "#foundation/call-trace/index.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
 import type { ObservedRun, Readings } from "../criteria/criterion.ts";
 
 type ResultFigure = "worstMs" | "operations" | "failures" | "wrong";

@@ -1,21 +1,16 @@
 /** The experiments on blocking calls and Comms. */
 
-import type { Node, Process, Term } from "../../../beam/kernel/index.ts";
-import { quantiles, sum } from "../../../beam/numeric/index.ts";
-import { sameTerm, serverModuleOf, serverStateOf } from "../../../beam/otp/index.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import { readTree } from "../../../beam/world/read-tree.ts";
-import { readBacklog, readCalls, type TeamState } from "../../../mabeam/platform/index.ts";
-import { readEvents } from "../../../foundation/event-store/index.ts";
-import type { WatchedAgent } from "../../../foundation/health/index.ts";
-import { LEARNER } from "../../../mabeam/agents/core/index.ts";
-import { COMMS, COMMS_HELPER, type HubState } from "../../../mabeam/comms/index.ts";
-import {
-  agentsUp,
-  readVariables,
-  type VariablesState,
-  variablesOf,
-} from "../../../mabeam/variables/index.ts";
+import type { Node, Process, Term } from "#beam/kernel/index.ts";
+import { quantiles, sum } from "#beam/numeric/index.ts";
+import { sameTerm, serverModuleOf, serverStateOf } from "#beam/otp/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readTree } from "#beam/world/read-tree.ts";
+import { readEvents } from "#foundation/event-store/index.ts";
+import type { WatchedAgent } from "#foundation/health/index.ts";
+import { LEARNER } from "#mabeam/agents/core/index.ts";
+import { COMMS, COMMS_HELPER, type HubState } from "#mabeam/comms/index.ts";
+import { readBacklog, readCalls, type TeamState } from "#mabeam/platform/index.ts";
+import { agentsUp, readVariables, type VariablesState, variablesOf } from "#mabeam/variables/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 import { NO_ANSWER, watchCalls } from "./call-edges.ts";
 import {

@@ -1,6 +1,6 @@
 /** Crashes the first helper process of each kind on each node, and counts the operations that never complete. */
 
-import { readAgents, readProposals, readTeam, readVariableValues } from "../../../mabeam/platform/index.ts";
+import { readAgents, readProposals, readTeam, readVariableValues } from "#mabeam/platform/index.ts";
 import type { Experiment, Readings } from "../criteria/criterion.ts";
 import { killPrimitives, PRIMITIVE_SYMPTOMS, type PrimitiveSymptom } from "./killed-primitives.ts";
 import { named, THREE_AGENTS } from "./observe.ts";

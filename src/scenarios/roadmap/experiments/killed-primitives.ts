@@ -1,8 +1,8 @@
 /** Kills the servers of the lock, the barrier and the counter on every node, while the agents use them. */
 
-import { ensure } from "../../../beam/base/index.ts";
-import type { DeclaredEvents, EventName } from "../../../beam/kernel/index.ts";
-import { readAgents } from "../../../mabeam/platform/index.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { DeclaredEvents, EventName } from "#beam/kernel/index.ts";
+import { readAgents } from "#mabeam/platform/index.ts";
 import { SCENARIOS } from "../../primitives/index.ts";
 import type { Lab, Readings } from "../criteria/criterion.ts";
 import { named } from "./observe.ts";

@@ -1,7 +1,7 @@
 /** The loss of a node, and a partition. */
 
-import { readAgents, readProposals } from "../../../mabeam/platform/index.ts";
-import { readServer } from "../../../foundation/consensus/index.ts";
+import { readServer } from "#foundation/consensus/index.ts";
+import { readAgents, readProposals } from "#mabeam/platform/index.ts";
 import type { Experiment } from "../criteria/criterion.ts";
 import { copiesOf, msUntil, named, THREE_AGENTS } from "./observe.ts";
 

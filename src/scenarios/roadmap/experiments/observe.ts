@@ -1,10 +1,10 @@
 /** What the experiments on supervision and operations have in common. */
 
-import type { DeclaredEvents, EventName, Node } from "../../../beam/kernel/index.ts";
-import { readSupervisor, serverStateOf } from "../../../beam/otp/index.ts";
-import { type AnyEvent, type DomainEvent, eventsNamed } from "../../../beam/world/domain-log.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { LEARNER } from "../../../mabeam/agents/core/index.ts";
+import type { DeclaredEvents, EventName, Node } from "#beam/kernel/index.ts";
+import { readSupervisor, serverStateOf } from "#beam/otp/index.ts";
+import { type AnyEvent, type DomainEvent, eventsNamed } from "#beam/world/domain-log.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { LEARNER } from "#mabeam/agents/core/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
 
 /** Only the plan proposes anything. */

@@ -1,6 +1,6 @@
 /** Makes every spawn site run, and counts the processes outside the supervision tree every 5 ms. */
 
-import { readCensus } from "../../../mabeam/platform/index.ts";
+import { readCensus } from "#mabeam/platform/index.ts";
 import type { Experiment } from "../criteria/criterion.ts";
 import { THREE_AGENTS } from "./observe.ts";
 

@@ -1,9 +1,9 @@
 /** The experiments on the process registry. Each node has its own, so one node is enough. */
 
-import type { DeclaredEvents, EventName, Node } from "../../../beam/kernel/index.ts";
-import { LEGACY_FAULTS, SWITCHABLE_BACKENDS } from "../../../mabeam/platform/index.ts";
-import { readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
-import { readRegistry } from "../../../foundation/registry/index.ts";
+import type { DeclaredEvents, EventName, Node } from "#beam/kernel/index.ts";
+import { readRegistry } from "#foundation/registry/index.ts";
+import { readRegistryStatus } from "#foundation/registry/switching/index.ts";
+import { LEGACY_FAULTS, SWITCHABLE_BACKENDS } from "#mabeam/platform/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 import { named, schedule } from "./observe.ts";
 

@@ -1,8 +1,8 @@
 /** Benchmarks every service three times: as the baseline, unchanged, and on a node that has become 10% slower. */
 
-import { readServices, type TestResult } from "../../../mabeam/platform/index.ts";
-import { CONSENSUS } from "../../../foundation/consensus/index.ts";
-import { EVENT_STORE } from "../../../foundation/event-store/index.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
+import { EVENT_STORE } from "#foundation/event-store/index.ts";
+import { readServices, type TestResult } from "#mabeam/platform/index.ts";
 import type { Experiment } from "../criteria/criterion.ts";
 import { QUIET_CLUSTER, ratio, resultsOf } from "./test-results.ts";
 

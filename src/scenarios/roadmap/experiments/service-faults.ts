@@ -1,7 +1,7 @@
 /** Faults of single services: what the alerts and the health show, and whether the platform recovers. */
 
-import { readAgents, readHealth, readServices } from "../../../mabeam/platform/index.ts";
-import { HEALTH_MONITOR } from "../../../foundation/health/index.ts";
+import { HEALTH_MONITOR } from "#foundation/health/index.ts";
+import { readAgents, readHealth, readServices } from "#mabeam/platform/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 import { msUntil, named, schedule, serversOn, THREE_AGENTS } from "./observe.ts";
 

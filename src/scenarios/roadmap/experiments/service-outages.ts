@@ -5,12 +5,12 @@
  * times as long, and an outage of many is harder than that of one.
  */
 
-import type { EventName } from "../../../beam/kernel/index.ts";
-import { readAccuracy, SEARCH_STALLED } from "../../../mabeam/platform/index.ts";
-import { CONSENSUS } from "../../../foundation/consensus/index.ts";
-import { HEALTH_MONITOR } from "../../../foundation/health/index.ts";
-import { VARIABLES } from "../../../mabeam/coordination/index.ts";
-import { TUNER } from "../../../mabeam/tuning/model/index.ts";
+import type { EventName } from "#beam/kernel/index.ts";
+import { CONSENSUS } from "#foundation/consensus/index.ts";
+import { HEALTH_MONITOR } from "#foundation/health/index.ts";
+import { VARIABLES } from "#mabeam/coordination/index.ts";
+import { readAccuracy, SEARCH_STALLED } from "#mabeam/platform/index.ts";
+import { TUNER } from "#mabeam/tuning/model/index.ts";
 import type { Experiment, ObservedRun, RunSetup } from "../criteria/criterion.ts";
 import { named, schedule, serversOn } from "./observe.ts";
 import { ratio } from "./test-results.ts";

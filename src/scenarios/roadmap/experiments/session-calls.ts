@@ -1,10 +1,10 @@
 /** The experiments on the hot calls of the economics, protocol and orchestration servers. */
 
-import { ensure } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sameTerm } from "../../../beam/otp/index.ts";
-import { readCalls } from "../../../mabeam/platform/index.ts";
-import { readVariables } from "../../../mabeam/variables/index.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sameTerm } from "#beam/otp/index.ts";
+import { readCalls } from "#mabeam/platform/index.ts";
+import { readVariables } from "#mabeam/variables/index.ts";
 import { SCENARIOS as WORKLOAD } from "../../agent-pools/index.ts";
 import { allReputations, SCENARIOS as ECONOMICS, economyIn, pricesOf } from "../../compute-market/index.ts";
 import type { Experiment, ObservedRun, Readings } from "../criteria/criterion.ts";

@@ -1,7 +1,7 @@
 // Each spawn site, unsupervised on its own, fails in its own way when its process dies.
 
 import { expect, test } from "vitest";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import type { Readings } from "../criteria/criterion.ts";
 import { runJob } from "../measure/job.ts";
 import { SYMPTOMS } from "./crashed-carriers.ts";

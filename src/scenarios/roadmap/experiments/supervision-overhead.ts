@@ -1,6 +1,6 @@
 /** What a supervised task costs more than a bare spawn, in virtual time. */
 
-import { BARE_TASKS, SUPERVISED_TASKS } from "../../../mabeam/platform/index.ts";
+import { BARE_TASKS, SUPERVISED_TASKS } from "#mabeam/platform/index.ts";
 import type { Experiment } from "../criteria/criterion.ts";
 import { QUIET_CLUSTER, resultsOf } from "./test-results.ts";
 

@@ -1,10 +1,10 @@
 /** Counts what is alive in the whole cluster before and after the suites that start processes. */
 
-import { type Node, takeSnapshot } from "../../../beam/kernel/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import { CLEAN_CYCLES, LEAKY_CYCLES } from "../../../mabeam/platform/index.ts";
-import { CONSENSUS, type ConsensusState } from "../../../foundation/consensus/index.ts";
+import { type Node, takeSnapshot } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { CONSENSUS, type ConsensusState } from "#foundation/consensus/index.ts";
+import { CLEAN_CYCLES, LEAKY_CYCLES } from "#mabeam/platform/index.ts";
 import type { Experiment, ObservedRun } from "../criteria/criterion.ts";
 import { QUIET_CLUSTER, resultsOf, totalOf } from "./test-results.ts";
 

@@ -1,8 +1,8 @@
 /** What the experiments on the platform's test suites share. */
 
-import { sum } from "../../../beam/numeric/index.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { readTests, type Suite, type TestResult } from "../../../mabeam/platform/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { readTests, type Suite, type TestResult } from "#mabeam/platform/index.ts";
 import type { ObservedRun } from "../criteria/criterion.ts";
 
 /** The agents train slowly, because these experiments are about the services under them. */

@@ -1,7 +1,8 @@
 /** Proposals as an operator sees them: in the event store, in the metrics, and in the coordination monitor. */
 
-import { readObservations } from "../../../beam/kernel/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
+import { readObservations } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { readMetrics } from "#foundation/telemetry/index.ts";
 import {
   CAST_VOTES,
   type CastVote,
@@ -9,8 +10,7 @@ import {
   readAgents,
   readProposals,
   readStoredEvents,
-} from "../../../mabeam/platform/index.ts";
-import { readMetrics } from "../../../foundation/telemetry/index.ts";
+} from "#mabeam/platform/index.ts";
 import type { Experiment, ObservedRun, Readings } from "../criteria/criterion.ts";
 import { fieldOf, named, THREE_AGENTS } from "./observe.ts";
 

@@ -1,7 +1,7 @@
 /** A configuration as the parameters of the `platform` scenario. */
 
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { FLAGS } from "../../../mabeam/platform/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { FLAGS } from "#mabeam/platform/index.ts";
 import type { Configuration } from "../criteria/criterion.ts";
 
 /** Leaves out a switch that the stage already has, so that equal configurations have equal parameters. */

@@ -1,6 +1,6 @@
 /** Plans the jobs that criteria need, and turns their readings into verdicts. */
 
-import { median, sum } from "../../../beam/numeric/index.ts";
+import { median, sum } from "#beam/numeric/index.ts";
 import type { Combination, Configuration, Criterion, Readings, Target } from "../criteria/criterion.ts";
 import { parametersOf } from "./configuration.ts";
 import type { Job } from "./job.ts";

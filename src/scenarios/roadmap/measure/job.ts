@@ -1,12 +1,12 @@
 /** The unit of work: one experiment on one seed and configuration. Jobs and their readings are plain data. */
 
-import type { JobHost } from "../../../analysis/experiments/feature-job.ts";
-import { runOptionsOf } from "../../../analysis/experiments/open-order.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { assert, ensure, SECOND_US } from "../../../beam/base/index.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Resources } from "../../../beam/world/scenario.ts";
+import type { JobHost } from "#analysis/experiments/feature-job.ts";
+import { runOptionsOf } from "#analysis/experiments/open-order.ts";
+import { Run } from "#analysis/run/run.ts";
+import { assert, ensure, SECOND_US } from "#beam/base/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Resources } from "#beam/world/scenario.ts";
 import { platform } from "../../platform/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Configuration, ObservedRun, OpenOptions, Readings, RunSetup } from "../criteria/criterion.ts";

@@ -1,6 +1,6 @@
 /** A job as a request to the experiment pool. */
 
-import type { JobOrder } from "../../../analysis/experiments/order.ts";
+import type { JobOrder } from "#analysis/experiments/order.ts";
 import { manifest } from "../manifest.ts";
 import type { StoryJob } from "../story/story.ts";
 import type { Job } from "./job.ts";

@@ -1,7 +1,7 @@
 /** Checks what a user asks to be measured. */
 
-import { err, nearestName, ok, type Result } from "../../../beam/base/index.ts";
-import { FLAGS } from "../../../mabeam/platform/index.ts";
+import { err, nearestName, ok, type Result } from "#beam/base/index.ts";
+import { FLAGS } from "#mabeam/platform/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import { CRITERION_BUGS } from "../criteria/bugs.ts";
 import type { Configuration, Criterion } from "../criteria/criterion.ts";

@@ -1,9 +1,9 @@
 /** A moment of an experiment's run, as plain data from which the page can open it. */
 
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import { platform } from "../../platform/index.ts";
 import type { ShownAt } from "../criteria/criterion.ts";
 

@@ -1,6 +1,6 @@
 /** The entries of the Roadmap page, which the navigation lists before any of its code is loaded. */
 
-import type { PageEntry } from "../../../analysis/catalog.ts";
+import type { PageEntry } from "#analysis/catalog.ts";
 
 /** These ids open one step of the page with its test bench unfolded, so they have no tab. */
 const BENCH = {

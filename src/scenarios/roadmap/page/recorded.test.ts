@@ -1,7 +1,7 @@
 // Runs everything that the page opens with, and compares it with `ui/recorded.ts`. `npm run generate -- roadmap` writes that file.
 
 import { expect, test } from "vitest";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { JOB_RUNNER } from "../jobs.ts";
 import { assembleStory } from "./ui/roadmap-page.tsx";
 

@@ -1,8 +1,8 @@
 // The page runs with every checker on, so an unexpected violation would stop a run before the moment that it is to show.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
+import { Run } from "#analysis/run/run.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { RECORDED } from "./ui/recorded.ts";
 import { createRoadmapView } from "./view/roadmap-view.ts";
 

@@ -1,19 +1,13 @@
 // What each step claims: its sentences on several seeds, that its own flags make its difference, and its diff.
 
 import { describe, expect, test } from "vitest";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import {
-  CRITERIA,
-  type FaultStep,
-  formatValue,
-  type MetricId,
-  type Story,
-} from "../index.ts";
+import { DEBT_PROGRAMS } from "#dashboard/tools/playground/roadmap-code.ts";
+import { LAST_STAGE } from "#mabeam/platform/index.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { CRITERIA, type FaultStep, formatValue, type MetricId, type Story } from "../index.ts";
 import { readFacts } from "../story/record.ts";
 import { STEPS } from "../story/steps.ts";
-import { LAST_STAGE } from "../../../mabeam/platform/index.ts";
-import { DEBT_PROGRAMS } from "../../../dashboard/tools/playground/roadmap-code.ts";
 import { RECORDED } from "./ui/recorded.ts";
 import { diffLines } from "./ui/roadmap-page.tsx";
 import { describeStep, formatMetric, judgeStep, SCORECARD } from "./ui/wording.ts";

@@ -1,7 +1,7 @@
 /** Runs one step of the Roadmap page before and after its phase, or measures one metric at every stage. */
 
-import type { JobHost } from "../../../analysis/experiments/feature-job.ts";
-import { ensure } from "../../../beam/base/index.ts";
+import type { JobHost } from "#analysis/experiments/feature-job.ts";
+import { ensure } from "#beam/base/index.ts";
 import { CRITERIA } from "../criteria/all.ts";
 import type { Configuration, Readings } from "../criteria/criterion.ts";
 import { meets } from "../measure/evaluate.ts";

@@ -1,12 +1,12 @@
 /** The fault of each step of the Roadmap page, and how its outcome is read from a run. */
 
-import { ensure, SECOND_US } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import { readAgents, readCensus, readStage } from "../../../mabeam/platform/index.ts";
-import { HEALTH_MONITOR } from "../../../foundation/health/index.ts";
-import { countLegacyNames, readRegistryStatus } from "../../../foundation/registry/switching/index.ts";
+import { ensure, SECOND_US } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { HEALTH_MONITOR } from "#foundation/health/index.ts";
+import { countLegacyNames, readRegistryStatus } from "#foundation/registry/switching/index.ts";
+import { readAgents, readCensus, readStage } from "#mabeam/platform/index.ts";
 import type { ObservedRun, ShownAt } from "../criteria/criterion.ts";
 import { copiesOf, named } from "../experiments/observe.ts";
 import type {

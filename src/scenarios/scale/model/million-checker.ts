@@ -3,12 +3,12 @@
  * the keepers have seen. This also implies that a dead keeper leaves no unlinked resident behind.
  */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import { censusOf } from "../../../beam/world/checkers/census-reader.ts";
-import type { Checker, RunningChecker } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import { watch } from "../../../beam/world/checkers/watch.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { censusOf } from "#beam/world/checkers/census-reader.ts";
+import type { Checker, RunningChecker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
 import { type KeeperState, keeperName } from "./million-town.ts";
 
 /** Named processes beside the keepers. */

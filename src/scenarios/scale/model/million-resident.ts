@@ -16,7 +16,7 @@ import {
   Raise,
   receiveWithin,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import { farFriendOf, nextDoor, scatter, type TownPlan } from "./million-streets.ts";
 
 /** The public table that maps each house number to its resident's pid. */

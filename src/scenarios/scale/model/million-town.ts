@@ -14,7 +14,7 @@ import {
   type Module,
   Pid,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   defineServer,
   defineSupervisor,
@@ -23,8 +23,8 @@ import {
   PLATFORM_MODULES,
   started,
   supervisor,
-} from "../../../beam/otp/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
+} from "#beam/otp/index.ts";
+import { ROOT } from "#beam/world/root.ts";
 import type { MillionParameters } from "../scenarios/million.ts";
 import { HOUSES, residentModule, tell } from "./million-resident.ts";
 import { houseAt, housesOf, planTown, type TownPlan } from "./million-streets.ts";
@@ -71,7 +71,7 @@ export const TOWN_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof TOWN_EVENTS> {}
 }
 

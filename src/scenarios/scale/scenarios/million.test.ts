@@ -1,11 +1,11 @@
 // The town reaches its size, residents exit and are replaced, rumours spread, and no process is unaccounted for.
 
 import { describe, expect, test } from "vitest";
-import { narrate } from "../../../analysis/narration/narrate.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
+import { narrate } from "#analysis/narration/narrate.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { nobodyLost } from "../model/million-checker.ts";
 import { farFriendOf, housesOf, nextDoor, planTown } from "../model/million-streets.ts";
 import type { KeeperState } from "../model/million-town.ts";

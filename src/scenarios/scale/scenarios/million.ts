@@ -3,9 +3,9 @@
  * Some residents exit or crash and are replaced. An idle process costs no events.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Invite } from "../../../analysis/run/invitations.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Invite } from "#analysis/run/invitations.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { nobodyLost } from "../model/million-checker.ts";
 import { planOf, townModules } from "../model/million-town.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { World } from "../../../beam/world/world.ts";
+import { World } from "#beam/world/world.ts";
 import { firstValueOf, type GossipState, gossiperName, thousandNodes } from "./thousand-nodes.ts";
 
 it("every process of the gossip finds the average of all, and nothing is lost on the way", () => {

@@ -6,15 +6,8 @@
  * the same node or, for a given percentage, processes on a peer node; peers lie 1, 2, 4, … nodes ahead.
  */
 
-import {
-  type Context,
-  enterLoop,
-  isTagged,
-  type Module,
-  type Pid,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
+import { type Context, enterLoop, isTagged, type Module, type Pid, type Term } from "#beam/kernel/index.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
 
 export type GossipState = readonly [sum: number, weight: number];
 

@@ -1,6 +1,6 @@
 /** English sentences for the events of this feature. */
 
-import type { MessagesFor } from "../../../beam/world/messages.ts";
+import type { MessagesFor } from "#beam/world/messages.ts";
 import type { TOWN_EVENTS } from "../model/million-town.ts";
 
 export const en = {

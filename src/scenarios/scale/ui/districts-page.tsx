@@ -1,19 +1,19 @@
 /** All districts under their supervisor, and one of them enlarged: a killed keeper takes only its own residents with it. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Branches } from "../../../dashboard/parts/picture/lifeline.tsx";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { Panel, Pill } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Queue } from "../../../dashboard/parts/picture/queue.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Branches } from "#dashboard/parts/picture/lifeline.tsx";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { Panel, Pill } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Queue } from "#dashboard/parts/picture/queue.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { Town } from "../view/districts-view.ts";
 
 type Focus = NonNullable<Town["focus"]>;

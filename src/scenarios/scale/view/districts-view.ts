@@ -1,9 +1,9 @@
 /** The districts of `million`, read from their keepers, so that a frame never walks the processes. */
 
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import { processAt } from "../../../beam/world/process-at.ts";
-import type { World } from "../../../beam/world/world.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import { processAt } from "#beam/world/process-at.ts";
+import type { World } from "#beam/world/world.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { housesOf } from "../model/million-streets.ts";
 import { isSuccessor, type KeeperState, keeperName, planOf } from "../model/million-town.ts";
 
@@ -21,7 +21,7 @@ export interface Town {
   } | null;
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly districts: { readonly town: Town | null };
   }

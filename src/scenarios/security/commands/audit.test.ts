@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import { main } from "../../../cli/main.ts";
+import { main } from "#cli/main.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "mabeam-audit-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,21 +1,21 @@
 /** `audit export` and `audit verify`: the audit log of a run as a file, and the check that such a file is untouched. */
 
 import { writeFileSync } from "node:fs";
-import { outcomesOf } from "../../../analysis/run/input-outcomes.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import { err, ok, type Result, SECOND_US } from "../../../beam/base/index.ts";
-import type { CommandContext, FeatureCommandBody } from "../../../worker/node/feature-command.ts";
-import { outputPath, readText } from "../../../worker/node/files.ts";
-import { startProgress } from "../../../worker/node/progress.ts";
-import { PLAN_USAGE, type RunPlan } from "../../../worker/node/run-options.ts";
-import { fail, note, parseOptions } from "../../../worker/node/subcommand.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { err, ok, type Result, SECOND_US } from "#beam/base/index.ts";
 import {
   AUDIT_FILE_BYTES_MAX,
   type AuditEntry,
   NO_HASH,
   verifyAuditFile,
   writeAuditFile,
-} from "../../../foundation/security/audit/index.ts";
+} from "#foundation/security/audit/index.ts";
+import type { CommandContext, FeatureCommandBody } from "#worker/node/feature-command.ts";
+import { outputPath, readText } from "#worker/node/files.ts";
+import { startProgress } from "#worker/node/progress.ts";
+import { PLAN_USAGE, type RunPlan } from "#worker/node/run-options.ts";
+import { fail, note, parseOptions } from "#worker/node/subcommand.ts";
 import { manifest } from "../manifest.ts";
 import { readAuditLog } from "./read-audit-log.ts";
 

@@ -1,8 +1,8 @@
 /** Finds the audit log in a cluster's replicated state. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { readVariables } from "../../../mabeam/variables/index.ts";
-import type { AuditEntry } from "../../../foundation/security/audit/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { AuditEntry } from "#foundation/security/audit/index.ts";
+import { readVariables } from "#mabeam/variables/index.ts";
 
 /** Its field in the replicated state. */
 const AUDIT_LOG = "audit";

@@ -1,8 +1,8 @@
 /** The access decision: authentication by signature, then authorisation by role. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { AuditRecord } from "../../../foundation/security/audit/index.ts";
-import { isSignedBy, publicKeyOf } from "../../../foundation/security/signatures/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { AuditRecord } from "#foundation/security/audit/index.ts";
+import { isSignedBy, publicKeyOf } from "#foundation/security/signatures/index.ts";
 import { BUGS, type SecurityBug } from "./names.ts";
 import { isPermitted } from "./policy.ts";
 import { type AccessRequest, isBody, statementOf } from "./requests.ts";

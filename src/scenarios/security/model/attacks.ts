@@ -3,10 +3,10 @@
  * messages, but it has no key except its own.
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { CommandRule } from "../../../foundation/consensus/index.ts";
-import type { BallotRule } from "../../../mabeam/protocols/index.ts";
-import type { AnswerRule } from "../../../mabeam/rounds/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { CommandRule } from "#foundation/consensus/index.ts";
+import type { BallotRule } from "#mabeam/protocols/index.ts";
+import type { AnswerRule } from "#mabeam/rounds/index.ts";
 import { localPolicy } from "./local-policy.ts";
 import { FORGER } from "./names.ts";
 import { isBody } from "./requests.ts";

@@ -1,14 +1,14 @@
 /** The commands that the console submits for a user, each signed with that user's key. */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import { ROSTER } from "../../../mabeam/platform/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { ROSTER } from "#mabeam/platform/index.ts";
 import {
   agentsUp,
   type OpenCommand,
   type VariablesState,
   type VoteCommand,
   variableOf,
-} from "../../../mabeam/variables/index.ts";
+} from "#mabeam/variables/index.ts";
 import { attackedId, FALSE_REASONS } from "./attacks.ts";
 import { type Change, type ConsoleRequest, FORGE_UPDATES, SECURITY } from "./names.ts";
 import { isBody, signed } from "./requests.ts";

@@ -4,8 +4,8 @@
  * It enforces nothing. If it dies, access control goes on, and its successor is given the open requests.
  */
 
-import { type Context, emit, isTagged, type Module, type Term } from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
+import { type Context, emit, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
 import {
   type Answered,
   CONSENSUS,
@@ -18,15 +18,10 @@ import {
   type SubmitResult,
   submitAsync,
   tickLog,
-} from "../../../foundation/consensus/index.ts";
-import { localView } from "../../../mabeam/coordination/index.ts";
-import {
-  agentsUp,
-  changeOf,
-  isUndecidedOrPending,
-  type VariablesState,
-} from "../../../mabeam/variables/index.ts";
-import { type AuditEntry, describeRequest } from "../../../foundation/security/audit/index.ts";
+} from "#foundation/consensus/index.ts";
+import { type AuditEntry, describeRequest } from "#foundation/security/audit/index.ts";
+import { localView } from "#mabeam/coordination/index.ts";
+import { agentsUp, changeOf, isUndecidedOrPending, type VariablesState } from "#mabeam/variables/index.ts";
 import type { Decided } from "./access.ts";
 import { commandFor, proposalIdOf, type Voting } from "./console-commands.ts";
 import { keepPolicy } from "./local-policy.ts";

@@ -1,6 +1,6 @@
 /** The events of the security console. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 
 export const SECURITY_EVENTS = {
   "security.denied": {
@@ -17,6 +17,6 @@ export const SECURITY_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof SECURITY_EVENTS> {}
 }

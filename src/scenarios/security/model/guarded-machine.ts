@@ -3,18 +3,13 @@
  * Raft log still cannot get past the check, and the audit log is as durable as the variables.
  */
 
-import { isTagged, type Term } from "../../../beam/kernel/index.ts";
-import type { TeamState } from "../../../mabeam/platform/index.ts";
-import {
-  type Applied,
-  type AppliedEntry,
-  DEFERRED,
-  type StateMachine,
-} from "../../../foundation/consensus/index.ts";
-import type { BallotTopic } from "../../../mabeam/protocols/index.ts";
-import { openStepsIn } from "../../../mabeam/rounds/index.ts";
-import { findProposal, parseCommand, variablesOf } from "../../../mabeam/variables/index.ts";
-import { type AuditEntry, appendEntry } from "../../../foundation/security/audit/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
+import { type Applied, type AppliedEntry, DEFERRED, type StateMachine } from "#foundation/consensus/index.ts";
+import { type AuditEntry, appendEntry } from "#foundation/security/audit/index.ts";
+import type { TeamState } from "#mabeam/platform/index.ts";
+import type { BallotTopic } from "#mabeam/protocols/index.ts";
+import { openStepsIn } from "#mabeam/rounds/index.ts";
+import { findProposal, parseCommand, variablesOf } from "#mabeam/variables/index.ts";
 import { type Decided, decide, isDecided, recordOf } from "./access.ts";
 import {
   ADMIN,

@@ -1,6 +1,6 @@
 /** A node's copy of the policy, which its console keeps for the processes that verify messages outside the Raft log. */
 
-import type { Context, Node } from "../../../beam/kernel/index.ts";
+import type { Context, Node } from "#beam/kernel/index.ts";
 import { CONSOLE } from "./names.ts";
 import { initialPolicy, type Policy } from "./policy.ts";
 

@@ -1,6 +1,6 @@
 /** Role-based access control: what each role may do to which variables and agents. Whatever is not listed is denied. */
 
-import type { AuditRecord } from "../../../foundation/security/audit/index.ts";
+import type { AuditRecord } from "#foundation/security/audit/index.ts";
 import { ADMIN, CLUSTER, FORGER, type Role } from "./names.ts";
 
 export interface Permission {

@@ -3,10 +3,10 @@
  * can still count. The receiver hands its decision to its node's console, which brings it into the audit log.
  */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { localView } from "../../../mabeam/coordination/index.ts";
-import type { BallotRule } from "../../../mabeam/protocols/index.ts";
-import type { AnswerRule } from "../../../mabeam/rounds/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { localView } from "#mabeam/coordination/index.ts";
+import type { BallotRule } from "#mabeam/protocols/index.ts";
+import type { AnswerRule } from "#mabeam/rounds/index.ts";
 import { type Decided, decide, recordOf } from "./access.ts";
 import { localPolicy } from "./local-policy.ts";
 import { BUGS, CONSOLE, RECORD, SEND_BALLOT } from "./names.ts";

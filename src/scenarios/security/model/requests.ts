@@ -1,9 +1,9 @@
 /** Reads the commands of the Raft log as requests for access, and attaches credentials to them. */
 
-import { isTagged, type Term } from "../../../beam/kernel/index.ts";
-import { ROSTER } from "../../../mabeam/platform/index.ts";
-import { findProposal, parseCommand, type VariablesState } from "../../../mabeam/variables/index.ts";
-import { publicKeyOf, signAs } from "../../../foundation/security/signatures/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
+import { publicKeyOf, signAs } from "#foundation/security/signatures/index.ts";
+import { ROSTER } from "#mabeam/platform/index.ts";
+import { findProposal, parseCommand, type VariablesState } from "#mabeam/variables/index.ts";
 import { CLUSTER, SECURITY } from "./names.ts";
 
 export type Body = { readonly [field: string]: Term };

@@ -1,7 +1,7 @@
 /** Who signs what goes into the Raft log: an agent its own votes, and a node everything else that its processes submit. */
 
-import type { CommandRule } from "../../../foundation/consensus/index.ts";
-import type { VoteRule } from "../../../mabeam/agents/core/index.ts";
+import type { CommandRule } from "#foundation/consensus/index.ts";
+import type { VoteRule } from "#mabeam/agents/core/index.ts";
 import { ADMIN, CLUSTER } from "./names.ts";
 import { authorOf, bodyOf, credentialsFor, signed } from "./requests.ts";
 

@@ -1,8 +1,8 @@
 /** The replicated state with this feature: the platform's, with the policy and the audit log beside it. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
-import { readTeam, type TeamState } from "../../../mabeam/platform/index.ts";
-import type { AuditEntry } from "../../../foundation/security/audit/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { AuditEntry } from "#foundation/security/audit/index.ts";
+import { readTeam, type TeamState } from "#mabeam/platform/index.ts";
 import type { Role } from "./names.ts";
 import type { Policy } from "./policy.ts";
 

@@ -3,9 +3,9 @@
  * in a round. A signature also covers what was asked, so that it is of no use for another proposal, value or step.
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
-import type { BallotTopic } from "../../../mabeam/protocols/index.ts";
-import type { Answer } from "../../../mabeam/rounds/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import type { BallotTopic } from "#mabeam/protocols/index.ts";
+import type { Answer } from "#mabeam/rounds/index.ts";
 import { type AccessRequest, type Body, credentialsFor, credentialsOf } from "./requests.ts";
 
 export function ballotRequest(ballot: Body, { proposal, agent, values }: BallotTopic): AccessRequest {

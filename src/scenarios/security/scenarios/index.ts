@@ -1,8 +1,8 @@
 /** security: the platform behind access control, with a viewer who oversteps and an operator who forges votes. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { platformPreset } from "../../platform/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { FEATURE } from "../feature.ts";

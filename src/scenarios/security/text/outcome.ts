@@ -1,11 +1,11 @@
 /** What came of a request through the security console, for the status line. */
 
-import { final, waiting } from "../../../analysis/faults/aftermath.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { describeAction } from "../../../beam/world/input.ts";
-import type { Messages } from "../../../beam/world/messages.ts";
-import { readServerState, readTeam } from "../../../mabeam/platform/index.ts";
-import { findProposal } from "../../../mabeam/variables/index.ts";
+import { final, waiting } from "#analysis/faults/aftermath.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { describeAction } from "#beam/world/input.ts";
+import type { Messages } from "#beam/world/messages.ts";
+import { readServerState, readTeam } from "#mabeam/platform/index.ts";
+import { findProposal } from "#mabeam/variables/index.ts";
 import { ACTIONS } from "../actions.ts";
 import type { Console } from "../model/console.ts";
 import { CONSOLE } from "../model/names.ts";

@@ -3,8 +3,8 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { playPreset } from "../../../testing/testkit/sim/play-preset.ts";
-import { PictureWidth } from "../../../dashboard/parts/picture/picture.tsx";
+import { PictureWidth } from "#dashboard/parts/picture/picture.tsx";
+import { playPreset } from "#testing/testkit/sim/play-preset.ts";
 import { manifest } from "../manifest.ts";
 import { createSecurityView } from "../view/security-view.ts";
 import { lastAttack, nextStep, outcomeOf, switchSignatures } from "./attack.ts";

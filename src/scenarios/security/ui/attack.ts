@@ -1,8 +1,8 @@
 /** The forger's attack, the page's sentence about it, and the next thing to try. */
 
-import { percentText, pluralize } from "../../../beam/base/index.ts";
-import type { Action } from "../../../worker/protocol.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
+import { percentText, pluralize } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
+import type { Action } from "#worker/protocol.ts";
 import { FORGER } from "../model/names.ts";
 import type { ForgeryReading } from "../readings.ts";
 import type { SecurityData } from "../view/security-view.ts";

@@ -1,12 +1,12 @@
 /** Signed and forged ballots at the guard, and what was counted. It shows the latest attack on the guard as it is now. */
 
 import type { ReactNode } from "react";
-import type { Action } from "../../../worker/protocol.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { AgentShape, Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { type Point, translate } from "#dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import { AgentShape, Badge, Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import type { Action } from "#worker/protocol.ts";
 import { FORGER } from "../model/names.ts";
 import type { ForgeryReading } from "../readings.ts";
 import type { SecurityData } from "../view/security-view.ts";

@@ -1,7 +1,22 @@
 /** The Security page: forged votes with and without signatures, the audit log, and the roles. */
 
 import { type ReactNode, useState } from "react";
-import { decodeFile, tooManyBytes } from "../../../beam/base/index.ts";
+import { decodeFile, tooManyBytes } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import {
+  type CardPanel,
+  defineTable,
+  flagCell,
+  listActionForms,
+  type PanelList,
+  type Sections,
+} from "#dashboard/parts/panel-types.ts";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { saveFile } from "#dashboard/shell/save-file.ts";
 import {
   AUDIT_FILE_BYTES_MAX,
   type AuditEntry,
@@ -10,22 +25,7 @@ import {
   type Verdict,
   verifyAuditFile,
   writeAuditFile,
-} from "../../../foundation/security/audit/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import {
-  type CardPanel,
-  defineTable,
-  flagCell,
-  listActionForms,
-  type PanelList,
-  type Sections,
-} from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { saveFile } from "../../../dashboard/shell/save-file.ts";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
+} from "#foundation/security/audit/index.ts";
 import { ADMIN, FORGER, ROLES } from "../model/names.ts";
 import { PERMISSIONS, type Permission } from "../model/policy.ts";
 import type { SecurityData } from "../view/security-view.ts";

@@ -1,9 +1,9 @@
 /** The guard and the ballots that it lets through, with their text alternative. */
 
 import type { ReactNode } from "react";
-import { pluralize } from "../../../beam/base/index.ts";
-import type { Action } from "../../../worker/protocol.ts";
-import { type LegendEntry, Picture, type PictureProps } from "../../../dashboard/parts/picture/picture.tsx";
+import { pluralize } from "#beam/base/index.ts";
+import { type LegendEntry, Picture, type PictureProps } from "#dashboard/parts/picture/picture.tsx";
+import type { Action } from "#worker/protocol.ts";
 import type { SecurityData } from "../view/security-view.ts";
 import { formatScore, lastAttack } from "./attack.ts";
 import { GuardScene } from "./guard-scene.tsx";

@@ -1,10 +1,10 @@
 /** Reads the policy and the audit log into what the Security page shows. */
 
-import type { Sample } from "../../../analysis/run/samples.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { featureSample, type PlatformSample, readMetric } from "../../../mabeam/platform/index.ts";
-import { openStepsIn } from "../../../mabeam/rounds/index.ts";
-import type { AuditEntry } from "../../../foundation/security/audit/index.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import type { AuditEntry } from "#foundation/security/audit/index.ts";
+import { featureSample, type PlatformSample, readMetric } from "#mabeam/platform/index.ts";
+import { openStepsIn } from "#mabeam/rounds/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { manifest } from "../manifest.ts";
 import type { Role } from "../model/names.ts";
 import { principalsOf, readSecured, roleOf, type SecuredState } from "../model/state.ts";
@@ -23,7 +23,7 @@ export interface SecurityData extends SecurityReading {
   readonly audit: readonly AuditEntry[];
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly security: { readonly data: SecurityData | null };
   }

@@ -1,6 +1,6 @@
 /** A gateway's calls to replicas on behalf of a request, as the response reports them. */
 
-import { nodeName } from "../../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import { REPLICAS, type Track } from "./names.ts";
 import type { Inference } from "./replica.ts";
 

@@ -6,22 +6,15 @@
  * Invariant: a node's drain is confirmed only when it is no endpoint and has answered all its requests.
  */
 
-import {
-  type Context,
-  isTagged,
-  type Module,
-  type Pid,
-  type Ref,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, type From, noreply, replyTo, started } from "../../../beam/otp/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Ref, type Term } from "#beam/kernel/index.ts";
+import { defineServer, type From, noreply, replyTo, started } from "#beam/otp/index.ts";
 import {
   connectedMembers,
   ENDPOINTS,
   GEOGRAPHY,
   NODES_WITHOUT_TRAFFIC,
   ORCHESTRATOR,
-} from "../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import { HANDLER_DEADLINE_US } from "./attempts.ts";
 import { WINDOW_US } from "./gateway-counts.ts";
 import { BALANCER, DRAIN_DOES_NOT_WAIT, GATEWAY } from "./names.ts";

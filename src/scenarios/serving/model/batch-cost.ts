@@ -9,7 +9,7 @@
  * @reference parameters Serving: settings
  */
 
-import { virtualDurationUs } from "../../../ml/learning/index.ts";
+import { virtualDurationUs } from "#ml/learning/index.ts";
 
 /** Launching the graph, and copying to and from the device. */
 const BATCH_US = 22_000;

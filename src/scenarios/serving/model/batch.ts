@@ -5,13 +5,9 @@
  * Invariant: a batch leaves its node only after a replica there has failed. A long queue is no reason.
  */
 
-import type { Context, Ref } from "../../../beam/kernel/index.ts";
-import { connectedMembers } from "../../../mabeam/platform/index.ts";
-import {
-  admitCall,
-  type BreakerConfig,
-  settleCall,
-} from "../../../foundation/circuit-breaker/index.ts";
+import type { Context, Ref } from "#beam/kernel/index.ts";
+import { admitCall, type BreakerConfig, settleCall } from "#foundation/circuit-breaker/index.ts";
+import { connectedMembers } from "#mabeam/platform/index.ts";
 import { ATTEMPTS_MAX, type Attempt, guardName, type Route } from "./attempts.ts";
 import { batchCostUs } from "./batch-cost.ts";
 import { REPLICAS } from "./names.ts";

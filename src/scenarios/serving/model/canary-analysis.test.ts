@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { createPrng } from "../../../beam/base/index.ts";
+import { createPrng } from "#beam/base/index.ts";
 import { type CanaryRules, judgeCanary, type Tally } from "./canary-analysis.ts";
 
 const THRESHOLD: CanaryRules = { canaryTest: "threshold", canaryRequests: 60 };

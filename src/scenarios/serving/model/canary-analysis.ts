@@ -16,7 +16,7 @@
  * @reference parameters Serving: releases
  */
 
-import { percentText } from "../../../beam/base/index.ts";
+import { percentText } from "#beam/base/index.ts";
 import type { CanaryTest, Track } from "./names.ts";
 import { isTruncated, testSequentially } from "./sequential-test.ts";
 

@@ -14,10 +14,10 @@ import {
   type Pid,
   type Ref,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { ln } from "../../../beam/numeric/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { tryPersist } from "../../../foundation/service/index.ts";
+} from "#beam/kernel/index.ts";
+import { ln } from "#beam/numeric/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { tryPersist } from "#foundation/service/index.ts";
 import { CLIENT_DEADLINE_US, type Exchange, handleExchange } from "./exchanges.ts";
 import { WINDOW_US } from "./gateway-counts.ts";
 import { BALANCER, CLIENT, FORGETS_UNANSWERED } from "./names.ts";

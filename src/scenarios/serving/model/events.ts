@@ -1,6 +1,6 @@
 /** The domain events of model serving. */
 
-import type { EventsOf } from "../../../beam/kernel/index.ts";
+import type { EventsOf } from "#beam/kernel/index.ts";
 
 /** Too frequent for the trace: they only feed the node's metrics. */
 export const METRIC_EVENTS = {
@@ -89,6 +89,6 @@ export const SERVING_EVENTS = {
   },
 } as const;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents extends EventsOf<typeof SERVING_EVENTS & typeof METRIC_EVENTS> {}
 }

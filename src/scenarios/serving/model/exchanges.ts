@@ -1,7 +1,7 @@
 /** The user's requests, which the client sends and keeps for the page. */
 
-import { type Context, emit, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import { reportRefused } from "../../../beam/world/outcomes.ts";
+import { type Context, emit, isTagged, type Term } from "#beam/kernel/index.ts";
+import { reportRefused } from "#beam/world/outcomes.ts";
 import { type Attempt, HANDLER_DEADLINE_US } from "./attempts.ts";
 import type { Client } from "./client.ts";
 import { WINDOW_US } from "./gateway-counts.ts";

@@ -1,6 +1,6 @@
 /** The flawed versions that a user can deploy. Nothing marks them as flawed: they have to be caught by measurement. */
 
-import { layersOf, type ModelShape } from "../../../ml/learning/index.ts";
+import { layersOf, type ModelShape } from "#ml/learning/index.ts";
 import type { Flaw } from "./names.ts";
 import type { Candidate } from "./registry.ts";
 import type { StoredModel } from "./stored-model.ts";

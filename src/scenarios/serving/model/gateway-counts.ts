@@ -1,6 +1,6 @@
 /** What a gateway counts and measures. Once a second it reports to the registry what it measured of a canary. */
 
-import type { Context, Ref } from "../../../beam/kernel/index.ts";
+import type { Context, Ref } from "#beam/kernel/index.ts";
 import type { Route } from "./attempts.ts";
 import { type Outcome, talliesOf } from "./measurement.ts";
 import { localRegistry, submitCommand } from "./registry-server.ts";

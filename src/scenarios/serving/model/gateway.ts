@@ -7,17 +7,10 @@
  * - A version is judged from the start of its batch. The wait in the queue is the node's, and says nothing about the version.
  */
 
-import {
-  answerTo,
-  type Context,
-  isTagged,
-  type Module,
-  type Ref,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineServer, noreply, sameTerm, started } from "../../../beam/otp/index.ts";
-import type { LearningTask } from "../../../mabeam/platform/index.ts";
-import { recordMetrics } from "../../../foundation/telemetry/index.ts";
+import { answerTo, type Context, isTagged, type Module, type Ref, type Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, noreply, sameTerm, started } from "#beam/otp/index.ts";
+import { recordMetrics } from "#foundation/telemetry/index.ts";
+import type { LearningTask } from "#mabeam/platform/index.ts";
 import { type Attempt, HANDLER_DEADLINE_US, type Route } from "./attempts.ts";
 import {
   type Batch,

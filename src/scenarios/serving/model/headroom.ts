@@ -1,8 +1,8 @@
 /** Headroom: how many times its present traffic a node could serve. The gateway measures it from its own batch times and arrivals. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { recordMetrics } from "../../../foundation/telemetry/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { recordMetrics } from "#foundation/telemetry/index.ts";
 
 export type Meter = {
   /** The arrivals in each second since the traffic last changed, oldest first. */

@@ -7,17 +7,17 @@
  * Invariant: the control trains on the same batch, and the batch counts towards the agent's budget of examples.
  */
 
-import { createPrng, err, ok, type Result } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { quoted } from "../../../beam/world/faults/tokens.ts";
+import { createPrng, err, ok, type Result } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { quoted } from "#beam/world/faults/tokens.ts";
+import { getDataset, optionsOf } from "#mabeam/agents/core/index.ts";
 import {
   type AgentState,
   computeNow,
   type LearningTask,
   MODEL_SOURCES,
   taskOf,
-} from "../../../mabeam/platform/index.ts";
-import { getDataset, optionsOf } from "../../../mabeam/agents/core/index.ts";
+} from "#mabeam/platform/index.ts";
 import {
   type Dataset,
   drawRows,
@@ -27,7 +27,7 @@ import {
   type PackedModel,
   takeRows,
   trainOnRows,
-} from "../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 import { parseRequest, requestBody } from "./protocol.ts";
 import { networkInputs } from "./served-rows.ts";
 

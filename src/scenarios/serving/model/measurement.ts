@@ -1,6 +1,6 @@
 /** What a gateway measures of each request. */
 
-import { type ClassScores, type Dataset, softmax } from "../../../ml/learning/index.ts";
+import { type ClassScores, type Dataset, softmax } from "#ml/learning/index.ts";
 import { addTally, NO_TALLIES, type Tallies } from "./canary-analysis.ts";
 import type { Track } from "./names.ts";
 

@@ -1,6 +1,6 @@
 /** What a gateway records in its own node's telemetry. Malformed requests are left out: they say nothing about the node. */
 
-import type { DeclaredMetric } from "../../../foundation/telemetry/index.ts";
+import type { DeclaredMetric } from "#foundation/telemetry/index.ts";
 
 export const METRICS = {
   requests: {

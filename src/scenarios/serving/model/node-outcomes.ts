@@ -1,7 +1,7 @@
 /** The load balancer's count of how each node's requests ended. Only it knows both the node and the time that the client has waited. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
-import { defineHook } from "../../../foundation/hooks/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { defineHook } from "#foundation/hooks/index.ts";
 import { attributeToNode, type Served } from "./objectives.ts";
 
 /** The run's latency objective. */

@@ -1,12 +1,12 @@
 /** Serving's service-level objectives. The clients feed two with what they saw, and the nodes one with the served model's score. */
 
-import type { Context } from "../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import {
   attributeOutcomes,
   type Outcomes,
   reportOutcomes,
   type ServiceLevelObjective,
-} from "../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import { TOLERANCE } from "./canary-analysis.ts";
 import { HIDES_LATE } from "./names.ts";
 import { localRegistry } from "./registry-server.ts";

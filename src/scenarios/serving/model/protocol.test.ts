@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { openOnTable } from "../../../testing/testkit/sim/run-on-table.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import { learningTaskOf } from "../../../mabeam/platform/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { learningTaskOf } from "#mabeam/platform/index.ts";
+import { openOnTable } from "#testing/testkit/sim/run-on-table.ts";
 import { summarizeServing } from "../readings.ts";
 import { parseRequest, requestBody } from "./protocol.ts";
 

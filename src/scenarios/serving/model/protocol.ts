@@ -15,10 +15,10 @@
  */
 
 import * as v from "valibot";
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import { quoted } from "../../../beam/world/faults/tokens.ts";
-import type { LearningTask } from "../../../mabeam/platform/index.ts";
-import { PIXEL_MAX, type Preprocessing } from "../../../ml/learning/index.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { quoted } from "#beam/world/faults/tokens.ts";
+import type { LearningTask } from "#mabeam/platform/index.ts";
+import { PIXEL_MAX, type Preprocessing } from "#ml/learning/index.ts";
 import { largestOf, probabilitiesOf } from "./measurement.ts";
 import type { Inference, Rows } from "./replica.ts";
 import { encodeRow, requestColumns } from "./served-rows.ts";

@@ -3,16 +3,10 @@
  * that the user has labelled.
  */
 
-import { isTagged } from "../../../beam/kernel/index.ts";
-import { type AgentRole, computeThen } from "../../../mabeam/platform/index.ts";
-import { currentRows } from "../../../mabeam/agents/core/index.ts";
-import {
-  type Dataset,
-  evaluate,
-  flopsOfForward,
-  type PackedModel,
-  withWeights,
-} from "../../../ml/learning/index.ts";
+import { isTagged } from "#beam/kernel/index.ts";
+import { currentRows } from "#mabeam/agents/core/index.ts";
+import { type AgentRole, computeThen } from "#mabeam/platform/index.ts";
+import { type Dataset, evaluate, flopsOfForward, type PackedModel, withWeights } from "#ml/learning/index.ts";
 import { totalLossOn, trainOnLabelled } from "./labelled.ts";
 import { MODEL_REGISTRY } from "./names.ts";
 import { type Candidate, type Registry, wantsScore, whyNotWanted } from "./registry.ts";

@@ -2,17 +2,9 @@
  * A node's access to the model registry: it keeps a copy in a table, and submits the commands of agents and users.
  */
 
-import {
-  type Context,
-  emit,
-  isTagged,
-  type Module,
-  type Ref,
-  type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import { userRequestIn } from "../../../beam/world/requests.ts";
-import { currentTaskOf } from "../../../mabeam/platform/index.ts";
+import { type Context, emit, isTagged, type Module, type Ref, type Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { userRequestIn } from "#beam/world/requests.ts";
 import {
   type Answered,
   handleLogMessage,
@@ -25,9 +17,10 @@ import {
   submitInOrder,
   submitOnce,
   tickLog,
-} from "../../../foundation/consensus/index.ts";
-import { hasDrifted } from "../../../mabeam/agents/core/index.ts";
-import type { ModelShape } from "../../../ml/learning/index.ts";
+} from "#foundation/consensus/index.ts";
+import { hasDrifted } from "#mabeam/agents/core/index.ts";
+import { currentTaskOf } from "#mabeam/platform/index.ts";
+import type { ModelShape } from "#ml/learning/index.ts";
 import { flawedCopy } from "./flaws.ts";
 import { parseLabelled } from "./labelled.ts";
 import { largestOf } from "./measurement.ts";

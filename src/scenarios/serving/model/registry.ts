@@ -3,10 +3,10 @@
  * reaches the same verdict on a canary, and a change of leader loses none.
  */
 
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { type DeclaredEvents, type EventName, isTagged, type Term } from "../../../beam/kernel/index.ts";
-import type { Applied, AppliedEntry, StateMachine } from "../../../foundation/consensus/index.ts";
-import type { ModelShape } from "../../../ml/learning/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { type DeclaredEvents, type EventName, isTagged, type Term } from "#beam/kernel/index.ts";
+import type { Applied, AppliedEntry, StateMachine } from "#foundation/consensus/index.ts";
+import type { ModelShape } from "#ml/learning/index.ts";
 import {
   addTally,
   type CanaryRules,

@@ -3,11 +3,11 @@
  * a canary that crashes or hangs leaves the stable version running.
  */
 
-import { memoizeByObject } from "../../../beam/base/index.ts";
-import { type Context, isTagged, type Module, type Pid, type Term } from "../../../beam/kernel/index.ts";
-import { defineServer, type From, noreply, reply, replyTo, started } from "../../../beam/otp/index.ts";
-import { taskOf } from "../../../mabeam/platform/index.ts";
-import { type ClassScores, flopsOfLayers } from "../../../ml/learning/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Term } from "#beam/kernel/index.ts";
+import { defineServer, type From, noreply, reply, replyTo, started } from "#beam/otp/index.ts";
+import { taskOf } from "#mabeam/platform/index.ts";
+import { type ClassScores, flopsOfLayers } from "#ml/learning/index.ts";
 import { batchCostUs } from "./batch-cost.ts";
 import { MIXES_UP_BATCH } from "./names.ts";
 import { type ModelVersion, versionIn } from "./registry.ts";

@@ -1,8 +1,8 @@
 /** The messages between a gateway and its callers. */
 
-import { memoizeByObject, nodeName } from "../../../beam/base/index.ts";
-import { type Context, isTagged, type Pid, type Term } from "../../../beam/kernel/index.ts";
-import { currentTaskOf, type LearningTask, taskOf } from "../../../mabeam/platform/index.ts";
+import { memoizeByObject, nodeName } from "#beam/base/index.ts";
+import { type Context, isTagged, type Pid, type Term } from "#beam/kernel/index.ts";
+import { currentTaskOf, type LearningTask, taskOf } from "#mabeam/platform/index.ts";
 import type { Attempt } from "./attempts.ts";
 import { type Asked, errorResponse, parseRequest, type Response } from "./protocol.ts";
 import { localRegistry } from "./registry-server.ts";

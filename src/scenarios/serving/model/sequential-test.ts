@@ -4,7 +4,7 @@
  * error rate. The test therefore needs no estimate of the stable version's rate, and as many answers at every rate.
  */
 
-import { logLikelihoodRatio, waldBounds } from "../../../beam/numeric/index.ts";
+import { logLikelihoodRatio, waldBounds } from "#beam/numeric/index.ts";
 
 interface Errors {
   readonly scored: number;

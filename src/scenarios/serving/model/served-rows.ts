@@ -3,9 +3,9 @@
  * takes: the network's inputs, followed for a table by the frame's values.
  */
 
-import { ensure, ok } from "../../../beam/base/index.ts";
-import { quoted } from "../../../beam/world/faults/tokens.ts";
-import type { LearningTask } from "../../../mabeam/platform/index.ts";
+import { ensure, ok } from "#beam/base/index.ts";
+import { quoted } from "#beam/world/faults/tokens.ts";
+import type { LearningTask } from "#mabeam/platform/index.ts";
 import {
   applyLayers,
   compressTail,
@@ -13,7 +13,7 @@ import {
   type Predictor,
   type Preprocessing,
   type RawValue,
-} from "../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 
 type Values = readonly (RawValue | boolean)[];
 

@@ -12,10 +12,10 @@
  * @reference parameters Serving: settings
  */
 
-import { memoizeByObject } from "../../../beam/base/index.ts";
-import type { Context } from "../../../beam/kernel/index.ts";
-import { type ConfigSchema, SETTINGS_ROW } from "../../../foundation/config/index.ts";
-import { CONFIG_SERVER, type Settings } from "../../../foundation/service/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { type ConfigSchema, SETTINGS_ROW } from "#foundation/config/index.ts";
+import { CONFIG_SERVER, type Settings } from "#foundation/service/index.ts";
 
 export const SETTINGS = {
   batchSize: { path: "serving.batch_size", title: "Inference batch size", type: "integer", min: 1, max: 32 },

@@ -3,16 +3,16 @@
  * nothing: offers and registry are both on the log, so after a failover the next one comes to the same decision.
  */
 
-import type { Context, Module, Term } from "../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../beam/otp/index.ts";
-import type { ModelSource } from "../../../mabeam/platform/index.ts";
+import type { Context, Module, Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
 import {
   handleLogMessage,
   type LogClient,
   openLog,
   submitOnce,
   tickLog,
-} from "../../../foundation/consensus/index.ts";
+} from "#foundation/consensus/index.ts";
+import type { ModelSource } from "#mabeam/platform/index.ts";
 import { MODEL_REGISTRY, SOURCE_PUBLISHER } from "./names.ts";
 import { type Candidate, type Registry, whyNotWanted } from "./registry.ts";
 

@@ -1,8 +1,8 @@
 /** A model as the registry keeps it, and how a replica turns it into something that predicts. */
 
-import { mistake } from "../../../beam/base/index.ts";
-import type { Context, Term } from "../../../beam/kernel/index.ts";
-import { MODEL_SOURCES, shapeFor, taskOf } from "../../../mabeam/platform/index.ts";
+import { mistake } from "#beam/base/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { MODEL_SOURCES, shapeFor, taskOf } from "#mabeam/platform/index.ts";
 import {
   areWeightsOf,
   type Layer,
@@ -12,7 +12,7 @@ import {
   type Predictor,
   shapeOfWeights,
   weightCount,
-} from "../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 
 export type StoredModel =
   /** An agent's network. */

@@ -1,6 +1,6 @@
 /** What is counted of the requests from outside the cluster. */
 
-import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "../../../beam/numeric/index.ts";
+import { EMPTY_HISTOGRAM, type Histogram, recordValue } from "#beam/numeric/index.ts";
 
 export type FailureCause = "noEndpoint" | "connection" | "timeout" | "serverError" | "badRequest";
 

@@ -5,7 +5,7 @@
  * Invariant: the client has at most one repetition under way.
  */
 
-import type { Context, Ref } from "../../../beam/kernel/index.ts";
+import type { Context, Ref } from "#beam/kernel/index.ts";
 import type { Answer } from "./exchanges.ts";
 
 /** Between two repetitions. */

@@ -1,8 +1,8 @@
 /** tuning-day: the landing run on a day with two peaks and slow machines, which no fixed batch size suits. */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { LANDING_PRESET, platformPreset } from "../../platform/index.ts";
 import { ACTIONS } from "../actions.ts";
 import { FEATURE } from "../feature.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tellEvent } from "../../../analysis/narration/narrate.ts";
+import { tellEvent } from "#analysis/narration/narrate.ts";
 import { judgeCanary } from "../model/canary-analysis.ts";
 import { BY_USER } from "../model/registry.ts";
 import { en } from "./en.ts";

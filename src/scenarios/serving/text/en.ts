@@ -1,8 +1,8 @@
 /** English sentences for the events of this feature. */
 
-import type { WorldMessage } from "../../../analysis/narration/narrate.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import type { MessagesFor } from "../../../beam/world/messages.ts";
+import type { WorldMessage } from "#analysis/narration/narrate.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { MessagesFor } from "#beam/world/messages.ts";
 import { verdictText } from "../model/canary-analysis.ts";
 import type { METRIC_EVENTS, SERVING_EVENTS } from "../model/events.ts";
 import { BY_USER } from "../model/registry.ts";

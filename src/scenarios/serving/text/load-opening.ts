@@ -1,7 +1,7 @@
 /** How an incident names a change of the traffic. */
 
-import { counted } from "../../../analysis/figures/numbers.ts";
-import type { FaultDeclaration } from "../../../beam/world/faults/fault-declaration.ts";
+import { counted } from "#analysis/figures/numbers.ts";
+import type { FaultDeclaration } from "#beam/world/faults/fault-declaration.ts";
 import type { ServingParameters } from "../feature.ts";
 
 /** The rate of one second varies by chance, so only a change by this factor has a direction. */

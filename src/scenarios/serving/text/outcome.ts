@@ -1,7 +1,7 @@
 /** The sentence above the page that says what became of a request or a deployment. */
 
-import { isTagged, type Node } from "../../../beam/kernel/index.ts";
-import type { Messages } from "../../../beam/world/messages.ts";
+import { isTagged, type Node } from "#beam/kernel/index.ts";
+import type { Messages } from "#beam/world/messages.ts";
 import { verdictText } from "../model/canary-analysis.ts";
 import { sourceOfFlawed } from "../model/flaws.ts";
 import { type Flaw, MODEL_REGISTRY } from "../model/names.ts";

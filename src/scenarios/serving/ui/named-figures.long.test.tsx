@@ -3,14 +3,14 @@
 
 import { act, fireEvent, screen } from "@testing-library/react";
 import { expect, test } from "vitest";
-import { FIGURES } from "../../../analysis/figures/named-figures.ts";
-import { MANIFESTS } from "../../../catalog/generated/manifests.ts";
-import { openLivePage } from "../../../testing/testkit/live-page.tsx";
-import { testSeeds } from "../../../testing/testkit/seeds.ts";
-import { compareViews, randomFault } from "../../../testing/testkit/sim/page-agreement.ts";
-import { createPrng } from "../../../beam/base/index.ts";
-import { rowCsv } from "../../../dashboard/pages/shared/ui/rows/readings.ts";
-import { runStore, uiStore } from "../../../dashboard/shell/state/hooks.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { MANIFESTS } from "#catalog/generated/manifests.ts";
+import { rowCsv } from "#dashboard/pages/shared/ui/rows/readings.ts";
+import { runStore, uiStore } from "#dashboard/shell/state/hooks.ts";
+import { openLivePage } from "#testing/testkit/live-page.tsx";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { compareViews, randomFault } from "#testing/testkit/sim/page-agreement.ts";
 import { summarizeServing } from "../readings.ts";
 
 const PAGES =

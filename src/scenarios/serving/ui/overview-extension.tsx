@@ -1,8 +1,8 @@
 /** Puts the prediction card on the platform's overview. */
 
 import { type ReactNode, useMemo } from "react";
-import type { ExtensionProps } from "../../../dashboard/page.ts";
-import { PredictionSlot } from "../../../dashboard/parts/slots/prediction-slot.ts";
+import type { ExtensionProps } from "#dashboard/page.ts";
+import { PredictionSlot } from "#dashboard/parts/slots/prediction-slot.ts";
 import { PredictionCard } from "./prediction-card.tsx";
 
 export function Extension({ Base, ...props }: ExtensionProps<"overview">): ReactNode {

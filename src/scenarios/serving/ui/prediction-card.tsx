@@ -5,13 +5,13 @@
 
 import { type CSSProperties, memo, type ReactNode, useCallback, useState } from "react";
 import { create } from "zustand";
-import { percentText } from "../../../beam/base/index.ts";
-import type { Action } from "../../../worker/protocol.ts";
-import { pixelsOf, SIDE, type Stroke } from "../../../ml/drawing.ts";
-import { Card } from "../../../dashboard/parts/page.tsx";
-import { uiStore } from "../../../dashboard/shell/state/hooks.ts";
-import { setPage } from "../../../dashboard/shell/state/ui-store.ts";
-import { DrawingPad } from "../../../dashboard/parts/widgets/drawing-pad.tsx";
+import { percentText } from "#beam/base/index.ts";
+import { Card } from "#dashboard/parts/page.tsx";
+import { DrawingPad } from "#dashboard/parts/widgets/drawing-pad.tsx";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { setPage } from "#dashboard/shell/state/ui-store.ts";
+import { pixelsOf, SIDE, type Stroke } from "#ml/drawing.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { PredictionAnswer, PredictionAssigns, WatchedPrediction } from "../view/prediction.ts";
 import { RowInput } from "./row-input.tsx";
 import "./prediction-card.css";

@@ -1,9 +1,9 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { createServingView } from "../view/serving-view.ts";
 import { nextStep, releaseOutcome } from "./release-outcome.ts";
 import { ReleaseScene } from "./release-topic.tsx";

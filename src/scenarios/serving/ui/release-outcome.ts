@@ -1,10 +1,10 @@
 /** The Serving page's sentence, and the action that its primary button offers. */
 
-import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
-import { FIGURES } from "../../../analysis/figures/named-figures.ts";
-import { formatSeconds } from "../../../analysis/figures/numbers.ts";
-import { percentText } from "../../../beam/base/index.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/topic.tsx";
+import { failedShareOf } from "#analysis/cluster/picture-data.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/topic.tsx";
 import type { Release, ReleasedVersion } from "../view/release.ts";
 
 export function nameOf({ flaw, version }: ReleasedVersion): string {

@@ -1,10 +1,10 @@
 // One bad model is released twice. The course's question about a smaller canary relies on this run.
 import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
-import { featureSample } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { manifest } from "../manifest.ts";
 import { readRegistry } from "../readings.ts";
 import { createReleaseReading } from "../view/release.ts";

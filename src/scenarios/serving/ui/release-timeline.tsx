@@ -1,10 +1,10 @@
 /** One column for each second: the share of all answers that were wrong, with the times of the user's releases. */
 
 import type { ReactNode } from "react";
-import { FIGURES } from "../../../analysis/figures/named-figures.ts";
-import { percentText } from "../../../beam/base/index.ts";
-import { type Point, translate } from "../../../dashboard/parts/picture/geometry.ts";
-import { Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { percentText } from "#beam/base/index.ts";
+import { type Point, translate } from "#dashboard/parts/picture/geometry.ts";
+import { Box, Label } from "#dashboard/parts/picture/shapes.tsx";
 import { SECONDS_SHOWN } from "../model/names.ts";
 import type { Release, Second } from "../view/release.ts";
 import { describeShares } from "./release-outcome.ts";

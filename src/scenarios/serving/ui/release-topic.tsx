@@ -1,19 +1,19 @@
 /** The top of the Serving page: a release goes through the canary, or past it. */
 
 import type { ReactNode } from "react";
-import { FIGURES } from "../../../analysis/figures/named-figures.ts";
-import { percentText } from "../../../beam/base/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import type { TopicAction, TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { Gauge } from "../../../dashboard/parts/picture/gauges.tsx";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Flow, Link } from "../../../dashboard/parts/picture/links.tsx";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
-import { Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../dashboard/parts/picture/tone.ts";
-import { useEarlyPress } from "../../../dashboard/parts/picture/use-early-press.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import type { TopicAction, TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { Gauge } from "#dashboard/parts/picture/gauges.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Flow, Link } from "#dashboard/parts/picture/links.tsx";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
+import { Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
+import { useEarlyPress } from "#dashboard/parts/picture/use-early-press.ts";
 import type { Track } from "../model/names.ts";
 import type { Release, ReleasedVersion } from "../view/release.ts";
 import type { ServingProps } from "./props.ts";

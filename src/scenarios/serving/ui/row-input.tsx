@@ -1,7 +1,7 @@
 /** A form for one row of the user's table, in the values of their file. */
 import { memo, type ReactNode, useState } from "react";
-import { Form } from "../../../dashboard/parts/form.tsx";
-import type { Field, FieldValue } from "../../../dashboard/parts/form-fields.ts";
+import { Form } from "#dashboard/parts/form.tsx";
+import type { Field, FieldValue } from "#dashboard/parts/form-fields.ts";
 import type { InputField, ModelInputs } from "../view/model-inputs.ts";
 
 const FIELDS_UNFOLDED = 7;

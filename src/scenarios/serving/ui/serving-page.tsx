@@ -1,10 +1,9 @@
 /** The Serving page: the traffic split, and under it the model, its versions and its replicas. */
 
 import type { ReactNode } from "react";
-import { percentText, pluralize } from "../../../beam/base/index.ts";
-import type { TableBaselines } from "../../../ml/scoring/index.ts";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
+import { percentText, pluralize } from "#beam/base/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
 import {
   type CardPanel,
   defineTable,
@@ -14,14 +13,15 @@ import {
   type Panel,
   type PanelList,
   type Sections,
-} from "../../../dashboard/parts/panel-types.ts";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import { PageIntro } from "../../../dashboard/parts/story-cards.tsx";
-import { TimedSequence } from "../../../dashboard/parts/timed-sequence.tsx";
-import { baselinesText } from "../../../dashboard/parts/picture/score.ts";
-import { useBaselines } from "../../../dashboard/parts/report/use-baselines.ts";
-import { EmptyState } from "../../../dashboard/parts/widgets/empty-state.tsx";
-import { spelled } from "../../../dashboard/parts/widgets/words.ts";
+} from "#dashboard/parts/panel-types.ts";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import { baselinesText } from "#dashboard/parts/picture/score.ts";
+import { useBaselines } from "#dashboard/parts/report/use-baselines.ts";
+import { PageIntro } from "#dashboard/parts/story-cards.tsx";
+import { TimedSequence } from "#dashboard/parts/timed-sequence.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { spelled } from "#dashboard/parts/widgets/words.ts";
+import type { TableBaselines } from "#ml/scoring/index.ts";
 import type { Flaw } from "../model/names.ts";
 import type { ServingAssigns } from "../view/serving-view.ts";
 import { PredictionCard } from "./prediction-card.tsx";

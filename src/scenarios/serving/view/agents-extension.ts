@@ -1,6 +1,6 @@
 /** Tells the Agents page whose model the clients get. */
 
-import type { ViewExtension } from "../../../worker/live-view.ts";
+import type { ViewExtension } from "#worker/live-view.ts";
 import { readRegistry } from "../readings.ts";
 
 export function createAgentsExtension(): ViewExtension<"agents"> {

@@ -1,13 +1,13 @@
 // Why? on the landing run: the mechanism of each of the visitor's actions, with that run's figures.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { SUMMARIES } from "../../../catalog/summaries.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import { domainRow } from "../../../worker/views/domain-rows.ts";
-import { createView, loadView, loadViewExtensions } from "../../../worker/views/index.ts";
-import { featureSample, readAgents, readClientFigures } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { featureSample, readAgents, readClientFigures } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { domainRow } from "#worker/views/domain-rows.ts";
+import { createView, loadView, loadViewExtensions } from "#worker/views/index.ts";
 import { declareTelemetry, explainServing } from "./telemetry.ts";
 
 async function landing(more = {}) {

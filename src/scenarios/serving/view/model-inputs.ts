@@ -1,7 +1,7 @@
 /** What the served model takes and gives, with some validation rows as examples. */
 
-import type { LearningTask } from "../../../mabeam/platform/index.ts";
-import { PIXEL_MAX, type RawValue } from "../../../ml/learning/index.ts";
+import type { LearningTask } from "#mabeam/platform/index.ts";
+import { PIXEL_MAX, type RawValue } from "#ml/learning/index.ts";
 import { classesOf } from "../model/labelled.ts";
 import { requestColumns, validationValues } from "../model/served-rows.ts";
 

@@ -1,10 +1,10 @@
 /** Adds the prediction card's data and the cluster picture's requests to the platform's overview. */
 
-import type { PictureClients, PictureRequests } from "../../../analysis/cluster/picture-data.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { World } from "../../../beam/world/world.ts";
-import type { ViewExtension } from "../../../worker/live-view.ts";
-import { readOwnService, readServerState } from "../../../mabeam/platform/index.ts";
+import type { PictureClients, PictureRequests } from "#analysis/cluster/picture-data.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { readOwnService, readServerState } from "#mabeam/platform/index.ts";
+import type { ViewExtension } from "#worker/live-view.ts";
 import type { ServingParameters } from "../feature.ts";
 import type { Client } from "../model/client.ts";
 import { type GatewayCounts, WINDOW_US } from "../model/gateway-counts.ts";
@@ -14,7 +14,7 @@ import { readRegistry } from "../readings.ts";
 import { readRequestFigures } from "../request-figures.ts";
 import { createPredictionReading, type PredictionAssigns } from "./prediction.ts";
 
-declare module "../../../worker/assigns/overview.ts" {
+declare module "#worker/assigns/overview.ts" {
   interface OverviewAdditions {
     readonly prediction?: PredictionAssigns;
   }

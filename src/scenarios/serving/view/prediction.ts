@@ -1,13 +1,9 @@
 /** What the prediction card shows: the model's inputs, and the answers to the request that the clients repeat. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { nodeName } from "../../../beam/base/index.ts";
-import { givenNameOf } from "../../../beam/world/attachments.ts";
-import {
-  currentTaskOf,
-  type LearningTask,
-  type PlatformParameters,
-} from "../../../mabeam/platform/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { givenNameOf } from "#beam/world/attachments.ts";
+import { currentTaskOf, type LearningTask, type PlatformParameters } from "#mabeam/platform/index.ts";
 import { isSameInput, whyNoLabels } from "../model/labelled.ts";
 import { probabilitiesOf } from "../model/measurement.ts";
 import { parseRequest, requestBody } from "../model/protocol.ts";

@@ -1,16 +1,11 @@
 /** The traffic split for the Serving page's picture: the live versions, the release that the user made, and each second's answers. */
 
-import { failedShareOf } from "../../../analysis/cluster/picture-data.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import type { EventName } from "../../../beam/kernel/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
-import { isNamed } from "../../../beam/world/domain-log.ts";
-import {
-  featureSample,
-  memberNodes,
-  type RequestFigures,
-  readStatus,
-} from "../../../mabeam/platform/index.ts";
+import { failedShareOf } from "#analysis/cluster/picture-data.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { EventName } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { isNamed } from "#beam/world/domain-log.ts";
+import { featureSample, memberNodes, type RequestFigures, readStatus } from "#mabeam/platform/index.ts";
 import { manifest } from "../manifest.ts";
 import { errorRate, lateShare, type Tallies } from "../model/canary-analysis.ts";
 import { sourceOfFlawed } from "../model/flaws.ts";

@@ -1,17 +1,12 @@
 /** Reads the registry, the traffic, the replicas and the user's last request into what the page shows. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { nodeName } from "../../../beam/base/index.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
-import { shownSamples, timeOf } from "../../../worker/views/scenario-series.ts";
-import {
-  featureSample,
-  memberNodes,
-  type RequestFigures,
-  readServerState,
-} from "../../../mabeam/platform/index.ts";
-import { breakerOn } from "../../../foundation/circuit-breaker/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { breakerOn } from "#foundation/circuit-breaker/index.ts";
+import { featureSample, memberNodes, type RequestFigures, readServerState } from "#mabeam/platform/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { shownSamples, timeOf } from "#worker/views/scenario-series.ts";
 import type { ServingParameters } from "../feature.ts";
 import { manifest } from "../manifest.ts";
 import { type Attempt, guardName } from "../model/attempts.ts";
@@ -92,7 +87,7 @@ export interface ServingAssigns {
   };
 }
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in other scenarios. */
     readonly serving: { readonly data: ServingAssigns | null };

@@ -1,21 +1,23 @@
 /** Serving's rows on the Telemetry page: what the clients get, and the queues that explain it. */
 
-import { FIGURES } from "../../../analysis/figures/named-figures.ts";
-import { formatCount } from "../../../analysis/figures/numbers.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Sample } from "../../../analysis/run/samples.ts";
-import { pluralize, SECOND_US } from "../../../beam/base/index.ts";
-import { sumBy } from "../../../beam/numeric/index.ts";
-import { eventsNamed } from "../../../beam/world/domain-log.ts";
-import { fieldOf } from "../../../beam/world/faults/action.ts";
-import { flowText, outcomeText, worstFirst } from "../../../worker/board/request-mechanism.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { pluralize, SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { eventsNamed } from "#beam/world/domain-log.ts";
+import { fieldOf } from "#beam/world/faults/action.ts";
 import {
-  byNode,
-  failureColumn,
-  queueColumn,
-  queueRow,
-  requestRows,
-} from "../../../worker/board/request-rows.ts";
+  type ClientFigures,
+  featureSample,
+  type RequestFigures,
+  readClientFigures,
+  readInterests,
+  type TelemetrySample,
+} from "#mabeam/platform/index.ts";
+import { flowText, outcomeText, worstFirst } from "#worker/board/request-mechanism.ts";
+import { byNode, failureColumn, queueColumn, queueRow, requestRows } from "#worker/board/request-rows.ts";
 import type {
   Aftermath,
   ColumnSpec,
@@ -24,15 +26,7 @@ import type {
   Moment,
   RowSpec,
   TelemetryDeclaration,
-} from "../../../worker/telemetry-rows.ts";
-import {
-  type ClientFigures,
-  featureSample,
-  type RequestFigures,
-  readClientFigures,
-  readInterests,
-  type TelemetrySample,
-} from "../../../mabeam/platform/index.ts";
+} from "#worker/telemetry-rows.ts";
 import type { ServingParameters } from "../feature.ts";
 import { batchCostUs } from "../model/batch-cost.ts";
 import { METRICS } from "../model/metrics.ts";

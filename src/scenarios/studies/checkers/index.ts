@@ -1,12 +1,8 @@
 /** Checks that a study counts every trial once and never loses its best trial. */
 
-import type { Checker } from "../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../beam/world/checkers/memory/memory.ts";
-import {
-  serverRule,
-  serviceChanges,
-  serviceChecker,
-} from "../../../foundation/checkers/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { serverRule, serviceChanges, serviceChecker } from "#foundation/checkers/index.ts";
 import { bestTrial, readStudy, STUDY, type StudyState } from "../model/index.ts";
 
 const studies = serviceChanges(STUDY, readStudy);

@@ -1,7 +1,7 @@
 /** Checks that the values that a study proposes, and that the agents then use, are those of its best trial. */
 
-import { firstProblem, variablesChecker } from "../../../mabeam/checkers/index.ts";
-import { changeOf, findProposal } from "../../../mabeam/variables/index.ts";
+import { firstProblem, variablesChecker } from "#mabeam/checkers/index.ts";
+import { changeOf, findProposal } from "#mabeam/variables/index.ts";
 import { resultOf, STUDY } from "../model/index.ts";
 import { readStudy } from "../readings/study.ts";
 

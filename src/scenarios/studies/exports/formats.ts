@@ -1,6 +1,6 @@
 /** The export of a study's trials. */
 
-import type { FeatureFormat } from "../../../analysis/exports/formats.ts";
+import type { FeatureFormat } from "#analysis/exports/formats.ts";
 
 export const FORMATS: readonly FeatureFormat[] = [
   {

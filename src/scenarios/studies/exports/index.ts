@@ -1,7 +1,7 @@
 /** Writes the trials of any scenario that has a study. */
 
-import type { FormatWriters } from "../../../analysis/exports/export-format.ts";
-import { trialsCsv } from "../../../analysis/exports/trials.ts";
+import type { FormatWriters } from "#analysis/exports/export-format.ts";
+import { trialsCsv } from "#analysis/exports/trials.ts";
 
 export const WRITERS: FormatWriters = {
   "trials-csv": {

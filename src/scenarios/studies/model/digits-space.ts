@@ -4,11 +4,11 @@
  * A study may tune only some parameters. The others then have the learning agents' values, so that the result suits those agents.
  */
 
-import { mistake } from "../../../beam/base/index.ts";
-import { LEARNER_PACE } from "../../../mabeam/agents/core/index.ts";
-import type { ModelShape, StepOptions } from "../../../ml/learning/index.ts";
-import { DIGITS_SHAPE } from "../../../ml/learning/index.ts";
-import type { Point, Space } from "../../../ml/samplers/index.ts";
+import { mistake } from "#beam/base/index.ts";
+import { LEARNER_PACE } from "#mabeam/agents/core/index.ts";
+import type { ModelShape, StepOptions } from "#ml/learning/index.ts";
+import { DIGITS_SHAPE } from "#ml/learning/index.ts";
+import type { Point, Space } from "#ml/samplers/index.ts";
 
 const DIGITS_SPACE: Space = [
   { name: "learning_rate", type: "float", low: 0.001, high: 1, log: true },

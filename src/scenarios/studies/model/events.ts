@@ -1,7 +1,7 @@
 /** Domain events of a study. */
 
-import type { EventsOf, Term } from "../../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../../beam/otp/index.ts";
+import type { EventsOf, Term } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/otp/index.ts";
 
 export const STUDY_EVENTS = {
   "study.trial_complete": {
@@ -44,7 +44,7 @@ export const STUDY_EVENTS = {
   },
 } as const satisfies Readonly<Record<string, DomainEvent>>;
 
-declare module "../../../beam/kernel/events.ts" {
+declare module "#beam/kernel/events.ts" {
   interface DeclaredEvents
     extends EventsOf<
       typeof STUDY_EVENTS,

@@ -1,6 +1,6 @@
 // Tests at which step each pruner stops a trial, given five completed trials.
 import { expect, test } from "vitest";
-import { Pid } from "../../../beam/kernel/index.ts";
+import { Pid } from "#beam/kernel/index.ts";
 import { shouldPrune } from "./pruners.ts";
 import { begun, reported, type StudyTrial, type TrialLog } from "./trial-log.ts";
 

@@ -7,7 +7,7 @@
  *   continues. No trial waits for others (ASHA, Li et al. 2020).
  */
 
-import { median } from "../../../beam/numeric/index.ts";
+import { median } from "#beam/numeric/index.ts";
 import type { StudyTrial, TrialLog } from "./trial-log.ts";
 
 export const PRUNERS = ["none", "median", "successive_halving"] as const;

@@ -14,24 +14,11 @@
  * Voters evaluate from their current weights and the study from fresh ones, so they may reject the best trial.
  */
 
-import {
-  type Blocking,
-  type Context,
-  emit,
-  getDoubleWritten,
-  putDoubleWritten,
-} from "../../../beam/kernel/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import {
-  defineServer,
-  multiCall,
-  type NoreplyResult,
-  noreply,
-  started,
-  tryCall,
-} from "../../../beam/otp/index.ts";
-import { ACCURACIES, AGENT_STATES } from "../../../mabeam/agents/core/index.ts";
-import { localView, propose } from "../../../mabeam/coordination/index.ts";
+import { type Blocking, type Context, emit, getDoubleWritten, putDoubleWritten } from "#beam/kernel/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { defineServer, multiCall, type NoreplyResult, noreply, started, tryCall } from "#beam/otp/index.ts";
+import { ACCURACIES, AGENT_STATES } from "#mabeam/agents/core/index.ts";
+import { localView, propose } from "#mabeam/coordination/index.ts";
 import {
   findProposal,
   isTerminal,
@@ -40,7 +27,7 @@ import {
   type RefusalCode,
   type VariablesState,
   variableOf,
-} from "../../../mabeam/variables/index.ts";
+} from "#mabeam/variables/index.ts";
 import { STUDY, STUDY_OWNER } from "./names.ts";
 import { RESULT, type Settings } from "./study-server.ts";
 

@@ -9,7 +9,7 @@
  * - A trial whose agent is gone has failed, and later reports for it are ignored.
  */
 
-import { ensure } from "../../../beam/base/index.ts";
+import { ensure } from "#beam/base/index.ts";
 import {
   type Context,
   emit,
@@ -20,15 +20,8 @@ import {
   type Process,
   putDoubleWritten,
   type Ref,
-} from "../../../beam/kernel/index.ts";
-import {
-  type CallResult,
-  defineServer,
-  noreply,
-  reply,
-  serverStateOf,
-  started,
-} from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { type CallResult, defineServer, noreply, reply, serverStateOf, started } from "#beam/otp/index.ts";
 import {
   type Place,
   type Point,
@@ -36,7 +29,7 @@ import {
   SAMPLERS,
   type Space,
   type TrialState,
-} from "../../../ml/samplers/index.ts";
+} from "#ml/samplers/index.ts";
 import { COUNTS_LATE_REPORTS, FORGETS_RESULTS, PROPOSES_NEWEST } from "./bugs.ts";
 import { spaceOf } from "./digits-space.ts";
 import { STUDY } from "./names.ts";

@@ -1,6 +1,6 @@
 /** The supervision trees of a study: its server on one node, and independently restarted agents on the others. */
 
-import { type ChildSpec, defineSupervisor, namedServer } from "../../../beam/otp/index.ts";
+import { type ChildSpec, defineSupervisor, namedServer } from "#beam/otp/index.ts";
 import { STUDY, STUDY_OWNER, TUNER } from "./names.ts";
 import { type StudyPlan, studyModule } from "./study-server.ts";
 import { type TunerPlan, tunerModule } from "./tuner.ts";

@@ -7,9 +7,9 @@
  * - A trial that its agent did not finish is retried once, by the next agent that asks.
  */
 
-import type { Pid } from "../../../beam/kernel/index.ts";
-import type { Place, Trial, TrialState } from "../../../ml/samplers/index.ts";
-import { byMerit, isTold } from "../../../ml/samplers/index.ts";
+import type { Pid } from "#beam/kernel/index.ts";
+import type { Place, Trial, TrialState } from "#ml/samplers/index.ts";
+import { byMerit, isTold } from "#ml/samplers/index.ts";
 
 export type StudyTrial = Trial & {
   readonly number: number;

@@ -7,10 +7,10 @@
  * - If the network diverges, its trial ends with an error of 100%.
  */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import type { Blocking, Context } from "../../../beam/kernel/index.ts";
-import { defineServer, type NoreplyResult, noreply, started, tryCall } from "../../../beam/otp/index.ts";
-import { getDataset } from "../../../mabeam/agents/core/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Blocking, Context } from "#beam/kernel/index.ts";
+import { defineServer, type NoreplyResult, noreply, started, tryCall } from "#beam/otp/index.ts";
+import { getDataset } from "#mabeam/agents/core/index.ts";
 import {
   type BatchCursor,
   evaluate,
@@ -21,8 +21,8 @@ import {
   startBatches,
   trainSteps,
   virtualDurationUs,
-} from "../../../ml/learning/index.ts";
-import type { Point } from "../../../ml/samplers/index.ts";
+} from "#ml/learning/index.ts";
+import type { Point } from "#ml/samplers/index.ts";
 import { optionsAt, shapeAt } from "./digits-space.ts";
 import { TUNER } from "./names.ts";
 import type { Advice, Assignment } from "./study-server.ts";

@@ -1,6 +1,6 @@
 /** A study as observers see it: its log, and where its server runs. Read without a message. */
 
-import type { Node } from "../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import { readStudy as readState, STUDY, type StudyState } from "../model/index.ts";
 
 export interface StudyReading extends StudyState {

@@ -1,11 +1,11 @@
 /** A study's trials for export, with parameter values in place of coordinates. */
 
-import type { TrialRecord } from "../../../analysis/exports/trials.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { pointAt, type Space } from "../../../ml/samplers/index.ts";
+import type { TrialRecord } from "#analysis/exports/trials.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { pointAt, type Space } from "#ml/samplers/index.ts";
 import { readStudy } from "./study.ts";
 
-declare module "../../../beam/world/scenario.ts" {
+declare module "#beam/world/scenario.ts" {
   interface Scenario {
     /** The trials of its study, where it has one. Must not touch the nodes. */
     readonly trials?: (nodes: readonly Node[]) => readonly TrialRecord[];

@@ -1,11 +1,11 @@
 // No trial is lost whichever process crashes, and a pruner saves time.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { Action, InputRecord } from "../../../beam/world/input.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { bestTrial, type TrialLog } from "../model/index.ts";
 import { readStudy } from "../readings/study.ts";
 

@@ -3,11 +3,11 @@
  * suggests them, prunes unpromising trials, and keeps its results across crashes.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Module, Node } from "../../../beam/kernel/index.ts";
-import { PLATFORM_MODULES } from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Module, Node } from "#beam/kernel/index.ts";
+import { PLATFORM_MODULES } from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
 import type {
   ParameterSpec,
   Parameters,
@@ -15,10 +15,10 @@ import type {
   Resources,
   Scenario,
   ScenarioChart,
-} from "../../../beam/world/scenario.ts";
-import { createDatasetModule } from "../../../mabeam/agents/core/index.ts";
-import { digitsOf } from "../../../ml/learning/index.ts";
-import { SAMPLERS } from "../../../ml/samplers/index.ts";
+} from "#beam/world/scenario.ts";
+import { createDatasetModule } from "#mabeam/agents/core/index.ts";
+import { digitsOf } from "#ml/learning/index.ts";
+import { SAMPLERS } from "#ml/samplers/index.ts";
 import { STUDY_CHECKERS } from "../checkers/index.ts";
 import { manifest } from "../manifest.ts";
 import { spaceOf } from "../model/digits-space.ts";

@@ -1,13 +1,13 @@
 // The agents apply, reject or roll back a study's best settings, and an owner that crashes proposes them only once.
 
 import { describe, expect, test } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { optionsFor } from "../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { readAgent } from "../../../mabeam/agents/core/index.ts";
-import { readVariables } from "../../../mabeam/variables/read-cluster-variables.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { readAgent } from "#mabeam/agents/core/index.ts";
+import { readVariables } from "#mabeam/variables/read-cluster-variables.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { resultOf } from "../model/index.ts";
 import { readStudy } from "../readings/study.ts";
 

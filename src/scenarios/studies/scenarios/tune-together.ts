@@ -3,15 +3,15 @@
  * settings on fresh networks, and its owner then proposes the best to the ten, which evaluate them and vote.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import type { Invite } from "../../../analysis/run/invitations.ts";
-import type { ChildSpec } from "../../../beam/otp/index.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import type { Invite } from "#analysis/run/invitations.ts";
+import type { ChildSpec } from "#beam/otp/index.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
+import { createDatasetModule } from "#mabeam/agents/core/index.ts";
+import type { PlatformFeature, PlatformParameters } from "#mabeam/platform/index.ts";
+import { digitsOf } from "#ml/learning/index.ts";
+import { pointAt } from "#ml/samplers/index.ts";
 import { rolloutPreset } from "../../distributed-training/index.ts";
-import type { PlatformFeature, PlatformParameters } from "../../../mabeam/platform/index.ts";
-import { createDatasetModule } from "../../../mabeam/agents/core/index.ts";
-import { digitsOf } from "../../../ml/learning/index.ts";
-import { pointAt } from "../../../ml/samplers/index.ts";
 import { proposesBest, STUDY_CHECKERS } from "../checkers/index.ts";
 import { manifest } from "../manifest.ts";
 import {

@@ -1,7 +1,7 @@
 /** Below a study's learning curves: its history, each hyperparameter against the error, and every trial. One trial can be picked in all of them. */
 
-import { pluralize } from "../../../beam/base/index.ts";
-import type { XyAxis, XyDot, XySeries } from "../../../dashboard/parts/charts/chart-types.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { XyAxis, XyDot, XySeries } from "#dashboard/parts/charts/chart-types.ts";
 import {
   type CardPanel,
   defineTable,
@@ -9,8 +9,8 @@ import {
   type PanelList,
   type PlotPanel,
   type Sections,
-} from "../../../dashboard/parts/panel-types.ts";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+} from "#dashboard/parts/panel-types.ts";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";
 import {
   ERROR_MIN,

@@ -1,11 +1,11 @@
 /** Shows the study on the Tuning page. */
 
 import type { ReactNode } from "react";
-import type { ExtensionProps, PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import { PanelSections } from "../../../dashboard/parts/panels.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import type { ExtensionProps, PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import { PanelSections } from "#dashboard/parts/panels.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
 import { declareDetails } from "./details.ts";
 import { studyOutcome } from "./study-outcome.ts";
 import { StudyPicture } from "./study-picture.tsx";

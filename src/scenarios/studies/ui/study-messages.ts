@@ -1,6 +1,6 @@
 /** Labels for a study's parts, and the ranking of its trials. */
 
-import { formatNumber } from "../../../dashboard/parts/widgets/format.ts";
+import { formatNumber } from "#dashboard/parts/widgets/format.ts";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";
 
 const SAMPLERS: Readonly<Record<string, string>> = {

@@ -1,8 +1,8 @@
 /** How much training a study has done and saved, and what it has found. */
 
-import { percentText } from "../../../beam/base/index.ts";
-import type { TopicOutcome } from "../../../dashboard/parts/picture/contract.ts";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { TopicOutcome } from "#dashboard/parts/picture/contract.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";
 import { rankedTrials, type Told } from "./study-messages.ts";
 

@@ -1,17 +1,17 @@
 /** The learning curve of each trial up to where it was pruned, above how many trials ran each step. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../beam/base/index.ts";
-import { ValueAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import type { Point } from "../../../dashboard/parts/picture/geometry.ts";
-import { Link, Polyline } from "../../../dashboard/parts/picture/links.tsx";
+import { percentText } from "#beam/base/index.ts";
+import { ValueAxis } from "#dashboard/parts/picture/axes.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Link, Polyline } from "#dashboard/parts/picture/links.tsx";
 import {
   type Canvas,
   type LegendEntry,
   Picture,
   type PictureProps,
-} from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+} from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
 import type { StudyRow, TrialRow } from "../view/study-assigns.ts";
 import { parameterText, rankedTrials, valueText } from "./study-messages.ts";
 import { bestOf, type StepCount, stepCounts, totalOf } from "./study-outcome.ts";

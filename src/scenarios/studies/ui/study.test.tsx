@@ -3,9 +3,9 @@
 
 import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { studyFixture } from "../../../testing/testkit/assigns/study.ts";
-import { openFigure } from "../../../testing/testkit/figure-run.ts";
-import { Panels } from "../../../dashboard/parts/panels.tsx";
+import { Panels } from "#dashboard/parts/panels.tsx";
+import { studyFixture } from "#testing/testkit/assigns/study.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
 import { declareDetails } from "./details.ts";
 import { stepCounts } from "./study-outcome.ts";
 

@@ -1,6 +1,6 @@
 /** What this feature adds to the variables view, loaded on demand. */
 
-import type { FeatureViews } from "../../../worker/live-view.ts";
+import type { FeatureViews } from "#worker/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   extensions: {

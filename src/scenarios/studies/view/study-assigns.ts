@@ -39,7 +39,7 @@ export interface TrialRow {
   readonly retryOf: number | null;
 }
 
-declare module "../../../worker/assigns/tuning.ts" {
+declare module "#worker/assigns/tuning.ts" {
   interface TuningAdditions {
     /** Null until the study has started. */
     readonly study?: StudyRow | null;

@@ -1,7 +1,7 @@
 /** Adds the study to the Tuning view. */
 
-import type { ViewExtension } from "../../../worker/live-view.ts";
-import { importancesOf, pointAt } from "../../../ml/samplers/index.ts";
+import { importancesOf, pointAt } from "#ml/samplers/index.ts";
+import type { ViewExtension } from "#worker/live-view.ts";
 import { type StudyTrial, spaceOf, TRIAL_REPORTS_MAX } from "../model/index.ts";
 import { readStudy, type StudyReading } from "../readings/study.ts";
 import type { StudyRow, TrialRow } from "./study-assigns.ts";

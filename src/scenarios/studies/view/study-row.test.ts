@@ -1,9 +1,9 @@
 // Tests the assigns of a study.
 
 import { expect, test } from "vitest";
-import { openRun } from "../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import { readVariables } from "../../../mabeam/variables/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readVariables } from "#mabeam/variables/index.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { readStudy } from "../readings/study.ts";
 import { createStudyExtension, createStudyRow } from "./study-extension.ts";
 

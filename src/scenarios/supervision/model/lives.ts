@@ -1,7 +1,7 @@
 /** When each worker of `who-noticed` started and exited. No process knows that of the unsupervised ones, so an observer records it. */
 
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import type { World } from "../../../beam/world/world.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { World } from "#beam/world/world.ts";
 
 export const WORKER = "background_worker";
 

@@ -1,9 +1,9 @@
 /** Suggests crashing the worker whose siblings restart with it. */
 
-import type { Invite } from "../../../analysis/run/invitations.ts";
-import type { Node } from "../../../beam/kernel/index.ts";
-import { findProcess } from "../../../beam/world/find-process.ts";
-import { readTree } from "../../../beam/world/read-tree.ts";
+import type { Invite } from "#analysis/run/invitations.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { findProcess } from "#beam/world/find-process.ts";
+import { readTree } from "#beam/world/read-tree.ts";
 
 export const inviteToCrashWorker: Invite = (world) => {
   const row = readTree(world.nodes[0] as Node).rows.find(({ path }) => path.endsWith("one_for_all/b"));

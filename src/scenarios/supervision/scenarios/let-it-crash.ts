@@ -6,8 +6,8 @@
  * Each c calls b ten times a second, using the pid that b had when c started. This shows what happens to a stale reference.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { isTagged, type Module, type Pid, Raise, type Term } from "../../../beam/kernel/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { isTagged, type Module, type Pid, Raise, type Term } from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -18,10 +18,10 @@ import {
   type Strategy,
   started,
   tryCall,
-} from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
+} from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
 import { ACTIONS } from "../actions.ts";
 import { manifest } from "../manifest.ts";
 import { FAULTY, INTENSITY_PERIOD_S } from "../model/faulty.ts";

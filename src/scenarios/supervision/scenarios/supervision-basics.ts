@@ -4,8 +4,8 @@
  * the strategy. Parameters raise the failure rate, or start workers nobody supervises, to see what that costs.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { type Module, Raise, type Term } from "../../../beam/kernel/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { type Module, Raise, type Term } from "#beam/kernel/index.ts";
 import {
   defineServer,
   defineSupervisor,
@@ -16,10 +16,10 @@ import {
   type SupFlags,
   start,
   started,
-} from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { ParameterSpec, ParametersOf, Scenario } from "../../../beam/world/scenario.ts";
+} from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { inviteToCrashWorker } from "./invitation.ts";
 

@@ -6,9 +6,9 @@
  * triggers the rest.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { type Module, Raise } from "../../../beam/kernel/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { type Module, Raise } from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -20,10 +20,10 @@ import {
   started,
   stop,
   supervisor,
-} from "../../../beam/otp/index.ts";
-import { SUPERVISION_CHECKERS } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+} from "#beam/otp/index.ts";
+import { SUPERVISION_CHECKERS } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { manifest } from "../manifest.ts";
 import { inviteToCrashWorker } from "./invitation.ts";
 

@@ -5,15 +5,9 @@
  * With `counters`, each node has a single counter instead, which shows that a restart loses the state.
  */
 
-import { summaryIn } from "../../../analysis/catalog.ts";
-import {
-  type Blocking,
-  type Context,
-  type Module,
-  type Node,
-  Raise,
-} from "../../../beam/kernel/index.ts";
-import { sampleDurationUs } from "../../../beam/numeric/index.ts";
+import { summaryIn } from "#analysis/catalog.ts";
+import { type Blocking, type Context, type Module, type Node, Raise } from "#beam/kernel/index.ts";
+import { sampleDurationUs } from "#beam/numeric/index.ts";
 import {
   defineServer,
   defineSupervisor,
@@ -22,21 +16,11 @@ import {
   serverStateOf,
   start,
   started,
-} from "../../../beam/otp/index.ts";
-import { intensityKept, permanentChildrenRun } from "../../../beam/world/checkers/supervision/index.ts";
-import { ROOT } from "../../../beam/world/root.ts";
-import type {
-  ParameterSpec,
-  ParametersOf,
-  Scenario,
-  ScenarioChart,
-} from "../../../beam/world/scenario.ts";
-import {
-  addToMeter,
-  meterChild,
-  meterModule,
-  meterOf,
-} from "../../../foundation/telemetry/index.ts";
+} from "#beam/otp/index.ts";
+import { intensityKept, permanentChildrenRun } from "#beam/world/checkers/supervision/index.ts";
+import { ROOT } from "#beam/world/root.ts";
+import type { ParameterSpec, ParametersOf, Scenario, ScenarioChart } from "#beam/world/scenario.ts";
+import { addToMeter, meterChild, meterModule, meterOf } from "#foundation/telemetry/index.ts";
 import { manifest } from "../manifest.ts";
 import { type Care, type Duty, measureLives, WORKER } from "../model/lives.ts";
 

@@ -1,12 +1,12 @@
 /** Two counters, step by step from left to right: the last counts before a crash, and what a restart makes of them. */
 
 import type { ReactNode } from "react";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Lifeline } from "../../../dashboard/parts/picture/lifeline.tsx";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Panel, Pill, type Verdict } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Lifeline } from "#dashboard/parts/picture/lifeline.tsx";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Panel, Pill, type Verdict } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
 import type { WorkerLife } from "../model/lives.ts";
 import { CRASHED, NEW_PROCESS } from "./legend.tsx";
 

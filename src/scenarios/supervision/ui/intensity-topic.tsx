@@ -1,14 +1,14 @@
 /** Root, supervisor and worker on a time axis: each crash is counted, and one too many goes up the tree. */
 
 import type { ReactNode } from "react";
-import { TimeAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Lifeline } from "../../../dashboard/parts/picture/lifeline.tsx";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Pill } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { TimeAxis } from "#dashboard/parts/picture/axes.tsx";
+import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Lifeline } from "#dashboard/parts/picture/lifeline.tsx";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Pill } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import { FAULTY } from "../model/faulty.ts";
 import type { LetItCrashParameters } from "../scenarios/let-it-crash.ts";
 import type { Crash, Intensity } from "../view/read-intensity.ts";

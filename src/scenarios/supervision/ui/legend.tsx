@@ -1,7 +1,7 @@
 /** The marks that all pictures of restarts share. */
 
-import type { LegendEntry } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
+import type { LegendEntry } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
 
 const at = { x: 0, y: 0 };
 

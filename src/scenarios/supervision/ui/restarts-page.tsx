@@ -1,10 +1,10 @@
 /** What crashed, and what its supervisor did about it. The whole tree is on the Supervisors page. */
 
 import type { ReactNode } from "react";
-import type { PageProps } from "../../../dashboard/page.ts";
-import { Page } from "../../../dashboard/parts/page.tsx";
-import type { TopicInput, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { PageTopic } from "../../../dashboard/parts/picture/page-topic.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Page } from "#dashboard/parts/page.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { PageTopic } from "#dashboard/parts/picture/page-topic.tsx";
 import type { WhoNoticedParameters } from "../scenarios/who-noticed.ts";
 import { countersTopic } from "./counters-topic.tsx";
 import { intensityTopic } from "./intensity-topic.tsx";

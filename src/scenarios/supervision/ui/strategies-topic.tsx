@@ -1,15 +1,15 @@
 /** Three supervisors side by side. Time runs downwards: each child before the last crash, in it, and now. */
 
 import type { ReactNode } from "react";
-import { listed } from "../../../beam/base/index.ts";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Control } from "../../../dashboard/parts/picture/control.tsx";
-import { Branches, Lifeline } from "../../../dashboard/parts/picture/lifeline.tsx";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Pill } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../dashboard/parts/picture/shapes.tsx";
-import { formatCount } from "../../../dashboard/parts/widgets/format.ts";
+import { listed } from "#beam/base/index.ts";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { Branches, Lifeline } from "#dashboard/parts/picture/lifeline.tsx";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Pill } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import { formatCount } from "#dashboard/parts/widgets/format.ts";
 import type { StrategyChild, StrategyTree } from "../view/read-strategies.ts";
 import { CRASHED, NEW_PROCESS, STOPPED } from "./legend.tsx";
 

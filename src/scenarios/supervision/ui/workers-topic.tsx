@@ -1,15 +1,15 @@
 /** The lifelines of the same workers on two nodes: without a supervisor they end, and with one they go on. */
 
 import type { ReactNode } from "react";
-import { nodeName } from "../../../beam/base/index.ts";
-import { TimeAxis } from "../../../dashboard/parts/picture/axes.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../dashboard/parts/picture/contract.ts";
-import { Lifeline } from "../../../dashboard/parts/picture/lifeline.tsx";
-import { Link } from "../../../dashboard/parts/picture/links.tsx";
-import { Panel, Pill } from "../../../dashboard/parts/picture/panel.tsx";
-import { type Canvas, type LegendEntry, Picture } from "../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Label } from "../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../dashboard/parts/widgets/words.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { TimeAxis } from "#dashboard/parts/picture/axes.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { Lifeline } from "#dashboard/parts/picture/lifeline.tsx";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Panel, Pill } from "#dashboard/parts/picture/panel.tsx";
+import { type Canvas, type LegendEntry, Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { WorkerLife } from "../model/lives.ts";
 
 const PANEL_HEIGHT = 166;

@@ -1,8 +1,8 @@
 /** The branch of `let-it-crash` with a restart limit: its worker's latest crashes, and what became of its supervisor. */
 
-import { eventsOfNames } from "../../../analysis/run/event-index.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import { readTree } from "../../../beam/world/read-tree.ts";
+import { eventsOfNames } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { readTree } from "#beam/world/read-tree.ts";
 import { FAULTY, INTENSITY_PERIOD_S } from "../model/faulty.ts";
 import type { LetItCrashParameters } from "../scenarios/let-it-crash.ts";
 

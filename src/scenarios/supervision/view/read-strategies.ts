@@ -1,12 +1,12 @@
 /** The three supervisors that differ only in their strategy, each with what its last restart did to its children. */
 
-import { isOwnExit } from "../../../analysis/crash/own-exit.ts";
-import { eventsOfNames } from "../../../analysis/run/event-index.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import type { Process } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
-import { readTree, type TreeRow } from "../../../beam/world/read-tree.ts";
+import { isOwnExit } from "#analysis/crash/own-exit.ts";
+import { eventsOfNames } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Process } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import { readTree, type TreeRow } from "#beam/world/read-tree.ts";
 
 export interface StrategyChild {
   readonly id: string;

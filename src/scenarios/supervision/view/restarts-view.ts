@@ -1,12 +1,12 @@
 /** The data of the picture that suits the scenario: the three strategies, the restart intensity, or the workers' lives. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import type { LiveView } from "../../../worker/live-view.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { livesIn, type WorkerLife } from "../model/lives.ts";
 import { type Intensity, readIntensity } from "./read-intensity.ts";
 import { readStrategies, type StrategyTree } from "./read-strategies.ts";
 
-declare module "../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** At most one of the first three is set. */
     readonly restarts: {

@@ -1,13 +1,13 @@
 // Measures the processor time of the traders example for each virtual second, as a ratio to that of the landing page's run.
 // The exit code is 1 when a ratio misses its goal.
 import { readFileSync } from "node:fs";
-import { Run } from "../../../analysis/run/run.ts";
-import { openScenario, settingsOf } from "../../../api/options.ts";
-import { SUMMARIES } from "../../../catalog/summaries.ts";
+import { Run } from "#analysis/run/run.ts";
+import { openScenario, settingsOf } from "#api/options.ts";
+import { scenarioOfElixir } from "#api/user-code/elixir/load-elixir.ts";
+import { loadCode } from "#api/user-code/load.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { loadSimd } from "#worker/load-simd.ts";
 import { printTable } from "../../commands/measuring/table.ts";
-import { loadSimd } from "../../../worker/load-simd.ts";
-import { scenarioOfElixir } from "../../../api/user-code/elixir/load-elixir.ts";
-import { loadCode } from "../../../api/user-code/load.ts";
 
 /** The span of virtual time that is measured. It leaves out the cluster's start, and the traders trade throughout it. */
 const [FROM_US, UNTIL_US] = [2_000_000, 18_000_000];

@@ -1,9 +1,9 @@
 // `npm run bench -- pictures [PASSES]`: what each picture of 200 agents costs the page's main thread while it plays, as a ratio to
 // the Overview of the landing page. The exit code is 1 when a ratio is above 1. Linux only.
 
+import { dist, ensureBuilt } from "../../../../tools/build/build.mjs";
 import { medianOf } from "../../commands/measuring/statistics.ts";
 import { printTable } from "../../commands/measuring/table.ts";
-import { dist, ensureBuilt } from "../../../../tools/build/build.mjs";
 import { openMeter } from "../compare/processor.mjs";
 import { send, timeToArrive, withTab } from "../compare/tab.mjs";
 

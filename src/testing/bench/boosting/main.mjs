@@ -4,9 +4,9 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { appendFileSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { printTable } from "../../commands/measuring/table.ts";
 import { bundleForNode } from "../../../../tools/build/node-bundle.mjs";
 import { root } from "../../../../tools/project.mjs";
+import { printTable } from "../../commands/measuring/table.ts";
 
 /**
  * @typedef {{ rounds: number, depth: number, learningRate: number, l2: number, minLeafRows: number }} Settings

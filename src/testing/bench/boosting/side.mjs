@@ -2,19 +2,14 @@
 // It is bundled with the sources, takes its job as JSON, and prints one line of JSON.
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { openPlan, planOf } from "../../../cli/run-plan.ts";
-import { readTask } from "../../../scenarios/boosting/model/task.ts";
-import { readBoosting, readPhase } from "../../../scenarios/boosting/readings.ts";
-import { loadSimd } from "../../../worker/load-simd.ts";
-import { readResources } from "../../../worker/node/resources.ts";
-import {
-  DEFAULT_HYPERPARAMETERS,
-  fitBoosting,
-  LEAF,
-  predictBoostedRows,
-} from "../../../ml/boosting/index.ts";
+import { openPlan, planOf } from "#cli/run-plan.ts";
+import { DEFAULT_HYPERPARAMETERS, fitBoosting, LEAF, predictBoostedRows } from "#ml/boosting/index.ts";
+import { readTask } from "#scenarios/boosting/model/task.ts";
+import { readBoosting, readPhase } from "#scenarios/boosting/readings.ts";
+import { loadSimd } from "#worker/load-simd.ts";
+import { readResources } from "#worker/node/resources.ts";
 
-/** @typedef {import("../../../ml/boosting/index.ts").BoostedModel} BoostedModel */
+/** @typedef {import("#ml/boosting/index.ts").BoostedModel} BoostedModel */
 
 const SLICE_US = 100_000;
 
@@ -30,7 +25,7 @@ const parameters = {
 
 /**
  * @template Value
- * @param {import("../../../beam/base/index.ts").Result<Value>} result
+ * @param {import("#beam/base/index.ts").Result<Value>} result
  */
 function orThrow(result) {
   if (!result.ok) throw new Error(result.error);

@@ -7,7 +7,7 @@ import { findBrowser, launchArguments, withoutCostlyFeatures } from "../../../..
 import { serve } from "../../../../tools/static-server.mjs";
 
 /** @typedef {import("playwright").Page} Page */
-/** @typedef {import("../../../worker/protocol.ts").Transport} Transport */
+/** @typedef {import("#worker/protocol.ts").Transport} Transport */
 
 /**
  * A landing run. `t` opens it paused, so that both sides start from the same moment. Releases 0.6.0 and 0.7.0 need the first

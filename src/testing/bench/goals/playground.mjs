@@ -1,10 +1,10 @@
 // Measures a first visit to the Playground, and the time from Enter until an entry's answer and pictures are painted.
 import { chromium } from "playwright";
-import { medianOf } from "../../commands/measuring/statistics.ts";
 import { launchArguments, withoutCostlyFeatures } from "../../../../tools/browser.mjs";
 import { dist } from "../../../../tools/build/build.mjs";
 import { measureFiles } from "../../../../tools/build/bundle-budget.mjs";
 import { requestedFiles } from "../../../../tools/build/first-visit.mjs";
+import { medianOf } from "../../commands/measuring/statistics.ts";
 import { timeRow } from "./time-row.mjs";
 
 const VISITS = Number(process.env["PLAYGROUND_GOAL_VISITS"] ?? 5);

@@ -1,6 +1,6 @@
 /** Benchmark: a very large process ring with a thousand tokens, for the cost of cache misses and pauses. */
 
-import { type Context, enterLoop, type Module, type Pid, type Term } from "../../../beam/kernel/index.ts";
+import { type Context, enterLoop, type Module, type Pid, type Term } from "#beam/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const TOKENS = 1_000;

@@ -8,9 +8,9 @@
  *   slices or not, and whether the trace keeps payloads or not.
  */
 
-import { assert, lanesToHex } from "../../../beam/base/index.ts";
-import { createCode, type Module, Node, sendFromOutside, type Term } from "../../../beam/kernel/index.ts";
-import { OTP_MODULES } from "../../../beam/otp/index.ts";
+import { assert, lanesToHex } from "#beam/base/index.ts";
+import { createCode, type Module, Node, sendFromOutside, type Term } from "#beam/kernel/index.ts";
+import { OTP_MODULES } from "#beam/otp/index.ts";
 
 export interface PreparedCase {
   /** Does the work and returns the number of operations. */

@@ -7,8 +7,8 @@ import {
   type Module,
   receive,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineServer, start, started } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineServer, start, started } from "#beam/otp/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const MILLION = 1_000_000;

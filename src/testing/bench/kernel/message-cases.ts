@@ -1,13 +1,6 @@
 /** Benchmarks of message passing: between two processes, and round a ring of a thousand. */
 
-import {
-  type Context,
-  enterLoop,
-  isTagged,
-  type Module,
-  type Pid,
-  type Term,
-} from "../../../beam/kernel/index.ts";
+import { type Context, enterLoop, isTagged, type Module, type Pid, type Term } from "#beam/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const RING = 1_000;

@@ -10,9 +10,9 @@ import {
   type Pid,
   sendFromOutside,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
-import { World } from "../../../beam/world/world.ts";
+} from "#beam/kernel/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import { World } from "#beam/world/world.ts";
 import type { BenchCase, PreparedCase } from "./case.ts";
 
 const NODES = 10;

@@ -1,13 +1,6 @@
 /** Benchmarks of process spawn and exit. */
 
-import {
-  type Context,
-  enterLoop,
-  type Module,
-  type Pid,
-  receive,
-  type Term,
-} from "../../../beam/kernel/index.ts";
+import { type Context, enterLoop, type Module, type Pid, receive, type Term } from "#beam/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 /** Spawns per turn, limited because the BEAM also lets other processes run in between. */

@@ -8,14 +8,9 @@ import {
   type Pid,
   receive,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { defineSupervisor, supervisor } from "../../../beam/otp/index.ts";
-import {
-  lookupNow,
-  REGISTRY_MODULES,
-  register,
-  registryChild,
-} from "../../../foundation/registry/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineSupervisor, supervisor } from "#beam/otp/index.ts";
+import { lookupNow, REGISTRY_MODULES, register, registryChild } from "#foundation/registry/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const NAMES = 1_000;

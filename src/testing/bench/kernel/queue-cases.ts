@@ -8,7 +8,7 @@ import {
   receive,
   receiveTagged,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const SENDERS = 1_000;

@@ -8,8 +8,8 @@ import {
   type Pid,
   receive,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { lookupKey, registerKey, startRegistry, type Via, whereisName } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { lookupKey, registerKey, startRegistry, type Via, whereisName } from "#beam/otp/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const NAMES = 100_000;

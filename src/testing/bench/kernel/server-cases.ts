@@ -1,7 +1,7 @@
 /** Benchmarks of gen_servers: calls by one and by a hundred clients, through a server in between, and casts. */
 
-import { type Blocking, type Context, type Module, type Pid, receive } from "../../../beam/kernel/index.ts";
-import { call, cast, defineServer, noreply, reply, started, startLink } from "../../../beam/otp/index.ts";
+import { type Blocking, type Context, type Module, type Pid, receive } from "#beam/kernel/index.ts";
+import { call, cast, defineServer, noreply, reply, started, startLink } from "#beam/otp/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 /** Calls between a client's tail calls, which bound the syscall results that are kept for replay. */

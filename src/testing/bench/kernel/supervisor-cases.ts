@@ -10,7 +10,7 @@ import {
   receive,
   receiveWithin,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineServer,
@@ -18,7 +18,7 @@ import {
   type Strategy,
   started,
   supervisor,
-} from "../../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const FEW = 100;

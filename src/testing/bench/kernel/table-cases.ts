@@ -4,7 +4,7 @@
  * Lookup keys are different objects from the inserted keys, so tuples must be compared structurally.
  */
 
-import { type Context, enterLoop, type Module, type TableKey, type Term } from "../../../beam/kernel/index.ts";
+import { type Context, enterLoop, type Module, type TableKey, type Term } from "#beam/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const ROWS = 100_000;

@@ -8,7 +8,7 @@ import {
   type Pid,
   receive,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 const BIRTHS_PER_TURN = 100;

@@ -1,6 +1,6 @@
 /** Benchmarks of timers: many that fire, and many that are cancelled before. */
 
-import { type Context, enterLoop, type Module, type Term } from "../../../beam/kernel/index.ts";
+import { type Context, enterLoop, type Module, type Term } from "#beam/kernel/index.ts";
 import { type BenchCase, MAIN, type PreparedCase, preparedWorld } from "./case.ts";
 
 /** Delays from 1 to 1,000 ms, in an order that has nothing to do with time. Small factors: a division of doubles costs 20 ns. */

@@ -1,7 +1,7 @@
 /** Benchmark of the trace alone: what one record costs, its part of the running hash included. */
 
-import { lanesToHex } from "../../../beam/base/index.ts";
-import { createCode, EVENT_KIND, Node } from "../../../beam/kernel/index.ts";
+import { lanesToHex } from "#beam/base/index.ts";
+import { createCode, EVENT_KIND, Node } from "#beam/kernel/index.ts";
 import type { BenchCase, PreparedCase } from "./case.ts";
 
 /** Number of distinct peers and payloads that the records cycle through. */

@@ -1,7 +1,7 @@
 // Days on which the best batch size moves: the one that the Tuning page plays, and others that are drawn from a seed.
-import { DAY } from "../../../analysis/variants/day.ts";
-import { createPrng } from "../../../beam/base/index.ts";
-import { shuffledIndices } from "../../../beam/numeric/index.ts";
+import { DAY } from "#analysis/variants/day.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { shuffledIndices } from "#beam/numeric/index.ts";
 
 /**
  * @typedef {object} Day

@@ -1,12 +1,13 @@
 // The landing page's run under the conditions that the serving rows put it through.
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { openPlan, planOf } from "../../../cli/run-plan.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import { readClients } from "../../../scenarios/serving/read-clients.ts";
-import { loadSimd } from "../../../worker/load-simd.ts";
-import { memberNodes } from "../../../mabeam/platform/index.ts";
 
-/** @typedef {import("../../../analysis/run/run.ts").Run} Run */
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { openPlan, planOf } from "#cli/run-plan.ts";
+import { memberNodes } from "#mabeam/platform/index.ts";
+import { readClients } from "#scenarios/serving/read-clients.ts";
+import { loadSimd } from "#worker/load-simd.ts";
+
+/** @typedef {import("#analysis/run/run.ts").Run} Run */
 /** @typedef {keyof typeof CONDITIONS} Condition */
 
 /** At a fifth of the speed, batches of 2 no longer keep up with normal traffic. */

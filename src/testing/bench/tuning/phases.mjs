@@ -1,17 +1,17 @@
 // One run through normal traffic, tenfold traffic, normal traffic again and slow nodes, and the table that compares such runs.
 
+import { readLeader } from "#foundation/consensus/index.ts";
+import { startAimd } from "#scenarios/serving/aimd.ts";
+import { GATEWAY } from "#scenarios/serving/model/names.ts";
+import { countsBetween, latencyQuantileMs } from "#scenarios/serving/read-clients.ts";
+import { readAll } from "#scenarios/serving/readings.ts";
 import { quantileOf } from "../../commands/measuring/statistics.ts";
 import { printTable } from "../../commands/measuring/table.ts";
-import { startAimd } from "../../../scenarios/serving/aimd.ts";
-import { GATEWAY } from "../../../scenarios/serving/model/names.ts";
-import { countsBetween, latencyQuantileMs } from "../../../scenarios/serving/read-clients.ts";
-import { readAll } from "../../../scenarios/serving/readings.ts";
-import { readLeader } from "../../../foundation/consensus/index.ts";
 import { act, advance, enter, openLanding, schedule, showMs } from "./landing-run.mjs";
 import { measureGrid, NEAR_BEST } from "./rows/grid.mjs";
 
 /** @typedef {import("./landing-run.mjs").Run} Run */
-/** @typedef {{ isTuning: boolean, isUnlimited?: boolean, batchSize?: number, rule?: import("../../../scenarios/serving/aimd.ts").AimdRule }} Policy */
+/** @typedef {{ isTuning: boolean, isUnlimited?: boolean, batchSize?: number, rule?: import("#scenarios/serving/aimd.ts").AimdRule }} Policy */
 /** @typedef {Awaited<ReturnType<typeof playPhases>>} Played */
 
 const PHASES = /** @type {const} */ (["normal", "tenfold", "normal", "slow"]);
@@ -21,7 +21,7 @@ export const STEP_S = 0.25;
 const WINDOW_S = 5;
 const WINDOW_STEPS = WINDOW_S / STEP_S;
 
-/** @type {(run: Run) => readonly import("../../../scenarios/serving/model/gateway.ts").Gateway[]} */
+/** @type {(run: Run) => readonly import("#scenarios/serving/model/gateway.ts").Gateway[]} */
 const gatewaysOf = ({ world }) => readAll(world.nodes, GATEWAY);
 
 /**

@@ -1,6 +1,6 @@
 // Runs the rows' jobs on worker threads. A job with the same input runs once, so rows can share a measurement.
-import { startRemote } from "../../../cli/thread.ts";
-import { createPool } from "../../../worker/worker-pool.ts";
+import { startRemote } from "#cli/thread.ts";
+import { createPool } from "#worker/worker-pool.ts";
 
 /** @typedef {<Input, Output>(job: (input: Input) => Promise<Output>, input: Input) => Promise<Output>} RunJob */
 

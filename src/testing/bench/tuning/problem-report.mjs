@@ -1,9 +1,9 @@
 // Runs generated problems, and prints those that fail and how many may.
-import { rounded } from "../../../api/testkit/tuning-problems/draws.ts";
-import { valuesText } from "../../../api/testkit/tuning-problems/settings.ts";
+import { rounded } from "#api/testkit/tuning-problems/draws.ts";
+import { valuesText } from "#api/testkit/tuning-problems/settings.ts";
 import { printTable } from "../../commands/measuring/table.ts";
 
-/** @typedef {import("../../../api/testkit/tuning-problems/run-problem.ts").ProblemRun} ProblemRun */
+/** @typedef {import("#api/testkit/tuning-problems/run-problem.ts").ProblemRun} ProblemRun */
 /** @typedef {ProblemRun & { seed: number, description: string, brokenObjectives: readonly string[] }} Scored */
 
 /**

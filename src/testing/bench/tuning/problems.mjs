@@ -1,12 +1,12 @@
 // Users' variables with known optima, and one run of the platform on them.
-import { Run } from "../../../analysis/run/run.ts";
-import { openScenario, settingsOf } from "../../../api/options.ts";
-import { definePlatform } from "../../../api/platform.ts";
-import { loadSimd } from "../../../worker/load-simd.ts";
+import { Run } from "#analysis/run/run.ts";
+import { openScenario, settingsOf } from "#api/options.ts";
+import { definePlatform } from "#api/platform.ts";
+import { readVariableValues } from "#mabeam/platform/index.ts";
+import { loadSimd } from "#worker/load-simd.ts";
 import { defineFeature } from "../../../index.ts";
-import { readVariableValues } from "../../../mabeam/platform/index.ts";
 
-/** @typedef {import("../../../mabeam/variable-definition/index.ts").TuningContext} TuningContext */
+/** @typedef {import("#mabeam/variable-definition/index.ts").TuningContext} TuningContext */
 /** @typedef {Readonly<Record<string, any>>} Point */
 
 /**

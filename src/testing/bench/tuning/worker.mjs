@@ -1,5 +1,5 @@
 // A thread of the pool. It finds a job by the name of its function; an error ends the benchmark.
-import { serveCalls } from "../../../cli/thread.ts";
+import { serveCalls } from "#cli/thread.ts";
 import { ROWS } from "./rows/index.mjs";
 
 const JOBS = ROWS.flatMap(({ jobs }) => jobs);

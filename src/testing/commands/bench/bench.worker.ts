@@ -1,6 +1,6 @@
 /** A benchmark isolate in a browser: a dedicated worker. It gets its CPU time from the server and its heap size from the page. */
 
-import type { Weighing } from "../../../cli/browser/browser-page.ts";
+import type { Weighing } from "#cli/browser/browser-page.ts";
 import type { Task } from "./engine.ts";
 import { carryOut } from "./isolate.ts";
 import type { Host } from "./measure.ts";

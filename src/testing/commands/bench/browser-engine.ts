@@ -1,12 +1,12 @@
 /** A browser as an engine: its worker is the isolate. */
 
-import type { BrowserName } from "../../../cli/browser/browser-command.ts";
-import { type BrowserSession, browserSession } from "../../../cli/browser/browser-session.ts";
+import type { BrowserName } from "#cli/browser/browser-command.ts";
+import { type BrowserSession, browserSession } from "#cli/browser/browser-session.ts";
 import type { WorkerTask } from "./bench.worker.ts";
 import { type Answer, type Engine, sampleOf } from "./engine.ts";
 import { processorTimeMs } from "./processor-time.ts";
 
-export { titleOf } from "../../../cli/browser/browser-session.ts";
+export { titleOf } from "#cli/browser/browser-session.ts";
 
 /** Searches for the browser's executable, unless CHROMIUM_PATH, FIREFOX_PATH or WEBKIT_PATH gives it. */
 export function browserEngine(name: BrowserName): Engine {

@@ -6,7 +6,7 @@
  * meaningful on a busy machine.
  */
 
-import { ensure, retainShape } from "../../../beam/base/index.ts";
+import { ensure, retainShape } from "#beam/base/index.ts";
 import { BENCH_CASES, type BenchCase, type PreparedCase } from "../../bench/kernel/index.ts";
 import { highestOf, medianOf, quantileOf } from "../measuring/statistics.ts";
 

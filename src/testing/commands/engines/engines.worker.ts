@@ -1,7 +1,7 @@
 /** In a browser: performs the runs it is told, with the data files of their scenarios fetched from the server. */
 
-import type { Resources } from "../../../beam/world/scenario.ts";
-import { loadSimd } from "../../../worker/load-simd.ts";
+import type { Resources } from "#beam/world/scenario.ts";
+import { loadSimd } from "#worker/load-simd.ts";
 import { perform, type RunAnswer } from "./perform.ts";
 import { type EngineRun, scenarioNamed } from "./run-list.ts";
 

@@ -5,17 +5,17 @@
  * before; a mismatch is listed in `problems` and is a bug in any engine.
  */
 
-import { proposalAt } from "../../../analysis/campaign/proposal.ts";
-import { runSeed } from "../../../analysis/campaign/seed-run.ts";
-import { withSharedCode } from "../../../analysis/campaign/shared-code.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import type { Target } from "../../../analysis/timeline/target.ts";
-import { Timeline } from "../../../analysis/timeline/timeline.ts";
-import { ALL_ACTIONS } from "../../../catalog/actions.ts";
-import { createPrng } from "../../../beam/base/index.ts";
-import { type Action, describeAction } from "../../../beam/world/input.ts";
-import type { Resources, Scenario } from "../../../beam/world/scenario.ts";
-import type { World } from "../../../beam/world/world.ts";
+import { proposalAt } from "#analysis/campaign/proposal.ts";
+import { runSeed } from "#analysis/campaign/seed-run.ts";
+import { withSharedCode } from "#analysis/campaign/shared-code.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { Target } from "#analysis/timeline/target.ts";
+import { Timeline } from "#analysis/timeline/timeline.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { type Action, describeAction } from "#beam/world/input.ts";
+import type { Resources, Scenario } from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
 import { type EngineRun, scenarioNamed } from "./run-list.ts";
 
 export interface RunAnswer {

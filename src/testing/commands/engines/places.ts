@@ -6,9 +6,9 @@ import {
   type BrowserName,
   type FoundBrowser,
   findBrowser,
-} from "../../../cli/browser/browser-command.ts";
-import { type BrowserSession, browserSession } from "../../../cli/browser/browser-session.ts";
-import { readResources } from "../../../worker/node/resources.ts";
+} from "#cli/browser/browser-command.ts";
+import { type BrowserSession, browserSession } from "#cli/browser/browser-session.ts";
+import { readResources } from "#worker/node/resources.ts";
 import type { RunTask, TaskAnswer } from "./engines.worker.ts";
 import { perform, type RunAnswer } from "./perform.ts";
 import { type EngineRun, scenarioNamed } from "./run-list.ts";

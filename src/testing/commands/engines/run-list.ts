@@ -5,9 +5,9 @@
  * Invariants: it is a pure function of the catalogue. A shorter list is a prefix of a longer one.
  */
 
-import { findScenario, SCENARIOS } from "../../../catalog/scenarios.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../../../beam/world/scenario.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { type Parameters, resolveParameters, type Scenario } from "#beam/world/scenario.ts";
+import { findScenario, SCENARIOS } from "#catalog/scenarios.ts";
 
 /**
  * - `plain`: the scenario as a visitor sees it, with every checker.

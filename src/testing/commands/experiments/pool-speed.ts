@@ -3,14 +3,14 @@
  * affects both. Workers are reused, as in the page; start-up time is reported separately.
  */
 
-import { planSeeds } from "../../../analysis/experiments/sweep.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { planSeeds } from "#analysis/experiments/sweep.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import {
   createExperimentPool,
   type ExperimentPool,
   type StartExperimentWorker,
-} from "../../../worker/experiment-pool.ts";
-import { runSweep, searchSeeds } from "../../../worker/experiments.ts";
+} from "#worker/experiment-pool.ts";
+import { runSweep, searchSeeds } from "#worker/experiments.ts";
 import { measurePairs, undisturbed } from "../measuring/pairs.ts";
 import { quartilesOf } from "../measuring/statistics.ts";
 

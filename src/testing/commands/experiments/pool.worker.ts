@@ -1,6 +1,6 @@
 /** In a browser: measures the pool with the very workers of the page. */
 
-import { startExperimentWorker } from "../../../worker/start-experiment-worker.ts";
+import { startExperimentWorker } from "#worker/start-experiment-worker.ts";
 import { measurePool, type PoolPlan, type PoolSpeed, type Taken } from "./pool-speed.ts";
 
 /** The worker's request and response types. */

@@ -3,13 +3,13 @@
  * it tries the next failing seed.
  */
 
-import type { SeededBug } from "../../../analysis/seeded-bug.ts";
+import type { SeededBug } from "#analysis/seeded-bug.ts";
 import {
   createExperimentPool,
   type ExperimentPool,
   type StartExperimentWorker,
-} from "../../../worker/experiment-pool.ts";
-import { searchSeeds, shrinkFound } from "../../../worker/experiments.ts";
+} from "#worker/experiment-pool.ts";
+import { searchSeeds, shrinkFound } from "#worker/experiments.ts";
 
 export interface ShrunkBug {
   readonly id: string;

@@ -1,6 +1,6 @@
 /** The statistics of all benchmarks. Values may be infinite, as for a request that failed. Of no values, each gives NaN. */
 
-import { sum } from "../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 
 /** The nearest-rank quantile, which is always one of the values. */
 export function quantileOf(values: readonly number[], share: number): number {

@@ -1,9 +1,9 @@
 /** Reads a variables server's state without messaging it: its proposals, with each agent's stage. */
 
-import type { Process } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import type { CoordinatorState } from "../../../mabeam/coordination/coordinator-state.ts";
-import { VARIABLES } from "../../../mabeam/coordination/server-name.ts";
+import type { Process } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { CoordinatorState } from "#mabeam/coordination/coordinator-state.ts";
+import { VARIABLES } from "#mabeam/coordination/server-name.ts";
 import {
   type AgentRecord,
   agentsOf,
@@ -12,7 +12,7 @@ import {
   type ProposalState,
   type Variable,
   variablesOf,
-} from "../../../mabeam/variables/index.ts";
+} from "#mabeam/variables/index.ts";
 
 /** How far an elector has come with a proposal. */
 export type AgentStage = "asked" | "voted" | "switched";

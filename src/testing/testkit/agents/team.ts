@@ -4,7 +4,7 @@
  */
 
 import { readFileSync } from "node:fs";
-import { createLanes, createPrng, ensure, lanesToHex, type Prng } from "../../../beam/base/index.ts";
+import { createLanes, createPrng, ensure, lanesToHex, type Prng } from "#beam/base/index.ts";
 import {
   type Code,
   crashNode,
@@ -24,8 +24,8 @@ import {
   sendFromOutside,
   type Term,
   takeSnapshot,
-} from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, OTP_MODULES, supervisor } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, OTP_MODULES, supervisor } from "#beam/otp/index.ts";
 import {
   AGENT_MODULES,
   type AgentNodeConfig,
@@ -37,10 +37,10 @@ import {
   LEARNER_PACE,
   type LearnerConfig,
   readAgent,
-} from "../../../mabeam/agents/core/index.ts";
-import type { VariablesArgs } from "../../../mabeam/coordination/index.ts";
-import { DIGITS_SHAPE, decodeDigits, splitDigits } from "../../../ml/learning/index.ts";
-import type { VariableSpec } from "../../../mabeam/variables/index.ts";
+} from "#mabeam/agents/core/index.ts";
+import type { VariablesArgs } from "#mabeam/coordination/index.ts";
+import type { VariableSpec } from "#mabeam/variables/index.ts";
+import { DIGITS_SHAPE, decodeDigits, splitDigits } from "#ml/learning/index.ts";
 import { readVariables, type VariablesView } from "./read-variables.ts";
 
 const LATENCY_MIN_US = 2_000;
@@ -103,9 +103,7 @@ const TEAM_BOOT: Module = {
 
 function digits() {
   const decoded = decodeDigits(
-    new Uint8Array(
-      readFileSync(new URL("../../../ml/learning/data/digits.bin", import.meta.url)),
-    ),
+    new Uint8Array(readFileSync(new URL("../../../ml/learning/data/digits.bin", import.meta.url))),
   );
   if (!decoded.ok) throw new Error(decoded.error.kind);
   return splitDigits(decoded.value);

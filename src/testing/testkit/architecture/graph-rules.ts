@@ -69,9 +69,7 @@ export function checkUnused(architecture: Architecture, files: readonly SourceFi
 /** Files used without an import: type declarations, worker entry points (found by suffix) and labs (read as text). */
 function isStartedByName(path: string): boolean {
   return (
-    path.endsWith(".d.ts") ||
-    path.endsWith(".node-worker.ts") ||
-    /^src\/scenarios\/[^/]+\/labs\//.test(path)
+    path.endsWith(".d.ts") || path.endsWith(".node-worker.ts") || /^src\/scenarios\/[^/]+\/labs\//.test(path)
   );
 }
 

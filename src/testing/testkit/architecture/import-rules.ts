@@ -21,7 +21,10 @@ type Finding = readonly [rule: string, message: string] | undefined;
 export function checkImports(architecture: Architecture, file: SourceFile): Violation[] {
   return file.imports.flatMap((edge) => {
     const check = edge.target === undefined ? checkPackage : checkPath;
-    return [check(architecture, file.path, edge) ?? checkName(file.path, edge), checkExportAll(file.path, edge)].flatMap((found) =>
+    return [
+      check(architecture, file.path, edge) ?? checkName(file.path, edge),
+      checkExportAll(file.path, edge),
+    ].flatMap((found) =>
       found === undefined ? [] : [{ rule: found[0], path: file.path, line: edge.line, message: found[1] }],
     );
   });
@@ -80,7 +83,9 @@ function checkName(path: string, { specifier, target = "", isAddress }: ImportEd
   const [from, to] = [topFolderOf(path), topFolderOf(target)];
   if (from === undefined || to === undefined || isAddress) return undefined;
   if (from === to)
-    return specifier.startsWith("#") ? ["names", `"${specifier}" is in this folder; use a relative path`] : undefined;
+    return specifier.startsWith("#")
+      ? ["names", `"${specifier}" is in this folder; use a relative path`]
+      : undefined;
   return specifier.startsWith("#") ? undefined : ["names", `write "#${target.slice("src/".length)}"`];
 }
 

@@ -63,7 +63,9 @@ export function layerOf({ layers }: Architecture, path: string): string | undefi
 
 /** The folder of the module that a file is in, if it is in one. */
 export function moduleOf({ modules, moduleParts }: Architecture, path: string): string | undefined {
-  return Object.keys(moduleParts).find((module) => moduleParts[module]?.test(path)) ?? modules.exec(path)?.[0];
+  return (
+    Object.keys(moduleParts).find((module) => moduleParts[module]?.test(path)) ?? modules.exec(path)?.[0]
+  );
 }
 
 /** The top-level folder of a file in `src/`. */

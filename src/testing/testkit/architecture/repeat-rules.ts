@@ -3,8 +3,7 @@ import { isTest, isTestkit, type Violation } from "./layers.ts";
 import type { SourceFile } from "./syntax.ts";
 
 /** Labs have only the public API. The phones of a live class load nothing of the engine. */
-const EXEMPT =
-  /^src\/(scenarios\/[^/]+\/labs|course\/class\/(model|phone)|beam\/base)\//;
+const EXEMPT = /^src\/(scenarios\/[^/]+\/labs|course\/class\/(model|phone)|beam\/base)\//;
 
 const OWN_TABLES = new RegExp(
   `/(${[

@@ -1,7 +1,7 @@
 /**
  * Every view at one moment, for component tests and screenshots only; the shipped page never contains it.
  */
-import type { AssignsByView } from "../../../worker/assigns/views.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
 import { clusterFixture } from "./cluster.ts";
 import { eventsFixture } from "./events.ts";
 import { FIXTURE_NOW_US } from "./facts.ts";

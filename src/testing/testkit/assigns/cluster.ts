@@ -1,6 +1,6 @@
 /** Test assigns for the cluster page: n3 is paused and suspected, and one of two jobs is moving to another node. */
 
-import type { AssignsByView } from "../../../worker/assigns/views.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
 
 type Cluster = AssignsByView["cluster"];
 

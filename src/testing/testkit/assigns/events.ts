@@ -1,7 +1,7 @@
 /**
  * The newest events, and the chain of causes from an election back to the crash.
  */
-import type { EventRow, EventsAssigns, WhyAssigns } from "../../../worker/assigns/views.ts";
+import type { EventRow, EventsAssigns, WhyAssigns } from "#worker/assigns/views.ts";
 import { CRASH_AT_US, NODES } from "./facts.ts";
 
 const WHY: readonly EventRow[] = [

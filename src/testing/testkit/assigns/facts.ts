@@ -3,7 +3,7 @@
  *
  * Invariant: every view takes nodes, leader and times from here.
  */
-import type { ScenarioSummary } from "../../../beam/world/scenario-summary.ts";
+import type { ScenarioSummary } from "#beam/world/scenario-summary.ts";
 
 export const FIXTURE_NOW_US = 12_345_000;
 export const CRASH_AT_US = 10_200_000;

@@ -1,5 +1,5 @@
 /** Test assigns for the inspector, with the leader selected. */
-import type { InspectorAssigns } from "../../../worker/assigns/views.ts";
+import type { InspectorAssigns } from "#worker/assigns/views.ts";
 import { WHY_ASSIGNS } from "./events.ts";
 import { LEADER } from "./facts.ts";
 import { stageProcesses } from "./stage.ts";

@@ -1,7 +1,7 @@
 /**
  * The processes of the stage as rows of a table.
  */
-import type { ProcessesAssigns, ProcessRow } from "../../../worker/assigns/views.ts";
+import type { ProcessesAssigns, ProcessRow } from "#worker/assigns/views.ts";
 import { DOWN, NODES } from "./facts.ts";
 import { stageProcesses } from "./stage.ts";
 

@@ -1,5 +1,5 @@
 /** Test assigns for the run view: time, narration, invariants and inputs. */
-import type { RunAssigns } from "../../../worker/assigns/views.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 import { CRASH_AT_US, FIXTURE_NOW_US, LEADER } from "./facts.ts";
 
 export function runFixture(nowUs: number = FIXTURE_NOW_US): RunAssigns {

@@ -6,11 +6,11 @@
  * milliseconds after 1 s.
  */
 
-import { CrashLog } from "../../../analysis/crash/crash-log.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import { EVENT_KIND, type EventKind, Trace } from "../../../beam/kernel/index.ts";
-import type { SequenceAssigns } from "../../../worker/assigns/sequence.ts";
-import { createSequenceView } from "../../../dashboard/pages/events/view/sequence-view.ts";
+import { CrashLog } from "#analysis/crash/crash-log.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { EVENT_KIND, type EventKind, Trace } from "#beam/kernel/index.ts";
+import { createSequenceView } from "#dashboard/pages/events/view/sequence-view.ts";
+import type { SequenceAssigns } from "#worker/assigns/sequence.ts";
 
 const NAMES = ["n1", "n2", "n3"];
 const NO_INPUT = 0xffff;

@@ -8,7 +8,7 @@ import {
   type StageLink,
   type StageNode,
   type StageProcess,
-} from "../../../worker/assigns/views.ts";
+} from "#worker/assigns/views.ts";
 import { DOWN, FIXTURE_NOW_US, LEADER, NODES } from "./facts.ts";
 
 export function stageFixture(nowUs: number = FIXTURE_NOW_US): StageAssigns {

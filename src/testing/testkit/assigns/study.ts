@@ -1,6 +1,6 @@
 /** The assigns of a study, for component tests. */
 
-import type { StudyRow, TrialRow } from "../../../scenarios/studies/view/study-assigns.ts";
+import type { StudyRow, TrialRow } from "#scenarios/studies/view/study-assigns.ts";
 
 /** A study of five trials: two complete, one stopped early, one failed, one running. */
 export function studyFixture(): StudyRow {

@@ -1,7 +1,7 @@
 /**
  * The tree of each node, with one child that is being restarted.
  */
-import type { SupervisionAssigns, SupervisionRow } from "../../../worker/assigns/views.ts";
+import type { SupervisionAssigns, SupervisionRow } from "#worker/assigns/views.ts";
 import { DOWN, NODES } from "./facts.ts";
 
 export function supervisionFixture(): SupervisionAssigns {

@@ -1,5 +1,5 @@
 /** Test assigns for telemetry: cards of every kind, with and without a value, and series with a gap while a node is down. */
-import type { TelemetryAssigns } from "../../../worker/assigns/views.ts";
+import type { TelemetryAssigns } from "#worker/assigns/views.ts";
 import { FIXTURE_NOW_US } from "./facts.ts";
 
 export function telemetryFixture(nowUs: number = FIXTURE_NOW_US): TelemetryAssigns {

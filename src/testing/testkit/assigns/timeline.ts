@@ -1,5 +1,5 @@
 /** Assigns of the timeline for tests of the page: two branches and some marks. */
-import type { TimelineAssigns } from "../../../worker/assigns/views.ts";
+import type { TimelineAssigns } from "#worker/assigns/views.ts";
 
 export function timelineFixture(nowUs: number): TimelineAssigns {
   return {

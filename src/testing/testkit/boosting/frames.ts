@@ -1,8 +1,8 @@
 /** Generated frames for the tests of gradient boosting. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "../../../ml/boosting/index.ts";
-import type { Frame, FrameColumn } from "../../../ml/learning/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { DEFAULT_HYPERPARAMETERS, type Hyperparameters } from "#ml/boosting/index.ts";
+import type { Frame, FrameColumn } from "#ml/learning/index.ts";
 
 export const NO_ROWS = new Uint32Array(0);
 

@@ -1,10 +1,10 @@
 /** The loss of each row, for tests that compare models. */
 
-import type { Dataset } from "../../../ml/learning/dataset.ts";
-import { lossesOfRows } from "../../../ml/learning/evaluation.ts";
-import type { Model, PackedModel } from "../../../ml/learning/model.ts";
-import { checkFit } from "../../../ml/learning/training.ts";
-import { borrowWorkspace } from "../../../ml/learning/workspace.ts";
+import type { Dataset } from "#ml/learning/dataset.ts";
+import { lossesOfRows } from "#ml/learning/evaluation.ts";
+import type { Model, PackedModel } from "#ml/learning/model.ts";
+import { checkFit } from "#ml/learning/training.ts";
+import { borrowWorkspace } from "#ml/learning/workspace.ts";
 
 /** The cross-entropy of each row, in nats: what a paired comparison of two models needs. */
 export function lossesOf(model: Model | PackedModel, dataset: Dataset): Float64Array {

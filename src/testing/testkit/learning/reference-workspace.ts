@@ -1,15 +1,15 @@
 /** Checks that a workspace is bit-identical to the plain reference, for any network shape and batch size, and when training diverges. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { adamStepOf } from "../../../ml/learning/adam.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { adamStepOf } from "#ml/learning/adam.ts";
 import {
   type Dataset,
   initModel,
   type ModelShape,
   type Optimiser,
   type Workspace,
-} from "../../../ml/learning/index.ts";
-import { PlainWorkspace } from "../../../ml/learning/plain-workspace.ts";
+} from "#ml/learning/index.ts";
+import { PlainWorkspace } from "#ml/learning/plain-workspace.ts";
 
 /** A small training, drawn from a seed. */
 export interface Problem {

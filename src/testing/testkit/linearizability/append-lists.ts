@@ -12,14 +12,9 @@
  * short key and is compared exactly. The numbers belong to one model value; make one per decision.
  */
 
-import {
-  canonical,
-  isCompleted,
-  type Operation,
-  sameJson,
-} from "../../../analysis/linearizability/operation.ts";
-import type { SequentialModel } from "../../../analysis/linearizability/sequential-model.ts";
-import type { Json } from "../../../beam/world/client-events.ts";
+import { canonical, isCompleted, type Operation, sameJson } from "#analysis/linearizability/operation.ts";
+import type { SequentialModel } from "#analysis/linearizability/sequential-model.ts";
+import type { Json } from "#beam/world/client-events.ts";
 import { createContents } from "./contents.ts";
 
 /** Interned contents by list name, sorted by name. Empty lists are omitted. */

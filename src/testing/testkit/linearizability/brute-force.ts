@@ -5,9 +5,9 @@
  * Invariant: it shares only the models with the fast checker.
  */
 
-import { isCompleted, type Operation } from "../../../analysis/linearizability/operation.ts";
-import type { SequentialModel } from "../../../analysis/linearizability/sequential-model.ts";
-import { assert } from "../../../beam/base/index.ts";
+import { isCompleted, type Operation } from "#analysis/linearizability/operation.ts";
+import type { SequentialModel } from "#analysis/linearizability/sequential-model.ts";
+import { assert } from "#beam/base/index.ts";
 
 /** Maximum history length: 8! orders is as many as a test can wait for. */
 const BRUTE_FORCE_MAX = 8;

@@ -4,8 +4,8 @@
  * Invariant: two lists have the same number exactly when they hold the same items. 0 is the empty list.
  */
 
-import { canonical, sameJson } from "../../../analysis/linearizability/operation.ts";
-import type { Json } from "../../../beam/world/client-events.ts";
+import { canonical, sameJson } from "#analysis/linearizability/operation.ts";
+import type { Json } from "#beam/world/client-events.ts";
 
 export interface Contents {
   longer(content: number, item: Json): number;

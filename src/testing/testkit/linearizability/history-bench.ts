@@ -1,14 +1,11 @@
 /** A benchmark for the linearizability checker, on a register history that is generated once. The caller does the timing. */
 
-import { decide } from "../../../analysis/linearizability/decide.ts";
-import { createRegisterModel } from "../../../analysis/linearizability/models/register.ts";
-import type { Operation } from "../../../analysis/linearizability/operation.ts";
-import { assert, createPrng, type Prng } from "../../../beam/base/index.ts";
-import type { Json } from "../../../beam/world/client-events.ts";
-import {
-  applyToRegisters,
-  type Registers,
-} from "../../../scenarios/raft/model/register-machine.ts";
+import { decide } from "#analysis/linearizability/decide.ts";
+import { createRegisterModel } from "#analysis/linearizability/models/register.ts";
+import type { Operation } from "#analysis/linearizability/operation.ts";
+import { assert, createPrng, type Prng } from "#beam/base/index.ts";
+import type { Json } from "#beam/world/client-events.ts";
+import { applyToRegisters, type Registers } from "#scenarios/raft/model/register-machine.ts";
 
 export interface HistoryBench {
   readonly history: readonly Operation[];

@@ -1,8 +1,8 @@
 /** A strict reader of exported histories, with which tests check the format. */
 
-import type { Operation } from "../../../analysis/linearizability/operation.ts";
-import { err, ok, type Result } from "../../../beam/base/index.ts";
-import type { Json } from "../../../beam/world/client-events.ts";
+import type { Operation } from "#analysis/linearizability/operation.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import type { Json } from "#beam/world/client-events.ts";
 
 const FIELDS: readonly string[] = ["client", "op", "key", "value", "result", "call", "return"];
 

@@ -13,14 +13,9 @@
  * and changes nothing.
  */
 
-import {
-  canonical,
-  isCompleted,
-  type Operation,
-  sameJson,
-} from "../../../analysis/linearizability/operation.ts";
-import { numberIn, type SequentialModel } from "../../../analysis/linearizability/sequential-model.ts";
-import type { Json } from "../../../beam/world/client-events.ts";
+import { canonical, isCompleted, type Operation, sameJson } from "#analysis/linearizability/operation.ts";
+import { numberIn, type SequentialModel } from "#analysis/linearizability/sequential-model.ts";
+import type { Json } from "#beam/world/client-events.ts";
 import { type Contents, createContents } from "./contents.ts";
 
 /** The values of all versions, as an interned list. */

@@ -3,14 +3,7 @@
  * callback accepts `["ret", result]` to return that result, and `["later", us]` to reply to the call later.
  */
 
-import {
-  type Context,
-  error,
-  isTagged,
-  type Pid,
-  raiseThrow,
-  type Term,
-} from "../../../beam/kernel/index.ts";
+import { type Context, error, isTagged, type Pid, raiseThrow, type Term } from "#beam/kernel/index.ts";
 import {
   defineServer,
   type From,
@@ -20,7 +13,7 @@ import {
   start,
   started,
   startLink,
-} from "../../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { type Played, pause, play, role, tell } from "./play.ts";
 
 function act(message: Term): unknown {

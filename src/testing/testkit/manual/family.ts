@@ -12,7 +12,7 @@ import {
   type Process,
   receive,
   type Term,
-} from "../../../beam/kernel/index.ts";
+} from "#beam/kernel/index.ts";
 import {
   type ChildSpec,
   defineSupervisor,
@@ -20,7 +20,7 @@ import {
   type SupervisorView,
   type SupFlags,
   supervisor,
-} from "../../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { type OtpWorld, otpWorld, workerSpec } from "../otp-world.ts";
 
 export interface Family extends OtpWorld {

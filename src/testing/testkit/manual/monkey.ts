@@ -4,7 +4,7 @@
  */
 
 import * as fc from "fast-check";
-import { type Blocking, type Context, createCode, Node, type Term } from "../../../beam/kernel/index.ts";
+import { type Blocking, type Context, createCode, Node, type Term } from "#beam/kernel/index.ts";
 import {
   agent,
   defineStatem,
@@ -19,7 +19,7 @@ import {
   startRegistry,
   supervisor,
   taskSupervisor,
-} from "../../../beam/otp/index.ts";
+} from "#beam/otp/index.ts";
 import { actor } from "./actor.ts";
 import { pause } from "./play.ts";
 

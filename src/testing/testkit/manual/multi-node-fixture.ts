@@ -10,8 +10,8 @@ import {
   type ProcessFunction,
   peerDown,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { OTP_MODULES } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { OTP_MODULES } from "#beam/otp/index.ts";
 import type { Roles } from "./play.ts";
 
 const LATENCY_US = 10;

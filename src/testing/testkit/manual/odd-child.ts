@@ -2,8 +2,8 @@
  * Children whose start functions do what they are told: succeed, succeed with information, crash, or answer any term.
  */
 
-import { type Context, error, type Module, receive, type Term } from "../../../beam/kernel/index.ts";
-import { type ChildSpec, supervisor } from "../../../beam/otp/index.ts";
+import { type Context, error, type Module, receive, type Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, supervisor } from "#beam/otp/index.ts";
 import { type Family, family, workers } from "./family.ts";
 
 /** A module whose start function does what its argument says. */

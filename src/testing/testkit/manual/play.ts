@@ -13,8 +13,8 @@ import {
   receiveWithin,
   type Term,
   TIMEOUT,
-} from "../../../beam/kernel/index.ts";
-import { OTP_MODULES } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { OTP_MODULES } from "#beam/otp/index.ts";
 
 export type Roles = Readonly<Record<string, (ctx: Context, ...args: never[]) => unknown>>;
 

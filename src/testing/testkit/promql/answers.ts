@@ -4,10 +4,10 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { compileQuery, type Query } from "../../../analysis/promql/compile.ts";
-import { formatLabels, type Labels, RuleError } from "../../../analysis/promql/labels.ts";
-import { SeriesStore } from "../../../analysis/promql/series-store.ts";
-import type { PrometheusVersion } from "../../../analysis/promql/version.ts";
+import { compileQuery, type Query } from "#analysis/promql/compile.ts";
+import { formatLabels, type Labels, RuleError } from "#analysis/promql/labels.ts";
+import { SeriesStore } from "#analysis/promql/series-store.ts";
+import type { PrometheusVersion } from "#analysis/promql/version.ts";
 import { SERIES, TIMES_S } from "./cases.ts";
 
 /** For each of `TIMES_S`: "error", or the value of each label set. Values are text, because JSON has no NaN. */

@@ -3,7 +3,7 @@
  * message loss that exposes it.
  */
 
-import type { RaftBug } from "../../../foundation/consensus/raft-config.ts";
+import type { RaftBug } from "#foundation/consensus/raft-config.ts";
 
 export interface BugCase {
   readonly seededBug: RaftBug;

@@ -5,7 +5,7 @@
  * A function of its options: the same seed gives the same run.
  */
 
-import { createLanes, createPrng, lanesToHex, type Prng } from "../../../beam/base/index.ts";
+import { createLanes, createPrng, lanesToHex, type Prng } from "#beam/base/index.ts";
 import {
   become,
   crashNode,
@@ -19,15 +19,15 @@ import {
   receiveWithin,
   SIGNAL,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { OTP_MODULES, startLink } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { OTP_MODULES, startLink } from "#beam/otp/index.ts";
 import {
   CONSENSUS,
   type ConsensusArgs,
   consensusModule,
   type StateMachine,
   submit,
-} from "../../../foundation/consensus/index.ts";
+} from "#foundation/consensus/index.ts";
 
 export interface NetworkProfile {
   readonly minUs: number;

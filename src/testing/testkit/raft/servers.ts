@@ -15,7 +15,7 @@ import {
   type RaftState,
   type Snapshot,
   step,
-} from "../../../foundation/consensus/index.ts";
+} from "#foundation/consensus/index.ts";
 
 interface Disk {
   durable: Durable;

@@ -10,8 +10,8 @@ import {
   receive,
   SIGNAL,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { type ChildSpec, defineSupervisor, supervisor } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { type ChildSpec, defineSupervisor, supervisor } from "#beam/otp/index.ts";
 import { Cluster, type ClusterOptions } from "./cluster.ts";
 
 export interface ServiceOptions extends ClusterOptions {

@@ -3,14 +3,9 @@
  * anew for each seed (swarm testing: a mix of everything hides what one thing alone would show).
  */
 
-import { createPrng, type Prng } from "../../../beam/base/index.ts";
-import { type Node, resumeFromOutside, suspendFromOutside } from "../../../beam/kernel/index.ts";
-import {
-  CONSENSUS,
-  META_KEY,
-  type RaftView,
-  readRaft,
-} from "../../../foundation/consensus/index.ts";
+import { createPrng, type Prng } from "#beam/base/index.ts";
+import { type Node, resumeFromOutside, suspendFromOutside } from "#beam/kernel/index.ts";
+import { CONSENSUS, META_KEY, type RaftView, readRaft } from "#foundation/consensus/index.ts";
 import { Cluster, type ClusterOptions, type NetworkProfile } from "./cluster.ts";
 
 /** Observes every event of a storm, and ends the storm when `isOver` returns true. */

@@ -1,15 +1,10 @@
 /** Arbitraries for every kind of action, with random fields. Plans and links must accept all of them. */
 
 import * as fc from "fast-check";
-import type { Action } from "../../../beam/world/faults/action.ts";
-import { ActionSet } from "../../../beam/world/faults/action-set.ts";
-import type {
-  ActionSpec,
-  FieldSpec,
-  FieldType,
-  TargetKind,
-} from "../../../beam/world/faults/action-spec.ts";
-import { parseAction } from "../../../beam/world/faults/parse-action.ts";
+import type { Action } from "#beam/world/faults/action.ts";
+import { ActionSet } from "#beam/world/faults/action-set.ts";
+import type { ActionSpec, FieldSpec, FieldType, TargetKind } from "#beam/world/faults/action-spec.ts";
+import { parseAction } from "#beam/world/faults/parse-action.ts";
 
 const node = fc.integer({ min: 1, max: 5 }).map((n) => `n${n}`);
 const link = fc

@@ -3,10 +3,10 @@
  * not fail a test while campaigns still find the bug.
  */
 
-import { runSeed, type SeedOptions, type SeedOutcome } from "../../../analysis/campaign/seed-run.ts";
-import { bugParameters, campaignSetup } from "../../../catalog/seeded-bug-setup.ts";
-import { findSeededBug } from "../../../catalog/seeded-bugs.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
+import { runSeed, type SeedOptions, type SeedOutcome } from "#analysis/campaign/seed-run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { bugParameters, campaignSetup } from "#catalog/seeded-bug-setup.ts";
+import { findSeededBug } from "#catalog/seeded-bugs.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
 const TRIES_MAX = 60;

@@ -1,9 +1,9 @@
 /** A world and its scenario's checkers without the rest of a run, for tests that snapshot and restore both together. */
 
-import type { RunOptions } from "../../../analysis/run/run.ts";
-import { type Checks, type ChecksCapture, createChecks } from "../../../beam/world/checks.ts";
-import { World } from "../../../beam/world/world.ts";
-import type { WorldSnapshot } from "../../../beam/world/world-snapshot.ts";
+import type { RunOptions } from "#analysis/run/run.ts";
+import { type Checks, type ChecksCapture, createChecks } from "#beam/world/checks.ts";
+import { World } from "#beam/world/world.ts";
+import type { WorldSnapshot } from "#beam/world/world-snapshot.ts";
 
 /** A world and its checkers as they were between two events. */
 export interface Moment {

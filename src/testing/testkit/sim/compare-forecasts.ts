@@ -1,11 +1,11 @@
 /** Compares the forecast of each process's kill with the kill itself, judged only by which processes are alive afterwards. */
 
 import { expect } from "vitest";
-import { type Exit, exitsOf, liveProcess } from "../../../analysis/crash/crash.ts";
-import { forecastExit } from "../../../analysis/crash/forecast.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { processFacts } from "../../../worker/views/process-facts.ts";
+import { type Exit, exitsOf, liveProcess } from "#analysis/crash/crash.ts";
+import { forecastExit } from "#analysis/crash/forecast.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { processFacts } from "#worker/views/process-facts.ts";
 
 /** Tries every process of the first node, and returns the forecast exits by the name of the killed process. */
 export function compareForecasts(run: Run): ReadonlyMap<string, readonly Exit[]> {

@@ -1,9 +1,9 @@
 /** A run's hash at every second, with an excerpt that a reviewer can read: the first event of each kind. */
 
 import { createHash } from "node:crypto";
-import type { Run } from "../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
-import { formatTerm } from "../../../beam/kernel/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { formatTerm } from "#beam/kernel/index.ts";
 
 export function goldenTrace(run: Run, settings: string, seconds: number): string {
   const { scenario, seed } = run.world;

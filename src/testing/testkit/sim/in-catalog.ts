@@ -1,8 +1,8 @@
 /** For tests of analyses that take a Scenario value beside an order that names it. */
 
-import type { TrialOrder, TrialOutcome } from "../../../analysis/experiments/order.ts";
-import { openTrial } from "../../../analysis/experiments/trial.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import type { TrialOrder, TrialOutcome } from "#analysis/experiments/order.ts";
+import { openTrial } from "#analysis/experiments/trial.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
 /** Calls a function with the catalog's scenario that its order names. */

@@ -1,9 +1,9 @@
 /** Takes a platform run through a change of width and optimiser and back, for tests of everything that uses agents' models. */
 
-import type { Run } from "../../../analysis/run/run.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import type { Action } from "../../../beam/world/input.ts";
-import { readAgentStates } from "../../../mabeam/platform/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { readAgentStates } from "#mabeam/platform/index.ts";
 
 /** So narrow and slow a start that a wider network with Adam wins every vote. */
 export const NARROW_START = { initialHiddenUnits: 4, learningRate: 0.1, momentum: 0, trialEveryTasks: 0 };

@@ -1,10 +1,10 @@
 /** Runs of the shipped scenarios for tests, with their data files and, by default, the cheap settings of campaigns. */
 
 import { readFileSync } from "node:fs";
-import { withSharedCode } from "../../../analysis/campaign/shared-code.ts";
-import { Run, type RunOptions } from "../../../analysis/run/run.ts";
-import { findScenario, withFeaturesOf } from "../../../catalog/scenarios.ts";
-import { type Parameters, resolveParameters, type Scenario } from "../../../beam/world/scenario.ts";
+import { withSharedCode } from "#analysis/campaign/shared-code.ts";
+import { Run, type RunOptions } from "#analysis/run/run.ts";
+import { type Parameters, resolveParameters, type Scenario } from "#beam/world/scenario.ts";
+import { findScenario, withFeaturesOf } from "#catalog/scenarios.ts";
 
 const DIGITS = new URL("../../../ml/learning/data/digits.bin", import.meta.url);
 

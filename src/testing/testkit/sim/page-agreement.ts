@@ -1,15 +1,15 @@
 /** Plays random faults on the platform, and after each one compares what the pages are given. */
 
 import { expect } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { createPrng, nodeName, type Prng, SECOND_US } from "../../../beam/base/index.ts";
-import { sum } from "../../../beam/numeric/index.ts";
-import { giveInput } from "../../../beam/world/give-input.ts";
-import type { Action } from "../../../beam/world/input.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import type { AssignsByView } from "../../../worker/assigns/views.ts";
-import { createView, loadView } from "../../../worker/views/index.ts";
-import { type AgentReading, type ProposalReading, readProposals } from "../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { createPrng, nodeName, type Prng, SECOND_US } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { type AgentReading, type ProposalReading, readProposals } from "#mabeam/platform/index.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
+import { createView, loadView } from "#worker/views/index.ts";
 import { optionsFor } from "./open-run.ts";
 
 const VIEWS = [

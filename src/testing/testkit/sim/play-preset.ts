@@ -1,8 +1,8 @@
 /** A scenario as the gallery opens it, seen through a page's view, with the user's actions given at the present moment. */
 
-import { Run } from "../../../analysis/run/run.ts";
-import type { Action } from "../../../beam/world/input.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { Action } from "#beam/world/input.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import { optionsFor } from "./open-run.ts";
 
 export interface Played<A> {

@@ -1,7 +1,7 @@
 /** A campaign's random faults as inputs, for tests that replay them in a run of their own. */
 
-import { runSeed, type SeedOptions, type SeedOutcome } from "../../../analysis/campaign/seed-run.ts";
-import type { RunOptions } from "../../../analysis/run/run.ts";
+import { runSeed, type SeedOptions, type SeedOutcome } from "#analysis/campaign/seed-run.ts";
+import type { RunOptions } from "#analysis/run/run.ts";
 
 /** Faults aim at the state of a run, so drawing them takes one. It has no checkers: those belong to the replay. */
 export function drawFaults(

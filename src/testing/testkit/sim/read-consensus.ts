@@ -1,7 +1,7 @@
 /** What the consensus server of each node believes, and whether that node runs at all. */
 
-import type { World } from "../../../beam/world/world.ts";
-import { CONSENSUS, type RaftView, readRaft } from "../../../foundation/consensus/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { CONSENSUS, type RaftView, readRaft } from "#foundation/consensus/index.ts";
 
 export interface NodeBelief extends RaftView {
   /** The node's number, from 1. */

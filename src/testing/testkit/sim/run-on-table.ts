@@ -1,12 +1,12 @@
 /** Runs of a scenario on the platform with a user's table, by default the penguins. */
 
 import { readFileSync } from "node:fs";
-import { Run } from "../../../analysis/run/run.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import { provideTableScorer } from "../../../mabeam/platform/index.ts";
-import { provideTableReader } from "../../../ml/learning/index.ts";
-import { TABLE_SCORER } from "../../../ml/scoring/index.ts";
-import { readTableTask } from "../../../ml/tables/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { provideTableScorer } from "#mabeam/platform/index.ts";
+import { provideTableReader } from "#ml/learning/index.ts";
+import { TABLE_SCORER } from "#ml/scoring/index.ts";
+import { readTableTask } from "#ml/tables/index.ts";
 import { optionsFor, scenarioNamed } from "./open-run.ts";
 
 const PENGUINS = new URL("../../../ml/learning/data/penguins.csv", import.meta.url);

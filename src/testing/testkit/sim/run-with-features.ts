@@ -1,9 +1,9 @@
 /** A run of the platform with features and a plan, advanced to a given time. */
 
-import { Run, type RunOptions } from "../../../analysis/run/run.ts";
-import { scriptOf } from "../../../beam/world/fault-script.ts";
-import type { Parameters } from "../../../beam/world/scenario.ts";
-import type { PlatformFeature } from "../../../mabeam/platform/index.ts";
+import { Run, type RunOptions } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import type { PlatformFeature } from "#mabeam/platform/index.ts";
 import { optionsFor } from "./open-run.ts";
 
 interface Extras {

@@ -1,14 +1,14 @@
 /** Searches a service of `fixtures/tuning/services` for good values, as `measure --search` does under an empty plan. */
 
-import type { TrialOrder, TrialOutcome } from "../../../analysis/experiments/order.ts";
-import { answerSearch } from "../../../analysis/experiments/search-answer.ts";
-import { planSearch } from "../../../analysis/experiments/search-plan.ts";
-import { readSearchSpace } from "../../../analysis/experiments/search-space.ts";
-import type { SearchAnswer } from "../../../analysis/experiments/search-types.ts";
-import { openTrial } from "../../../analysis/experiments/trial.ts";
-import { orThrow, settingsOf } from "../../../api/options.ts";
-import { ok, SECOND_US } from "../../../beam/base/index.ts";
-import { runSearch } from "../../../worker/run-search.ts";
+import type { TrialOrder, TrialOutcome } from "#analysis/experiments/order.ts";
+import { answerSearch } from "#analysis/experiments/search-answer.ts";
+import { planSearch } from "#analysis/experiments/search-plan.ts";
+import { readSearchSpace } from "#analysis/experiments/search-space.ts";
+import type { SearchAnswer } from "#analysis/experiments/search-types.ts";
+import { openTrial } from "#analysis/experiments/trial.ts";
+import { orThrow, settingsOf } from "#api/options.ts";
+import { ok, SECOND_US } from "#beam/base/index.ts";
+import { runSearch } from "#worker/run-search.ts";
 import { LITTLE_TRAINING, openService } from "./tuned-service.ts";
 
 interface SearchOptions {

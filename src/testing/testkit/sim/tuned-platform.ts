@@ -1,15 +1,15 @@
 /** Runs of the tuning loop as a user starts them, with a feature and a plan, and a small service to tune. */
 
 import { expect } from "vitest";
-import { Run } from "../../../analysis/run/run.ts";
-import { openScenario, settingsOf } from "../../../api/options.ts";
-import { definePlatform, recordMetric } from "../../../api/platform.ts";
-import { reportOf } from "../../../api/run-report.ts";
-import type { RunOptions, RunReport } from "../../../api/run-scenario.ts";
+import { Run } from "#analysis/run/run.ts";
+import { openScenario, settingsOf } from "#api/options.ts";
+import { definePlatform, recordMetric } from "#api/platform.ts";
+import { reportOf } from "#api/run-report.ts";
+import type { RunOptions, RunReport } from "#api/run-scenario.ts";
+import { type ConfigState, configStateOf } from "#foundation/config/index.ts";
+import { readTeam, summarizePlatform } from "#mabeam/platform/index.ts";
+import type { Proposal } from "#mabeam/variables/index.ts";
 import { defineFeature, defineServer, noreply, type Service, started } from "../../../index.ts";
-import { readTeam, summarizePlatform } from "../../../mabeam/platform/index.ts";
-import { type ConfigState, configStateOf } from "../../../foundation/config/index.ts";
-import type { Proposal } from "../../../mabeam/variables/index.ts";
 
 type Feature = ReturnType<typeof defineFeature>;
 type Variables = NonNullable<Parameters<typeof defineFeature>[0]["variables"]>;

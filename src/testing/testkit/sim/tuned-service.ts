@@ -1,9 +1,10 @@
 /** Runs a service of `fixtures/tuning/services` as a user's file, and scores it over the whole run. */
 
 import { readFileSync } from "node:fs";
-import { Run } from "../../../analysis/run/run.ts";
-import { openScenario, settingsOf } from "../../../api/options.ts";
-import { SECOND_US } from "../../../beam/base/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { openScenario, settingsOf } from "#api/options.ts";
+import { loadCode } from "#api/user-code/load.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import {
   EMPTY_HISTOGRAM,
   type Histogram,
@@ -11,12 +12,11 @@ import {
   quantileOfHistogram,
   subtractHistogram,
   sumBy,
-} from "../../../beam/numeric/index.ts";
-import type { Parameters, Scenario } from "../../../beam/world/scenario.ts";
-import { readTuning, summarizePlatform } from "../../../mabeam/platform/index.ts";
-import { type MetricReading, readMetrics } from "../../../foundation/telemetry/index.ts";
-import type { Trial, Values } from "../../../mabeam/tuning/model/index.ts";
-import { loadCode } from "../../../api/user-code/load.ts";
+} from "#beam/numeric/index.ts";
+import type { Parameters, Scenario } from "#beam/world/scenario.ts";
+import { type MetricReading, readMetrics } from "#foundation/telemetry/index.ts";
+import { readTuning, summarizePlatform } from "#mabeam/platform/index.ts";
+import type { Trial, Values } from "#mabeam/tuning/model/index.ts";
 
 /** The digits are beside the point here, so the agents train little. */
 export const LITTLE_TRAINING = { examplesPerTask: 16, trialEveryTasks: 1_000, taskEveryMs: 1_000 } as const;

@@ -1,7 +1,7 @@
 /** What the catalog-wide tests cover: everything, or the one feature that `npm test -- FEATURE` names. */
 
-import { featureOf } from "../../../catalog/folders.ts";
-import { SCENARIOS } from "../../../catalog/scenarios.ts";
+import { featureOf } from "#catalog/folders.ts";
+import { SCENARIOS } from "#catalog/scenarios.ts";
 
 const feature = process.env["MABEAM_FEATURE"];
 

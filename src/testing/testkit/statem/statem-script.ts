@@ -19,13 +19,8 @@ import {
   receive,
   receiveWithin,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import {
-  defineStatem,
-  type EventHandler,
-  genStatem,
-  type StateFunctions,
-} from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { defineStatem, type EventHandler, genStatem, type StateFunctions } from "#beam/otp/index.ts";
 
 export interface Conversation {
   readonly name: string;

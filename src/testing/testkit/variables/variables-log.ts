@@ -3,7 +3,7 @@
  * of the state. Agents are `agent-0`, `agent-1` …, variables `rate` (from 0.01) and `depth` (from 2).
  */
 
-import type { Term } from "../../../beam/kernel/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import {
   applyEntry,
   type Decision,
@@ -17,7 +17,7 @@ import {
   type VariablesCommand,
   type VariablesState,
   variableOf,
-} from "../../../mabeam/variables/index.ts";
+} from "#mabeam/variables/index.ts";
 
 const RATE = { name: "rate", type: "float", min: 0.001, max: 1, scale: "log", initial: 0.01 } as const;
 const DEPTH = { name: "depth", type: "integer", min: 1, max: 9, initial: 2 } as const;

@@ -1,12 +1,7 @@
 /** Counts the messages of a solution's agents: those of the whole team, without the lab's own. */
 
-import {
-  type Context,
-  type Node,
-  type ObservationLog,
-  readObservations,
-} from "../../../beam/kernel/index.ts";
-import { countSentMessages } from "../../../mabeam/platform/index.ts";
+import { type Context, type Node, type ObservationLog, readObservations } from "#beam/kernel/index.ts";
+import { countSentMessages } from "#mabeam/platform/index.ts";
 
 const SENT_BY_LAB: ObservationLog = {
   name: "lab.agent_messages",

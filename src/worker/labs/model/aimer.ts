@@ -5,11 +5,11 @@
  * Invariant: inputs of the same instant are scheduled in the order that `inputsOf(injected)` gives, so a replay is the same run.
  */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import { SIGNAL, type SignalKind } from "../../../beam/kernel/index.ts";
-import { CORE_ACTIONS } from "../../../beam/world/faults/core-actions.ts";
-import type { FaultPlan, PlannedFault } from "../../../beam/world/faults/plan.ts";
-import type { World } from "../../../beam/world/world.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { SIGNAL, type SignalKind } from "#beam/kernel/index.ts";
+import { CORE_ACTIONS } from "#beam/world/faults/core-actions.ts";
+import type { FaultPlan, PlannedFault } from "#beam/world/faults/plan.ts";
+import type { World } from "#beam/world/world.ts";
 import { inputsOf, phasesIn, planOfFault, startUsOf } from "./episodes.ts";
 import { type Fault, inUs, type LabEpisode, type LabMessage, type LabPhase, type Stage } from "./lab.ts";
 import type { LabLog } from "./lab-log.ts";

@@ -3,12 +3,7 @@
  * neither the run nor its hash. A solution can leave one itself, so no verdict depends on it.
  */
 
-import {
-  type Context,
-  type Node,
-  type ObservationLog,
-  readObservations,
-} from "../../../beam/kernel/index.ts";
+import { type Context, type Node, type ObservationLog, readObservations } from "#beam/kernel/index.ts";
 
 const BAD_RETURNS: ObservationLog = { name: "lab.bad_returns", keysKept: 1 };
 

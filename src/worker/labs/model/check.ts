@@ -1,16 +1,16 @@
 /** Checks a solution: runs each stage on its seeds, shrinks the first failure of each, and adds up the points. */
 
-import { shrinkList } from "../../../analysis/campaign/delta-debugging.ts";
-import { Run } from "../../../analysis/run/run.ts";
-import { ensure } from "../../../beam/base/index.ts";
-import { ENGINE_VERSION } from "../../../beam/world/engine.ts";
-import { CORE_ACTIONS } from "../../../beam/world/faults/core-actions.ts";
-import type { FaultPlan } from "../../../beam/world/faults/plan.ts";
-import { writeFault } from "../../../beam/world/faults/plan-text.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
-import { JOURNAL_VERSION } from "../../../beam/world/journal.ts";
-import { defaultsOf } from "../../../beam/world/parameter-defaults.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import { shrinkList } from "#analysis/campaign/delta-debugging.ts";
+import { Run } from "#analysis/run/run.ts";
+import { ensure } from "#beam/base/index.ts";
+import { ENGINE_VERSION } from "#beam/world/engine.ts";
+import { CORE_ACTIONS } from "#beam/world/faults/core-actions.ts";
+import type { FaultPlan } from "#beam/world/faults/plan.ts";
+import { writeFault } from "#beam/world/faults/plan-text.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { JOURNAL_VERSION } from "#beam/world/journal.ts";
+import { defaultsOf } from "#beam/world/parameter-defaults.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import { Aimer } from "./aimer.ts";
 import { budgetOf, evaluate, tightest } from "./checkers.ts";
 import { drawEpisodes, inputsOf, planOfFault, startUsOf } from "./episodes.ts";

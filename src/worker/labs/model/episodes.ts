@@ -1,10 +1,10 @@
 /** Draws a stage's fault episodes from a seed, and turns their phrases into actions. */
 
-import { createPrng } from "../../../beam/base/index.ts";
-import { CORE_ACTIONS } from "../../../beam/world/faults/core-actions.ts";
-import { compilePlan, type FaultPlan } from "../../../beam/world/faults/plan.ts";
-import { readPlan } from "../../../beam/world/faults/plan-text.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { CORE_ACTIONS } from "#beam/world/faults/core-actions.ts";
+import { compilePlan, type FaultPlan } from "#beam/world/faults/plan.ts";
+import { readPlan } from "#beam/world/faults/plan-text.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import { type Fault, inUs, type LabEpisode, type LabPhase, nodesOf, randomOf, type Stage } from "./lab.ts";
 
 const FIELDS = ["atMs", "forMs", "fault", "waitMs", "onMessage"];

@@ -4,9 +4,9 @@
  * Invariant: an event counts only if `report` made its data, so a solution gains nothing by emitting one of the same name.
  */
 
-import type { Context, Term } from "../../../beam/kernel/index.ts";
-import type { AnyEvent } from "../../../beam/world/domain-log.ts";
-import type { EventMessages } from "../../../beam/world/messages.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import type { AnyEvent } from "#beam/world/domain-log.ts";
+import type { EventMessages } from "#beam/world/messages.ts";
 import type { Conversions, Pending } from "./lab.ts";
 
 export type Report =

@@ -1,14 +1,14 @@
 /** Collects what a lab's processes report during one run, and makes the history that checks and aimed faults read. */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
-import { serverStateOf } from "../../../beam/otp/index.ts";
-import type { WorldView } from "../../../beam/world/checkers/checker.ts";
-import { AppendList } from "../../../beam/world/checkers/memory/append-list.ts";
-import { Cell, type Memory } from "../../../beam/world/checkers/memory/memory.ts";
-import { CORE_ACTIONS } from "../../../beam/world/faults/core-actions.ts";
-import { writePhrase } from "../../../beam/world/faults/phrases.ts";
-import type { InputRecord } from "../../../beam/world/input.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
+import { serverStateOf } from "#beam/otp/index.ts";
+import type { WorldView } from "#beam/world/checkers/checker.ts";
+import { AppendList } from "#beam/world/checkers/memory/append-list.ts";
+import { Cell, type Memory } from "#beam/world/checkers/memory/memory.ts";
+import { CORE_ACTIONS } from "#beam/world/faults/core-actions.ts";
+import { writePhrase } from "#beam/world/faults/phrases.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import { countSolutionMessages } from "./agent-messages.ts";
 import { withBadReturn } from "./bad-returns.ts";
 import { type Report, reportIn } from "./events.ts";

@@ -1,6 +1,6 @@
 /** The `lab` argument of a lab's clients and services. Every term to or from the solution is converted here. */
 
-import { createPrng, err, ok, type Result } from "../../../beam/base/index.ts";
+import { createPrng, err, ok, type Result } from "#beam/base/index.ts";
 import {
   type Blocking,
   type Context,
@@ -9,8 +9,8 @@ import {
   type RemoteName,
   receiveWithin,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { cast, tryCall } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { cast, tryCall } from "#beam/otp/index.ts";
 import { report } from "./events.ts";
 import {
   type CallError,

@@ -1,8 +1,8 @@
 /** What a lab consists of, and what its callbacks are given. docs/writing-labs.md is the guide. */
 
-import type { Result } from "../../../beam/base/index.ts";
-import type { Blocking, Mfa, Module, Term } from "../../../beam/kernel/index.ts";
-import type { Scenario } from "../../../beam/world/scenario.ts";
+import type { Result } from "#beam/base/index.ts";
+import type { Blocking, Mfa, Module, Term } from "#beam/kernel/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
 import type { Budget, CheckInfo, LabInfo, StageInfo } from "./results.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: only the lab's author knows the shape of its own data

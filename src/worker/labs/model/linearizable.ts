@@ -1,14 +1,9 @@
 /** Linearizability of a lab's operations, with the verdict as one sentence. */
 
-import { decide } from "../../../analysis/linearizability/decide.ts";
-import {
-  canonical,
-  isCompleted,
-  type Operation,
-  sameJson,
-} from "../../../analysis/linearizability/operation.ts";
-import type { SequentialModel } from "../../../analysis/linearizability/sequential-model.ts";
-import type { Term } from "../../../beam/kernel/index.ts";
+import { decide } from "#analysis/linearizability/decide.ts";
+import { canonical, isCompleted, type Operation, sameJson } from "#analysis/linearizability/operation.ts";
+import type { SequentialModel } from "#analysis/linearizability/sequential-model.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import type { KeyModel, LabData, LabOperation } from "./lab.ts";
 
 /**

@@ -3,10 +3,10 @@
  * neither the run nor its hash.
  */
 
-import { recentEventsOfNames } from "../../../analysis/run/event-index.ts";
-import type { Run } from "../../../analysis/run/run.ts";
-import { decodeBytes, nodeName } from "../../../beam/base/index.ts";
-import type { Context, ObservationLog } from "../../../beam/kernel/index.ts";
+import { recentEventsOfNames } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { decodeBytes, nodeName } from "#beam/base/index.ts";
+import type { Context, ObservationLog } from "#beam/kernel/index.ts";
 import type { LabPrint } from "./results.ts";
 
 /**

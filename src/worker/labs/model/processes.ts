@@ -5,7 +5,7 @@
  * They are plain functions, since a gen_server or a supervisor would run any code that a solution asks it to.
  */
 
-import { nodeName } from "../../../beam/base/index.ts";
+import { nodeName } from "#beam/base/index.ts";
 import {
   apply,
   type Become,
@@ -23,8 +23,8 @@ import {
   receive,
   receiveTagged,
   type Term,
-} from "../../../beam/kernel/index.ts";
-import { type From, replyTo } from "../../../beam/otp/index.ts";
+} from "#beam/kernel/index.ts";
+import { type From, replyTo } from "#beam/otp/index.ts";
 import { report } from "./events.ts";
 import {
   INTERFACE,

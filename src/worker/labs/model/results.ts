@@ -1,6 +1,6 @@
 /** A lab's description and the results of checking a solution, as plain data that crosses threads and goes into JSON. */
 
-import type { Journal } from "../../../beam/world/journal.ts";
+import type { Journal } from "#beam/world/journal.ts";
 
 export type LabLanguage = "typescript" | "elixir";
 /**

@@ -1,6 +1,6 @@
 /** Makes a scenario of a lab and a solution. The stage is a parameter, and faults are inputs like any others. */
 
-import { createCode, type Module } from "../../../beam/kernel/index.ts";
+import { createCode, type Module } from "#beam/kernel/index.ts";
 import { checkersOf } from "./checkers.ts";
 import { messagesOf } from "./events.ts";
 import {

@@ -1,8 +1,8 @@
 /** What a solution's supervisors have seen. They hide a crash from the clients, so it is added to the cause of a failure. */
 
-import { nodeName } from "../../../beam/base/index.ts";
-import { isTagged, type Term } from "../../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../../beam/world/domain-log.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { isTagged, type Term } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
 import type { Conversions } from "./lab.ts";
 
 /** The first event of each kind. A solution can emit these itself, so no verdict depends on them. */

@@ -3,17 +3,10 @@
  * request ended: by its result, or by the end of the user's span. It also feeds the node's metrics, by which the agents judge a value.
  */
 
+import { type Context, isTagged, type Mfa, type Module, type Pid, type Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { outsideNode } from "#mabeam/platform/index.ts";
 import { recordMetric, recordOutcome } from "../../../events.ts";
-import {
-  type Context,
-  isTagged,
-  type Mfa,
-  type Module,
-  type Pid,
-  type Term,
-} from "../../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../../beam/otp/index.ts";
-import { outsideNode } from "../../../../mabeam/platform/index.ts";
 import { recordUse } from "../unused-options.ts";
 import { type Answer, CLIENTS, type ClientOptions, GATEWAY, type Ready, TICK_US } from "./protocol.ts";
 

@@ -1,6 +1,6 @@
 /** What the clients outside the cluster and the gateway on each node agree on. */
 
-import type { Pid } from "../../../../beam/kernel/index.ts";
+import type { Pid } from "#beam/kernel/index.ts";
 
 export const CLIENTS = "clients";
 export const GATEWAY = "request_gateway";

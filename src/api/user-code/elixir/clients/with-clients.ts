@@ -18,24 +18,17 @@
  * @format Elixir simulation module
  */
 
-import { countClientFailures, countClientRequest } from "../../../features/request-ledger.ts";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import {
-  type Context,
-  isTagged,
-  type Module,
-  type Pid,
-  type Ref,
-  type Term,
-} from "../../../../beam/kernel/index.ts";
-import { type ChildSpec, defineServer, noreply, started } from "../../../../beam/otp/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { type Context, isTagged, type Module, type Pid, type Ref, type Term } from "#beam/kernel/index.ts";
+import { type ChildSpec, defineServer, noreply, started } from "#beam/otp/index.ts";
 import {
   ENDPOINTS,
   NODES_WITHOUT_TRAFFIC,
   OUTSIDE_CLIENTS,
   type PlatformFeature,
   reportOutcomes,
-} from "../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import { countClientFailures, countClientRequest } from "../../../features/request-ledger.ts";
 import { createGateway, type GatewayOptions } from "./gateway.ts";
 import { type Answer, CLIENTS, type ClientOptions, GATEWAY, type Ready, TICK_US } from "./protocol.ts";
 

@@ -1,12 +1,12 @@
 /** Runs a file of Elixir agents, and reads what the pages and the summary would show. */
 
-import { Run } from "../../../../analysis/run/run.ts";
-import { withFeaturesOf } from "../../../../catalog/scenarios.ts";
-import { resourcesFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { OUTPUT_EVENT, outputTextOf } from "../../../../elixir/index.ts";
-import { scriptOf } from "../../../../beam/world/fault-script.ts";
-import { type Parameters, resolveParameters } from "../../../../beam/world/scenario.ts";
-import { type OwnAgentReading, readOwnAgents } from "../../../../mabeam/agents/own/readings.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { type Parameters, resolveParameters } from "#beam/world/scenario.ts";
+import { withFeaturesOf } from "#catalog/scenarios.ts";
+import { OUTPUT_EVENT, outputTextOf } from "#elixir/index.ts";
+import { type OwnAgentReading, readOwnAgents } from "#mabeam/agents/own/readings.ts";
+import { resourcesFor } from "#testing/testkit/sim/open-run.ts";
 import { scenarioOfElixir } from "../load-elixir.ts";
 
 interface TeamOptions {

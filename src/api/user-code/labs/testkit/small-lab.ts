@@ -1,9 +1,9 @@
 /** A small lab and its solutions as text, with parts that a test replaces. */
 
-import type { UserCode } from "../../../../worker/user-code.ts";
-import { type CheckOptions, checkSteps, runSeed } from "../../../../worker/labs/model/check.ts";
-import { type LabSession, stageOf } from "../../../../worker/labs/model/lab.ts";
-import type { LabResult } from "../../../../worker/labs/model/results.ts";
+import { type CheckOptions, checkSteps, runSeed } from "#worker/labs/model/check.ts";
+import { type LabSession, stageOf } from "#worker/labs/model/lab.ts";
+import type { LabResult } from "#worker/labs/model/results.ts";
+import type { UserCode } from "#worker/user-code.ts";
 import { loadLab, loadSolution } from "../load-lab.ts";
 
 /** Its client sends 1, 2 and 3 to `echo` on n1. `more` overrides options. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { Run } from "../../../../analysis/run/run.ts";
+import { Run } from "#analysis/run/run.ts";
 import { defineScenario } from "../../../../index.ts";
 import { scriptOf } from "../../fault-script.ts";
 import { connectionsAgree } from "./connections-agree.ts";

@@ -1,8 +1,8 @@
 /** Where a talk is, and what a press of the clicker does next. It has no React. */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { FigureSlide } from "../../../../dashboard/parts/figures/clicker.ts";
-import type { Player } from "../../../../dashboard/parts/figures/player.ts";
+import type { FigureSlide } from "#dashboard/parts/figures/clicker.ts";
+import type { Player } from "#dashboard/parts/figures/player.ts";
 import { type Cue, listCues, type Slide } from "../../model/slides.ts";
 
 export interface DeckState {

@@ -1,8 +1,8 @@
 /** A chapter's figure with its goal and sliders, alone in the frame of another site. It exchanges the messages of any embed. */
 
 import { type ReactNode, useEffect, useRef } from "react";
-import { Presses } from "../../../../dashboard/parts/figures/clicker.ts";
-import { tellHeight, useHost } from "../../../../dashboard/parts/figures/embed-host.ts";
+import { Presses } from "#dashboard/parts/figures/clicker.ts";
+import { tellHeight, useHost } from "#dashboard/parts/figures/embed-host.ts";
 import type { Chapter } from "../../model/chapter.ts";
 import { figuresOf } from "../../model/contents.ts";
 import { ChapterContext, usePresentedChapter } from "../chapter-context.ts";

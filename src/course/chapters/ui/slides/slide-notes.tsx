@@ -3,7 +3,7 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the notes of a slide have no other identity
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import type { Player } from "../../../../dashboard/parts/figures/player.ts";
+import type { Player } from "#dashboard/parts/figures/player.ts";
 import type { Block, Prose } from "../../model/chapter.ts";
 import { figureNumber } from "../../model/contents.ts";
 import { wordsOf } from "../../model/prose.ts";

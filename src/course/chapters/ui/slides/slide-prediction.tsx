@@ -2,7 +2,7 @@
 
 import { type ReactNode, use } from "react";
 import { useStore } from "zustand";
-import { Presses, useCue } from "../../../../dashboard/parts/figures/clicker.ts";
+import { Presses, useCue } from "#dashboard/parts/figures/clicker.ts";
 import { gradeAnswer } from "../../../questions/model/grade.ts";
 import { readGuess } from "../../../questions/model/guess.ts";
 import { describeRightAnswer } from "../../../questions/model/question.ts";

@@ -3,8 +3,8 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: the blocks and terms of a slide have no other identity
 import { type CSSProperties, type ReactNode, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { OnSlide, Presses } from "../../../../dashboard/parts/figures/clicker.ts";
-import type { Player } from "../../../../dashboard/parts/figures/player.ts";
+import { OnSlide, Presses } from "#dashboard/parts/figures/clicker.ts";
+import type { Player } from "#dashboard/parts/figures/player.ts";
 import type { Block } from "../../model/chapter.ts";
 import { directionOf, wordsOf } from "../../model/prose.ts";
 import type { Slide } from "../../model/slides.ts";

@@ -1,6 +1,6 @@
 /** Draw a digit, and see what the agents make of it. */
 
-import { type Point, pixelsOf, type Stroke } from "../../../../ml/drawing.ts";
+import { type Point, pixelsOf, type Stroke } from "#ml/drawing.ts";
 import {
   answerText,
   type DigitMessage,

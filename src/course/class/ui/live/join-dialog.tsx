@@ -1,11 +1,11 @@
 /** The class code and its QR code, as large as the window allows. */
 import { useEffect, useRef, useState } from "react";
-import { isLoopback } from "../../../../dashboard/shell/state/loopback.ts";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
-import { useCloseOnBack } from "../../../../dashboard/parts/widgets/use-close-on-back.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { QrCode } from "#dashboard/parts/widgets/qr-code.tsx";
+import { useCloseOnBack } from "#dashboard/parts/widgets/use-close-on-back.ts";
+import { isLoopback } from "#dashboard/shell/state/loopback.ts";
 import { spacedCode } from "../../model/protocol.ts";
 import type { SiteRelay } from "../../model/site.ts";
-import { QrCode } from "../../../../dashboard/parts/widgets/qr-code.tsx";
 
 interface Props {
   readonly relay: SiteRelay;

@@ -1,9 +1,9 @@
 /** The presenter's panel beside the running simulation: the class code, the activities and the roster. */
 import { useCallback, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { TabList, TabPanel, Tabs } from "../../../../dashboard/parts/aria/tabs.tsx";
-import { useSession } from "../../../../dashboard/shell/session-context.tsx";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { TabList, TabPanel, Tabs } from "#dashboard/parts/aria/tabs.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { useSession } from "#dashboard/shell/session-context.tsx";
 import { keepFocus } from "../../model/keep-focus.ts";
 import { spacedCode } from "../../model/protocol.ts";
 import { ACTIVITIES } from "./activities/index.ts";

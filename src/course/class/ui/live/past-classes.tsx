@@ -2,8 +2,8 @@
 
 import { useState } from "react";
 import { useStore } from "zustand";
-import { pluralize } from "../../../../beam/base/index.ts";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { pluralize } from "#beam/base/index.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { CopyRows } from "../teach/copy-rows.tsx";
 import { HistogramBars } from "../teach/histogram.tsx";
 import { deleteTallies, historyStore, type PastClass } from "./class-history.ts";

@@ -2,11 +2,11 @@
  * The tallies of the live class and those in the run's journal, newest first. One that lies ahead in the run shows only its
  * question, until the run gets there.
  */
-import { isSameAction } from "../../../../beam/world/faults/action.ts";
-import { useSession } from "../../../../dashboard/shell/session-context.tsx";
-import { uiStore, useAssigns, useRun } from "../../../../dashboard/shell/state/hooks.ts";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
-import { formatTime } from "../../../../dashboard/parts/widgets/format.ts";
+import { isSameAction } from "#beam/world/faults/action.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { formatTime } from "#dashboard/parts/widgets/format.ts";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { uiStore, useAssigns, useRun } from "#dashboard/shell/state/hooks.ts";
 import { CopyRows } from "../teach/copy-rows.tsx";
 import { HistogramBars } from "../teach/histogram.tsx";
 import { barsOfTally, rowsOfTallies, type Tally } from "./tally.ts";

@@ -1,6 +1,6 @@
 /** The answers of a class that is over, beside its run. */
 import { useState } from "react";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { RecordedTallies } from "./recorded-tallies.tsx";
 import "../teach/panel.css";
 import "../teach/bench.css";

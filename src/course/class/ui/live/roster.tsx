@@ -1,7 +1,7 @@
 /** Who is in the class, and the presenter's means to lock it, remove a student and end it. */
 import { memo, useState } from "react";
 import { useStore } from "zustand";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import type { Presenter, Student } from "../../model/presenter.ts";
 import type { LiveClass } from "./live-class.ts";
 

@@ -3,10 +3,10 @@
  * as for three. `counts` has a line for each answer: `12 n1`, or `40* n2` for a correct one.
  */
 
-import type { ActionOf } from "../../../../beam/world/faults/action.ts";
+import type { ActionOf } from "#beam/world/faults/action.ts";
+import type { Answer } from "../../../questions/model/question.ts";
 import { type Bar, barsOf } from "../../results/class-list.ts";
 import type { SheetQuestion } from "../../results/sheet.ts";
-import type { Answer } from "../../../questions/model/question.ts";
 
 export type Tally = ActionOf<"class_tally">;
 

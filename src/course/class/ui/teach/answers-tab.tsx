@@ -1,11 +1,11 @@
 /** Reads pasted result codes and tallies them by question. Nothing leaves the browser. */
 import { useMemo } from "react";
 import { useStore } from "zustand";
-import { pluralize } from "../../../../beam/base/index.ts";
-import { PlainTable } from "../../../../dashboard/parts/plain-table.tsx";
+import { pluralize } from "#beam/base/index.ts";
+import { PlainTable } from "#dashboard/parts/plain-table.tsx";
+import { describeAnswer } from "../../../questions/model/question.ts";
 import { type ClassList, readClass, type Student } from "../../results/class-list.ts";
 import { readSheet, type Sheet, wholeSheet } from "../../results/sheet.ts";
-import { describeAnswer } from "../../../questions/model/question.ts";
 import { type Bench, benchStore } from "./bench-store.ts";
 import { CopyRows } from "./copy-rows.tsx";
 import { sheetOf } from "./draft.ts";

@@ -8,12 +8,12 @@
  */
 import * as v from "valibot";
 import type { StoreApi } from "zustand/vanilla";
-import { LOCKS, type Lock, PARTS, type Part } from "../../../../dashboard/shell/state/display.ts";
-import { uiStore } from "../../../../dashboard/shell/state/hooks.ts";
+import { LOCKS, type Lock, PARTS, type Part } from "#dashboard/shell/state/display.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { changedFields, createSharedStore, type Versions } from "#dashboard/shell/storage/shared-store.ts";
+import { fieldsOf, isText, validItems } from "#dashboard/shell/storage/stored-record.ts";
 import type { Slide } from "../../results/deck.ts";
-import { addNotice } from "../../../../dashboard/shell/state/ui-store.ts";
-import { changedFields, createSharedStore, type Versions } from "../../../../dashboard/shell/storage/shared-store.ts";
-import { fieldsOf, isText, validItems } from "../../../../dashboard/shell/storage/stored-record.ts";
 
 const TABS = ["present", "questions", "link", "answers", "live"] as const;
 export type BenchTab = (typeof TABS)[number];

@@ -6,25 +6,19 @@
  */
 import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { useSession } from "../../../../dashboard/shell/session-context.tsx";
-import { NOTHING_CARRIED } from "../../../../dashboard/shell/state/carried.ts";
-import { runStore, uiStore, useRun, useUi } from "../../../../dashboard/shell/state/hooks.ts";
-import { exactNowUs } from "../../../../dashboard/shell/state/scrubbing.ts";
-import { writeCode } from "../../results/result-code.ts";
-import {
-  readSheet,
-  type Sheet,
-  type SheetQuestion,
-  sheetSeal,
-  wholeSheet,
-} from "../../results/sheet.ts";
-import { addNotice } from "../../../../dashboard/shell/state/ui-store.ts";
-import { useLinkRefusal } from "../../../../dashboard/shell/state/use-link-refusal.ts";
-import { Button, IconButton } from "../../../../dashboard/parts/widgets/button.tsx";
-import { formatTime } from "../../../../dashboard/parts/widgets/format.ts";
-import { Icon } from "../../../../dashboard/parts/widgets/icon.tsx";
+import { Button, IconButton } from "#dashboard/parts/widgets/button.tsx";
+import { formatTime } from "#dashboard/parts/widgets/format.ts";
+import { Icon } from "#dashboard/parts/widgets/icon.tsx";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { NOTHING_CARRIED } from "#dashboard/shell/state/carried.ts";
+import { runStore, uiStore, useRun, useUi } from "#dashboard/shell/state/hooks.ts";
+import { exactNowUs } from "#dashboard/shell/state/scrubbing.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { useLinkRefusal } from "#dashboard/shell/state/use-link-refusal.ts";
 import { readGuess } from "../../../questions/model/guess.ts";
 import { QuestionField } from "../../../questions/ui/question-field.tsx";
+import { writeCode } from "../../results/result-code.ts";
+import { readSheet, type Sheet, type SheetQuestion, sheetSeal, wholeSheet } from "../../results/sheet.ts";
 import { CLASS_WORDS } from "./class-messages.ts";
 import { changeWork, guessKey, NO_WORK, type Work, workStore } from "./class-work.ts";
 import { GivenAnswer } from "./given-answer.tsx";

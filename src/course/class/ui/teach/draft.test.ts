@@ -1,7 +1,7 @@
 // Tests the conversion between form and question, and the messages for incomplete forms.
 import { expect, test } from "vitest";
-import { readSheet, writeSheet } from "../../results/sheet.ts";
 import { isRightAnswer } from "../../../questions/model/grade.ts";
+import { readSheet, writeSheet } from "../../results/sheet.ts";
 import { benchStore, EMPTY_BENCH, replaceDraft, salvageBench } from "./bench-store.ts";
 import { draftOf, draftOfPrediction, NEW_QUESTION, questionOf, sheetOf } from "./draft.ts";
 

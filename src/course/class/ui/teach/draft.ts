@@ -1,12 +1,12 @@
 /** Converts between a question and its form fields. An incomplete form gives a message that says what is missing. */
 
-import { isRange, OPTIONS_MAX, type Sheet, type SheetQuestion } from "../../results/sheet.ts";
 import {
   type ChoiceQuestion,
   listOptions,
   NONE_OF_THEM,
   type NumberQuestion,
 } from "../../../questions/model/question.ts";
+import { isRange, OPTIONS_MAX, type Sheet, type SheetQuestion } from "../../results/sheet.ts";
 import type { Bench, DraftQuestion } from "./bench-store.ts";
 
 export const NEW_QUESTION: Omit<DraftQuestion, "atUs"> = {

@@ -1,9 +1,9 @@
 /** A student's answer to one question, with the verdict and the teacher's explanation. It belongs in a `dl`. */
 
-import type { SheetQuestion } from "../../results/sheet.ts";
 import { isRightAnswer } from "../../../questions/model/grade.ts";
 import type { Answer } from "../../../questions/model/question.ts";
 import { describeAnswer, describeRightAnswer } from "../../../questions/model/question.ts";
+import type { SheetQuestion } from "../../results/sheet.ts";
 import { CLASS_WORDS } from "./class-messages.ts";
 
 interface GivenProps {

@@ -1,13 +1,13 @@
 /** How a class has answered one question: a bar for each answer, and the same as a table. */
 
 import { useId, useState } from "react";
-import { percentText } from "../../../../beam/base/index.ts";
-import { PlainTable } from "../../../../dashboard/parts/plain-table.tsx";
-import { type Bar, barsOf } from "../../results/class-list.ts";
-import type { SheetQuestion } from "../../results/sheet.ts";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { percentText } from "#beam/base/index.ts";
+import { PlainTable } from "#dashboard/parts/plain-table.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { isRightAnswer } from "../../../questions/model/grade.ts";
 import type { Answer } from "../../../questions/model/question.ts";
+import { type Bar, barsOf } from "../../results/class-list.ts";
+import type { SheetQuestion } from "../../results/sheet.ts";
 
 interface Props {
   readonly place: number;

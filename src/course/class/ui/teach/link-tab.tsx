@@ -1,21 +1,21 @@
 /** The quiz link and its QR code, with the options that lock or hide parts of the dashboard. */
 
 import { useStore } from "zustand";
-import { lazyComponent } from "../../../../dashboard/shell/loading/lazy-component.tsx";
-import { useSession } from "../../../../dashboard/shell/session-context.tsx";
-import { LOCKS, type Lock, PARTS, type Part } from "../../../../dashboard/shell/state/display.ts";
-import { runStore, uiStore, useAssigns, useRun } from "../../../../dashboard/shell/state/hooks.ts";
-import { isLoopback } from "../../../../dashboard/shell/state/loopback.ts";
-import { addNotice } from "../../../../dashboard/shell/state/ui-store.ts";
-import { LINK_LENGTH_MAX } from "../../../../dashboard/shell/state/url-state.ts";
-import { noteDeliberateSave } from "../../../../dashboard/shell/storage/persistence.ts";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { lazyComponent } from "#dashboard/shell/loading/lazy-component.tsx";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { LOCKS, type Lock, PARTS, type Part } from "#dashboard/shell/state/display.ts";
+import { runStore, uiStore, useAssigns, useRun } from "#dashboard/shell/state/hooks.ts";
+import { isLoopback } from "#dashboard/shell/state/loopback.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { LINK_LENGTH_MAX } from "#dashboard/shell/state/url-state.ts";
+import { noteDeliberateSave } from "#dashboard/shell/storage/persistence.ts";
 import { type Bench, benchStore, remember } from "./bench-store.ts";
 import { classHash } from "./class-link.ts";
 import { sheetOf } from "./draft.ts";
 import { OtherRunNote, useOtherQuizRun } from "./quiz-run.tsx";
 
-const QrCode = lazyComponent(async () => (await import("../../../../dashboard/parts/widgets/qr-code.tsx")).QrCode, {
+const QrCode = lazyComponent(async () => (await import("#dashboard/parts/widgets/qr-code.tsx")).QrCode, {
   subject: "The QR code",
 });
 

@@ -1,8 +1,8 @@
 /** Controls that a quiz has on a phone only, where its panel shares the height with the picture and replaces the transport bar. */
 
-import { PlayControls, VirtualTime } from "../../../../dashboard/shell/transport-bar.tsx";
-import { IconButton } from "../../../../dashboard/parts/widgets/button.tsx";
-import { Icon } from "../../../../dashboard/parts/widgets/icon.tsx";
+import { IconButton } from "#dashboard/parts/widgets/button.tsx";
+import { Icon } from "#dashboard/parts/widgets/icon.tsx";
+import { PlayControls, VirtualTime } from "#dashboard/shell/transport-bar.tsx";
 
 interface CollapseProps {
   readonly isCollapsed: boolean;

@@ -3,22 +3,22 @@
 import { useId, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
-import { pluralize } from "../../../../beam/base/index.ts";
-import { withCode } from "../../../../dashboard/shell/loading/retry.ts";
-import { CommandSelect } from "../../../../dashboard/parts/command-select.tsx";
-import { useSession } from "../../../../dashboard/shell/session-context.tsx";
-import { NOTHING_CARRIED } from "../../../../dashboard/shell/state/carried.ts";
-import { WHOLE_PAGE } from "../../../../dashboard/shell/state/display.ts";
-import { runStore, uiStore, useRun } from "../../../../dashboard/shell/state/hooks.ts";
-import { linkIn } from "../../../../dashboard/shell/state/link-repair.ts";
-import { addressOfHash, changedHash } from "../../../../dashboard/shell/state/run-spec.ts";
-import { QUESTIONS_MAX, readSheet, wholeSheet } from "../../results/sheet.ts";
-import { addNotice } from "../../../../dashboard/shell/state/ui-store.ts";
-import { noteDeliberateSave } from "../../../../dashboard/shell/storage/persistence.ts";
-import { Button, IconButton } from "../../../../dashboard/parts/widgets/button.tsx";
-import { formatTime } from "../../../../dashboard/parts/widgets/format.ts";
-import { Icon } from "../../../../dashboard/parts/widgets/icon.tsx";
+import { pluralize } from "#beam/base/index.ts";
+import { CommandSelect } from "#dashboard/parts/command-select.tsx";
+import { Button, IconButton } from "#dashboard/parts/widgets/button.tsx";
+import { formatTime } from "#dashboard/parts/widgets/format.ts";
+import { Icon } from "#dashboard/parts/widgets/icon.tsx";
+import { withCode } from "#dashboard/shell/loading/retry.ts";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { NOTHING_CARRIED } from "#dashboard/shell/state/carried.ts";
+import { WHOLE_PAGE } from "#dashboard/shell/state/display.ts";
+import { runStore, uiStore, useRun } from "#dashboard/shell/state/hooks.ts";
+import { linkIn } from "#dashboard/shell/state/link-repair.ts";
+import { addressOfHash, changedHash } from "#dashboard/shell/state/run-spec.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
+import { noteDeliberateSave } from "#dashboard/shell/storage/persistence.ts";
 import { useStoredChapters } from "../../../chapters/ui/stored-course.ts";
+import { QUESTIONS_MAX, readSheet, wholeSheet } from "../../results/sheet.ts";
 import {
   benchStore,
   changeQuestion,

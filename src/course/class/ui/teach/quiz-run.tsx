@@ -2,17 +2,16 @@
 
 import { useEffect } from "react";
 import { useStore } from "zustand";
-import { migrateParameters } from "../../../../beam/world/migration.ts";
-import { overridesIn } from "../../../../beam/world/parameter-defaults.ts";
-
-import type { InputRecord, RunSettings } from "../../../../worker/protocol.ts";
-import { useSession } from "../../../../dashboard/shell/session-context.tsx";
-import { runStore, useAssigns, useRun } from "../../../../dashboard/shell/state/hooks.ts";
-import { writeInputs } from "../../../../dashboard/shell/state/input-codec.ts";
-import { addressOfHash, changedHash } from "../../../../dashboard/shell/state/run-spec.ts";
-import type { Session } from "../../../../dashboard/shell/state/session.ts";
-import { readParameters, writeSetting } from "../../../../dashboard/shell/state/settings-codec.ts";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { migrateParameters } from "#beam/world/migration.ts";
+import { overridesIn } from "#beam/world/parameter-defaults.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { runStore, useAssigns, useRun } from "#dashboard/shell/state/hooks.ts";
+import { writeInputs } from "#dashboard/shell/state/input-codec.ts";
+import { addressOfHash, changedHash } from "#dashboard/shell/state/run-spec.ts";
+import type { Session } from "#dashboard/shell/state/session.ts";
+import { readParameters, writeSetting } from "#dashboard/shell/state/settings-codec.ts";
+import type { InputRecord, RunSettings } from "#worker/protocol.ts";
 import { benchStore } from "./bench-store.ts";
 import { withoutTallies } from "./class-link.ts";
 

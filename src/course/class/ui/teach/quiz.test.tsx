@@ -2,15 +2,15 @@
 // A quiz and its run: in the link, in a live class and from the course; and the answers that a class leaves.
 import { cleanup, fireEvent, render, screen, waitFor } from "@testing-library/react";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { SCENARIO_OUTLINES } from "../../../../catalog/outlines.ts";
-import { runFixture } from "../../../../testing/testkit/assigns/run.ts";
-import { fakeStorage, unreadableTexts } from "../../../../testing/testkit/local-storage.ts";
-import { recordingSession } from "../../../../testing/testkit/session-fixture.ts";
-import { SessionProvider } from "../../../../dashboard/shell/session-context.tsx";
-import { runStore, uiStore } from "../../../../dashboard/shell/state/hooks.ts";
-import { addressOfHash } from "../../../../dashboard/shell/state/run-spec.ts";
-import { INITIAL_UI } from "../../../../dashboard/shell/state/ui-store.ts";
-import { persistenceStore } from "../../../../dashboard/shell/storage/persistence.ts";
+import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
+import { SessionProvider } from "#dashboard/shell/session-context.tsx";
+import { runStore, uiStore } from "#dashboard/shell/state/hooks.ts";
+import { addressOfHash } from "#dashboard/shell/state/run-spec.ts";
+import { INITIAL_UI } from "#dashboard/shell/state/ui-store.ts";
+import { persistenceStore } from "#dashboard/shell/storage/persistence.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { fakeStorage, unreadableTexts } from "#testing/testkit/local-storage.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { useTeachOnCourseHome } from "../../../chapters/ui/teach-figure.ts";
 import { AskForm, playOn } from "../live/activities/ask-form.tsx";
 import { PREDICTION_RULES } from "../live/activities/prediction-rules.ts";
@@ -155,7 +155,7 @@ test.each([
 
 test("sharing the quiz link asks for persistent storage, and showing its QR code does not", async () => {
   persistenceStore.setState(persistenceStore.getInitialState());
-  await import("../../../../dashboard/parts/widgets/qr-code.tsx");
+  await import("#dashboard/parts/widgets/qr-code.tsx");
   mount(() => <LinkTab />);
   await waitFor(() => expect(benchStore.getState().sent).toHaveLength(1));
   expect(persistenceStore.getState().hasAsked).toBe(false);

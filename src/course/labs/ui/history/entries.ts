@@ -1,6 +1,6 @@
 /** The lab's observations and the solution's messages and prints in one form, for the history's labels and table. */
 
-import type { LabAssigns, LabObservation, SolutionMessage } from "../../../../worker/assigns/lab.ts";
+import type { LabAssigns, LabObservation, SolutionMessage } from "#worker/assigns/lab.ts";
 
 export interface Entry extends LabObservation {
   /** Absent from an observation of the lab. */

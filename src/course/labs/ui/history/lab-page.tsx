@@ -1,14 +1,14 @@
 /** The history of a lab's run as a picture and a table, zoomed to what its violation refers to. */
 
 import { type ReactNode, useState } from "react";
-import type { LabAssigns, LabFault, LabLane, SolutionMessage } from "../../../../worker/assigns/lab.ts";
-import { useWidth } from "../../../../dashboard/parts/charts/use-width.ts";
-import type { PageProps } from "../../../../dashboard/page.ts";
-import { type PlainColumn, PlainTable } from "../../../../dashboard/parts/plain-table.tsx";
-import { MESSAGE_LEGEND, MessageArrow } from "../../../../dashboard/parts/sequence-arrow.tsx";
-import { Button, IconButton } from "../../../../dashboard/parts/widgets/button.tsx";
-import { EmptyState } from "../../../../dashboard/parts/widgets/empty-state.tsx";
-import { Icon } from "../../../../dashboard/parts/widgets/icon.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { useWidth } from "#dashboard/parts/charts/use-width.ts";
+import { type PlainColumn, PlainTable } from "#dashboard/parts/plain-table.tsx";
+import { MESSAGE_LEGEND, MessageArrow } from "#dashboard/parts/sequence-arrow.tsx";
+import { Button, IconButton } from "#dashboard/parts/widgets/button.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { Icon } from "#dashboard/parts/widgets/icon.tsx";
+import type { LabAssigns, LabFault, LabLane, SolutionMessage } from "#worker/assigns/lab.ts";
 import { type Entry, entriesOf, serviceTagsOf, tagsOf } from "./entries.ts";
 import {
   centred,
@@ -22,7 +22,7 @@ import {
   ticksOf,
   zoomed,
 } from "./layout.ts";
-import "../../../../dashboard/parts/picture/picture.css";
+import "#dashboard/parts/picture/picture.css";
 import "./lab.css";
 
 const ROWS_MAX = 100;

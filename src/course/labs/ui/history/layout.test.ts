@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { LabAssigns } from "../../../../worker/assigns/lab.ts";
+import type { LabAssigns } from "#worker/assigns/lab.ts";
 import { isIn, labelsOf, rangeOf, scaleOf, shifted, zoomed } from "./layout.ts";
 
 const observations = Array.from({ length: 200 }, (_, index) => ({

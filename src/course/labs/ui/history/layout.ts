@@ -1,7 +1,7 @@
 /** Chooses the time range of a lab's history, and places the labels that fit. */
 
-import type { LabAssigns } from "../../../../worker/assigns/lab.ts";
-import { listMultiples, roundAbove } from "../../../../dashboard/parts/charts/ticks.ts";
+import { listMultiples, roundAbove } from "#dashboard/parts/charts/ticks.ts";
+import type { LabAssigns } from "#worker/assigns/lab.ts";
 import type { Entry } from "./entries.ts";
 
 export interface Range {

@@ -1,17 +1,17 @@
 /** The selected agent on the Agents page: its last steps in sentences, and what can be done with it. */
 
 import { type ReactNode, useRef, useState } from "react";
-import { labelAgent, nodeName } from "../../../../beam/base/index.ts";
-import { sumBy } from "../../../../beam/numeric/index.ts";
-import type { MenuEntry } from "../../../parts/aria/menu.tsx";
-import { lazyComponent } from "../../../shell/loading/lazy-component.tsx";
+import { labelAgent, nodeName } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import type { PageProps } from "../../../page.ts";
+import type { MenuEntry } from "../../../parts/aria/menu.tsx";
 import { Card } from "../../../parts/page.tsx";
-import { uiStore } from "../../../shell/state/hooks.ts";
-import { setParams } from "../../../shell/state/ui-store.ts";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { Icon } from "../../../parts/widgets/icon.tsx";
 import { secondsText } from "../../../parts/widgets/words.ts";
+import { lazyComponent } from "../../../shell/loading/lazy-component.tsx";
+import { uiStore } from "../../../shell/state/hooks.ts";
+import { setParams } from "../../../shell/state/ui-store.ts";
 import { Digit } from "../../shared/ui/digit.tsx";
 import type { Predictions } from "../../shared/view/assigns.ts";
 import { capitalised } from "../../shared/view/messages.ts";

@@ -1,13 +1,13 @@
 /** What opens below the Agents page's picture: the selected agent's predictions and its votes. */
 
 import type { ReactNode } from "react";
-import type { TableBaselines } from "../../../../ml/scoring/index.ts";
+import type { TableBaselines } from "#ml/scoring/index.ts";
 import type { PageProps } from "../../../page.ts";
 import { Card } from "../../../parts/page.tsx";
-import { type Column, Table } from "../../../parts/table.tsx";
 import { baselinesText } from "../../../parts/picture/score.ts";
 import { OutcomeText, type TopicOutcome } from "../../../parts/picture/topic.tsx";
 import { useBaselines } from "../../../parts/report/use-baselines.ts";
+import { type Column, Table } from "../../../parts/table.tsx";
 import { lossChangeText, METRICS, STATE_WORDS, VOTE_WORDS, voteKind } from "../../shared/view/messages.ts";
 import type { AgentsData, AgentVote } from "../view/assigns.ts";
 import { ConfusionMatrix } from "./confusion-matrix.tsx";

@@ -1,8 +1,8 @@
 /** The team's learning curve: the mean validation score, the range from the worst agent to the best, and what changed when. */
 
 import { memo, type ReactNode } from "react";
-import type { AgentsAdditions } from "../../../../worker/assigns/agents.ts";
-import type { Metric } from "../../../../ml/learning/index.ts";
+import type { Metric } from "#ml/learning/index.ts";
+import type { AgentsAdditions } from "#worker/assigns/agents.ts";
 import { pathOf, type Scales } from "../../../parts/charts/light-plot.tsx";
 import { CHAR_WIDTH_PX } from "../../../parts/charts/ticks.ts";
 import { useBaselines } from "../../../parts/report/use-baselines.ts";

@@ -1,18 +1,18 @@
 /** The Agents page: one picture of the team, its learning curve, and the last steps of one agent. */
 
 import { type ReactNode, use, useCallback, useState } from "react";
-import { percentText, SECOND_US } from "../../../../beam/base/index.ts";
-import type { AgentsAdditions } from "../../../../worker/assigns/agents.ts";
+import { percentText, SECOND_US } from "#beam/base/index.ts";
+import type { AgentsAdditions } from "#worker/assigns/agents.ts";
 import type { PageProps } from "../../../page.ts";
 import { Card, Page } from "../../../parts/page.tsx";
-import { PageIntro, type StoryCard, StoryCards } from "../../../parts/story-cards.tsx";
 import { TeamPicture } from "../../../parts/picture/agents/team-picture.tsx";
-import { IncidentLine, useIncidentLine } from "../../../shell/incident-line.tsx";
-import { useSession } from "../../../shell/session-context.tsx";
 import { AgentsSlots } from "../../../parts/slots/agents-slots.ts";
-import { playIfPaused } from "../../../shell/state/play-if-paused.ts";
+import { PageIntro, type StoryCard, StoryCards } from "../../../parts/story-cards.tsx";
 import { usePush } from "../../../parts/widgets/use-push.ts";
 import { secondsText } from "../../../parts/widgets/words.ts";
+import { IncidentLine, useIncidentLine } from "../../../shell/incident-line.tsx";
+import { useSession } from "../../../shell/session-context.tsx";
+import { playIfPaused } from "../../../shell/state/play-if-paused.ts";
 import { FaultButtons } from "../../shared/ui/fault-buttons.tsx";
 import { NoPlatform, openPage } from "../../shared/ui/page-elements.tsx";
 import { capitalised, METRICS, STATE_WORDS } from "../../shared/view/messages.ts";

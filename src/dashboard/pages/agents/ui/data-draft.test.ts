@@ -1,15 +1,15 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from "vitest";
-import type { OpenRequest, TableWorkerApi } from "../../../../worker/attachments/table.worker.ts";
+import type { OpenRequest, TableWorkerApi } from "#worker/attachments/table.worker.ts";
 import { changeSettings, chooseHeader, chooseReading, openFile, openSaved, useDraft } from "./data-draft.ts";
 
 const expose = vi.hoisted(() => vi.fn());
 vi.mock("../../../shell/storage/persistence.ts", () => ({ noteDeliberateSave: vi.fn() }));
-vi.mock("../../../../worker/resources.ts", () => ({ loadResource: async () => Buffer.from("a,y\n1,2\n") }));
+vi.mock("#worker/resources.ts", () => ({ loadResource: async () => Buffer.from("a,y\n1,2\n") }));
 vi.mock("comlink", () => ({ expose, transfer: (value: unknown) => value }));
 // The worker's code runs in the test's thread.
-vi.mock("../../../../worker/attachments/open-table.ts", async () => {
-  await import("../../../../worker/attachments/table.worker.ts");
+vi.mock("#worker/attachments/open-table.ts", async () => {
+  await import("#worker/attachments/table.worker.ts");
   const api = expose.mock.lastCall?.[0] as TableWorkerApi;
   return {
     openTable: (name: string, file: Blob, request: OpenRequest) => ({

@@ -5,19 +5,15 @@
  */
 
 import { create } from "zustand";
-import type { Result } from "../../../../beam/base/index.ts";
-import { givenNameOf } from "../../../../beam/world/attachments.ts";
-import { type OpenTable, openTable } from "../../../../worker/attachments/open-table.ts";
-import { storeAttachment } from "../../../../worker/attachments/store.ts";
-import type { WorkbookFacts } from "../../../../worker/attachments/table-file.ts";
-import type { ReadingChoice } from "../../../../worker/attachments/table-name.ts";
-import { loadResource } from "../../../../worker/resources.ts";
-import {
-  READER_VERSION,
-  type TableSettings,
-  UNRECORDED_READER,
-} from "../../../../ml/learning/index.ts";
-import type { TableLines, TablePreview } from "../../../../ml/tables/index.ts";
+import type { Result } from "#beam/base/index.ts";
+import { givenNameOf } from "#beam/world/attachments.ts";
+import { READER_VERSION, type TableSettings, UNRECORDED_READER } from "#ml/learning/index.ts";
+import type { TableLines, TablePreview } from "#ml/tables/index.ts";
+import { type OpenTable, openTable } from "#worker/attachments/open-table.ts";
+import { storeAttachment } from "#worker/attachments/store.ts";
+import type { WorkbookFacts } from "#worker/attachments/table-file.ts";
+import type { ReadingChoice } from "#worker/attachments/table-name.ts";
+import { loadResource } from "#worker/resources.ts";
 import { noteDeliberateSave } from "../../../shell/storage/persistence.ts";
 
 export type DataTab = "data" | "model" | "predict";

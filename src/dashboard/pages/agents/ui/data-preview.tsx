@@ -1,9 +1,9 @@
 /** The chosen table: its target, and each column with its type and first rows. */
 
 import type { ReactNode } from "react";
-import type { Parameters } from "../../../../beam/world/scenario.ts";
-import type { TaskDescription } from "../../../../ml/learning/index.ts";
-import type { ColumnPreview, TablePreview } from "../../../../ml/tables/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import type { TaskDescription } from "#ml/learning/index.ts";
+import type { ColumnPreview, TablePreview } from "#ml/tables/index.ts";
 import { Choice } from "../../../parts/choice.tsx";
 import { Card } from "../../../parts/page.tsx";
 import { PlainTable } from "../../../parts/plain-table.tsx";

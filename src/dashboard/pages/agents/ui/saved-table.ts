@@ -1,11 +1,11 @@
 /** Saves the table of the data dialog with its settings, and opens it again after a reload or from the list of saved work. */
 
-import { err, ok, type Result } from "../../../../beam/base/index.ts";
-import { contentHashOf, isReference } from "../../../../beam/world/attachments.ts";
+import { err, ok, type Result } from "#beam/base/index.ts";
+import { contentHashOf, isReference } from "#beam/world/attachments.ts";
+import { counted } from "../../../parts/widgets/words.ts";
 import { type DataRequest, useDataRequest } from "../../../shell/saved/data-requests.ts";
 import { findItem, loadSavedFile, saveItem } from "../../../shell/saved/saved-work.ts";
 import { remember } from "../../../shell/saved/tab.ts";
-import { counted } from "../../../parts/widgets/words.ts";
 import { type DataTab, type DEFAULT_SETTINGS, openSaved, openTab, useDraft } from "./data-draft.ts";
 
 interface SavedTable {

@@ -4,9 +4,9 @@
  * Invariant: only steps before the last whole second count, so the sample changes once a second however fast the agents work.
  */
 
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import type { TeamArrow } from "../../../../worker/assigns/agents.ts";
-import type { TimedStep } from "../../../../mabeam/platform/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { TimedStep } from "#mabeam/platform/index.ts";
+import type { TeamArrow } from "#worker/assigns/agents.ts";
 
 export type StepsByAgent = ReadonlyMap<string, readonly TimedStep[]>;
 

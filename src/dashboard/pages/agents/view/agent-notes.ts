@@ -1,11 +1,10 @@
 /** What an agent has just done, in words: the note on its row, and the selected agent's last steps. */
 
-import { formatVariableValue } from "../../../../analysis/figures/numbers.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { isBackground, isTrainingBesideService } from "../../../../analysis/trials/in-play.ts";
-import { variableNames } from "../../../../analysis/narration/variable-wording.ts";
-import { listed, nodeName, pluralize } from "../../../../beam/base/index.ts";
-import type { RowNote } from "../../../../worker/assigns/agents.ts";
+import { formatVariableValue } from "#analysis/figures/numbers.ts";
+import { variableNames } from "#analysis/narration/variable-wording.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { isBackground, isTrainingBesideService } from "#analysis/trials/in-play.ts";
+import { listed, nodeName, pluralize } from "#beam/base/index.ts";
 import {
   type AgentReading,
   type ProposalReading,
@@ -14,7 +13,8 @@ import {
   readTeam,
   readTuning,
   type TimedStep,
-} from "../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { RowNote } from "#worker/assigns/agents.ts";
 import { type Exchange, RECENT_US, wholeSecondUs } from "./agent-exchanges.ts";
 import type { StepSentence } from "./assigns.ts";
 

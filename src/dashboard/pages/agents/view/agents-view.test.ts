@@ -1,11 +1,11 @@
 // The Agents page's picture, compared with the traces and the agents' own states.
 
 import { beforeAll, describe, expect, test } from "vitest";
-import { Run } from "../../../../analysis/run/run.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
-import { tracedMessages } from "../../../../worker/views/process-messages.ts";
-import { readAgents } from "../../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readAgents } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { tracedMessages } from "#worker/views/process-messages.ts";
 import { createAgentsView } from "./agents-view.ts";
 import { createInspectorExtension } from "./inspect-agent.ts";
 

@@ -1,12 +1,10 @@
 /** The Agents page: the team's picture and learning curve, and the steps, votes and predictions of one agent. */
 
-import type { Run } from "../../../../analysis/run/run.ts";
-import { isBackground } from "../../../../analysis/trials/in-play.ts";
-import { labelVariable, variableWords, withTitles } from "../../../../analysis/narration/variable-wording.ts";
-import { labelAgent, nodeName, SECOND_US } from "../../../../beam/base/index.ts";
-import type { Node } from "../../../../beam/kernel/index.ts";
-import type { TeamData } from "../../../../worker/assigns/agents.ts";
-import { type LiveView, textParam, type ViewParams } from "../../../../worker/live-view.ts";
+import { labelVariable, variableWords, withTitles } from "#analysis/narration/variable-wording.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { isBackground } from "#analysis/trials/in-play.ts";
+import { labelAgent, nodeName, SECOND_US } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import {
   type AgentReading,
   isAboutOwnSystem,
@@ -20,7 +18,9 @@ import {
   readStatus,
   readTeam,
   readVotes,
-} from "../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { TeamData } from "#worker/assigns/agents.ts";
+import { type LiveView, textParam, type ViewParams } from "#worker/live-view.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { readOffers } from "../../shared/view/offers.ts";
 import { encodePixels, predictionsOf } from "../../shared/view/rows.ts";

@@ -1,8 +1,8 @@
 /** The assigns of the Agents page. Accuracies are from 0 to 1. */
 
-import type { AgentsAdditions, TeamData } from "../../../../worker/assigns/agents.ts";
-import type { AgentReading, ProposalReading, VoteReading } from "../../../../mabeam/platform/index.ts";
-import type { Metric } from "../../../../ml/learning/index.ts";
+import type { AgentReading, ProposalReading, VoteReading } from "#mabeam/platform/index.ts";
+import type { Metric } from "#ml/learning/index.ts";
+import type { AgentsAdditions, TeamData } from "#worker/assigns/agents.ts";
 import type { PageAssigns, Predictions } from "../../shared/view/assigns.ts";
 import type { Offers } from "../../shared/view/offers.ts";
 import type { Verb } from "./lifecycle.ts";
@@ -65,7 +65,7 @@ export interface AgentVote extends Pick<ProposalReading, "id" | "state"> {
   readonly vote: VoteReading;
 }
 
-declare module "../../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly agents: PageAssigns<AgentsData> & AgentsAdditions;
   }

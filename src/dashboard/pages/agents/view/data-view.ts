@@ -1,11 +1,11 @@
 /** The data dialog: what the open run learns from, and the Agents page behind it. */
 
-import type { LiveView } from "../../../../worker/live-view.ts";
-import { describeData } from "../../../../mabeam/platform/index.ts";
-import type { TaskDescription } from "../../../../ml/learning/index.ts";
+import { describeData } from "#mabeam/platform/index.ts";
+import type { TaskDescription } from "#ml/learning/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { createAgentsView } from "./agents-view.ts";
 
-declare module "../../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** `task` is null for the digits. */
     readonly data: AssignsByView["agents"] & { readonly task: TaskDescription | null };

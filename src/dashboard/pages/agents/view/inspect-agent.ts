@@ -3,11 +3,11 @@
  * A name outlasts restarts and moves. The target `NAME.state` shows the plain process.
  */
 
-import { unwrap } from "../../../../analysis/console/sequence.ts";
-import { eventIdText } from "../../../../analysis/narration/why.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { isTrainingBesideService } from "../../../../analysis/trials/in-play.ts";
-import { nodeName } from "../../../../beam/base/index.ts";
+import { unwrap } from "#analysis/console/sequence.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { isTrainingBesideService } from "#analysis/trials/in-play.ts";
+import { nodeName } from "#beam/base/index.ts";
 import {
   EVENT_KIND,
   isTagged,
@@ -15,14 +15,11 @@ import {
   type Pid,
   type Term,
   type TraceRecord,
-} from "../../../../beam/kernel/index.ts";
-import type { ActionSet } from "../../../../beam/world/faults/action-set.ts";
-import { valueText } from "../../../../beam/world/messages.ts";
-import type { Sequence, SequenceArrow } from "../../../../worker/assigns/sequence.ts";
-import type { InspectorAction, InspectorAssigns, InspectorSection } from "../../../../worker/assigns/views.ts";
-import { textParam, type ViewExtension } from "../../../../worker/live-view.ts";
-import { inspectProcess } from "../../../../worker/views/inspect-process.ts";
-import { endsOf, processNames, tracedMessages } from "../../../../worker/views/process-messages.ts";
+} from "#beam/kernel/index.ts";
+import type { ActionSet } from "#beam/world/faults/action-set.ts";
+import { valueText } from "#beam/world/messages.ts";
+import type { Submission } from "#mabeam/comms/index.ts";
+import { VARIABLES } from "#mabeam/coordination/index.ts";
 import {
   type AgentReading,
   isAboutOwnSystem,
@@ -32,9 +29,12 @@ import {
   readInterests,
   readMetric,
   SLICE_OVER,
-} from "../../../../mabeam/platform/index.ts";
-import type { Submission } from "../../../../mabeam/comms/index.ts";
-import { VARIABLES } from "../../../../mabeam/coordination/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Sequence, SequenceArrow } from "#worker/assigns/sequence.ts";
+import type { InspectorAction, InspectorAssigns, InspectorSection } from "#worker/assigns/views.ts";
+import { textParam, type ViewExtension } from "#worker/live-view.ts";
+import { inspectProcess } from "#worker/views/inspect-process.ts";
+import { endsOf, processNames, tracedMessages } from "#worker/views/process-messages.ts";
 import { inspectError } from "../../shared/view/errors.ts";
 import { inspectMechanism } from "../../shared/view/mechanism.ts";
 import { capitalised, decimal, METRICS, voteText } from "../../shared/view/messages.ts";

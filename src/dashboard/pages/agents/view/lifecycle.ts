@@ -1,6 +1,6 @@
 /** The lifecycle requests that the cluster accepts for an agent in a given status. */
 
-import { type AgentStatus, nextStatus } from "../../../../mabeam/agents/core/index.ts";
+import { type AgentStatus, nextStatus } from "#mabeam/agents/core/index.ts";
 
 const VERBS = ["start", "suspend", "resume", "stop", "retire", "migrate"] as const;
 

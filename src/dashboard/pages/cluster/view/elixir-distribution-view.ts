@@ -10,25 +10,21 @@
  * @format Elixir cluster
  */
 
-import {
-  type ClusterState,
-  clusterHistoryOf,
-  type NodeState,
-} from "../../../../analysis/cluster/connection-history.ts";
-import { readOutageWindow } from "../../../../analysis/faults/fault.ts";
-import { isVoluntary } from "../../../../analysis/run/ownership-log.ts";
-import { memoizeByObject, nodeName } from "../../../../beam/base/index.ts";
-import type { Node } from "../../../../beam/kernel/index.ts";
-import type { World } from "../../../../beam/world/world.ts";
-import type { NameLink, NameNode, NodeRole, Period } from "../../../../worker/assigns/distribution.ts";
-import { type LiveView, textParam } from "../../../../worker/live-view.ts";
-import { TESTS_SCENARIO } from "../../../../worker/user-code.ts";
+import { type ClusterState, clusterHistoryOf, type NodeState } from "#analysis/cluster/connection-history.ts";
+import { readOutageWindow } from "#analysis/faults/fault.ts";
+import { isVoluntary } from "#analysis/run/ownership-log.ts";
+import { memoizeByObject, nodeName } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { World } from "#beam/world/world.ts";
+import type { NameLink, NameNode, NodeRole, Period } from "#worker/assigns/distribution.ts";
+import { type LiveView, textParam } from "#worker/live-view.ts";
+import { TESTS_SCENARIO } from "#worker/user-code.ts";
 import {
   periodsOf as holderPeriodsOf,
   holdersOf,
   type RecordedName,
   recordedNames,
-} from "../../../../worker/views/name-lanes.ts";
+} from "#worker/views/name-lanes.ts";
 
 const NODES_MAX = 7;
 const NAMES_MAX = 50;

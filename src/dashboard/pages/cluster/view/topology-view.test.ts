@@ -1,7 +1,7 @@
 // The node marked as leader on the stage is the one that the narration calls the leader.
 import { describe, expect, test } from "vitest";
-import { openRun } from "../../../../testing/testkit/sim/open-run.ts";
-import { runFacts } from "../../../../worker/views/run-facts.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
+import { runFacts } from "#worker/views/run-facts.ts";
 import { createTopologyView } from "./topology-view.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

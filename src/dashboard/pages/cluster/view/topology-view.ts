@@ -1,10 +1,12 @@
 /** Stage: nodes with their processes, links, islands, and the messages between them. */
 
-import type { Run } from "../../../../analysis/run/run.ts";
-import { labelNode } from "../../../../beam/base/index.ts";
-import type { Node } from "../../../../beam/kernel/index.ts";
-import { eventsNamed } from "../../../../beam/world/domain-log.ts";
-import type { Flight } from "../../../../beam/world/flights.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { labelNode } from "#beam/base/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { eventsNamed } from "#beam/world/domain-log.ts";
+import type { Flight } from "#beam/world/flights.ts";
+import { readServer, type ServerReading } from "#foundation/consensus/index.ts";
+import type { ElectionView } from "#foundation/election/index.ts";
 import {
   FLIGHT_CLASS,
   FLIGHT_STRIDE,
@@ -12,11 +14,9 @@ import {
   type StageLink,
   type StageNode,
   type StageProcess,
-} from "../../../../worker/assigns/views.ts";
-import type { LiveView } from "../../../../worker/live-view.ts";
-import { mailboxTotalOf, processFacts, statusOf } from "../../../../worker/views/process-facts.ts";
-import { readServer, type ServerReading } from "../../../../foundation/consensus/index.ts";
-import type { ElectionView } from "../../../../foundation/election/index.ts";
+} from "#worker/assigns/views.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { mailboxTotalOf, processFacts, statusOf } from "#worker/views/process-facts.ts";
 
 /** A message that has arrived stays visible as a trail for this much wall time. */
 const TRAIL_WALL_US = 220_000;

@@ -1,6 +1,6 @@
 /** The two buttons of the Consensus page: a crash and a partition of the leader, each followed by its repair. */
 
-import type { Action, InputRecord } from "../../../../worker/protocol.ts";
+import type { Action, InputRecord } from "#worker/protocol.ts";
 import type { DecisionLog } from "../view/consensus-assigns.ts";
 
 export interface LogAction {

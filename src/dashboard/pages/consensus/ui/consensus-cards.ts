@@ -1,8 +1,8 @@
 /** The three cards of the Consensus page: the fault, the election, and what became of the log's entries. */
 
-import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
-import { listed, listedUpTo, SECOND_US } from "../../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../../worker/assigns/views.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { listed, listedUpTo, SECOND_US } from "#beam/base/index.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 import type { StoryCard } from "../../../parts/story-cards.tsx";
 import { formatDuration } from "../../../parts/widgets/format.ts";
 import { counted } from "../../../parts/widgets/words.ts";

@@ -1,25 +1,25 @@
 /** The Consensus page: the decisions in the Raft log, which server has them, and what a failed leader does to them. */
 
 import { type CSSProperties, type ReactNode, use } from "react";
-import type { ConsensusBallot, ConsensusElection, ConsensusTerm } from "../../../../worker/assigns/raft-log.ts";
-import type { Action } from "../../../../worker/protocol.ts";
-import { useWidth } from "../../../parts/charts/use-width.ts";
-import { pagesOf } from "../../../shell/navigation/index.ts";
+import type { ConsensusBallot, ConsensusElection, ConsensusTerm } from "#worker/assigns/raft-log.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { PageProps } from "../../../page.ts";
+import { useWidth } from "../../../parts/charts/use-width.ts";
 import { Card, Grid, Page } from "../../../parts/page.tsx";
+import type { TopicInput, TopicOutcome, TopicParts } from "../../../parts/picture/contract.ts";
+import { ReadOnlyRun } from "../../../parts/picture/page-topic.tsx";
 import { type PlainColumn, PlainTable } from "../../../parts/plain-table.tsx";
 import { PlayButton, useRunCommands, withWhy } from "../../../parts/story-actions.tsx";
 import { PageIntro, StoryCards } from "../../../parts/story-cards.tsx";
 import { type Column, Table } from "../../../parts/table.tsx";
-import type { TopicInput, TopicOutcome, TopicParts } from "../../../parts/picture/contract.ts";
-import { ReadOnlyRun } from "../../../parts/picture/page-topic.tsx";
-import { uiStore, useRun } from "../../../shell/state/hooks.ts";
-import { type Params, setPage, setParams } from "../../../shell/state/ui-store.ts";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
 import { formatCount, formatDuration, formatTime } from "../../../parts/widgets/format.ts";
 import { useMedia } from "../../../parts/widgets/use-media.ts";
 import { usePush } from "../../../parts/widgets/use-push.ts";
+import { pagesOf } from "../../../shell/navigation/index.ts";
+import { uiStore, useRun } from "../../../shell/state/hooks.ts";
+import { type Params, setPage, setParams } from "../../../shell/state/ui-store.ts";
 import { RevealedDetails } from "../../shared/ui/revealed-details.tsx";
 import {
   type DecisionLog,

@@ -2,10 +2,10 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { Run } from "../../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { readLane } from "../../../../worker/raft-log/reading.ts";
-import { readProposals } from "../../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { readProposals } from "#mabeam/platform/index.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { readLane } from "#worker/raft-log/reading.ts";
 import { PictureWidth } from "../../../parts/picture/picture.tsx";
 import { createConsensusView } from "../view/consensus-view.ts";
 import { crashAction, cutAction } from "./consensus-actions.ts";

@@ -1,14 +1,14 @@
 /** The assigns of the Consensus page: the Raft log folded into a few wide columns, and what the latest faults did to it. */
 
-import type { Fault } from "../../../../analysis/faults/fault.ts";
+import type { Fault } from "#analysis/faults/fault.ts";
 import type {
   ConsensusElection,
   ConsensusExtras,
   ConsensusMembership,
   ConsensusServerRole,
   ConsensusTerm,
-} from "../../../../worker/assigns/raft-log.ts";
-import type { Action } from "../../../../worker/protocol.ts";
+} from "#worker/assigns/raft-log.ts";
+import type { Action } from "#worker/protocol.ts";
 
 /** Consecutive entries of the leader's log. They are all committed, or none is. */
 export interface LogColumn {
@@ -174,7 +174,7 @@ export interface LogLists {
   readonly configuration: string;
 }
 
-declare module "../../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /**
      * Parameters: `proposal` (the id or number of the one to follow), `list` ("all" for the lists), `to` (the highest index

@@ -3,14 +3,14 @@
  * the entries have been compacted.
  */
 
-import { formatCount, formatVariableValue } from "../../../../analysis/figures/numbers.ts";
-import type { Election } from "../../../../analysis/run/elections.ts";
-import { nodeName } from "../../../../beam/base/index.ts";
-import { formatTerm, type Term } from "../../../../beam/kernel/index.ts";
-import type { Scenario } from "../../../../beam/world/scenario.ts";
-import type { Context } from "../../../../worker/raft-log/context.ts";
-import type { EntryReading } from "../../../../worker/raft-log/reading.ts";
-import type { Proposal } from "../../../../mabeam/variables/index.ts";
+import { formatCount, formatVariableValue } from "#analysis/figures/numbers.ts";
+import type { Election } from "#analysis/run/elections.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { formatTerm, type Term } from "#beam/kernel/index.ts";
+import type { Scenario } from "#beam/world/scenario.ts";
+import type { Proposal } from "#mabeam/variables/index.ts";
+import type { Context } from "#worker/raft-log/context.ts";
+import type { EntryReading } from "#worker/raft-log/reading.ts";
 import type { LogColumn } from "./consensus-assigns.ts";
 
 /** Of committed entries. What is required is shown in any case, and the rest while it fits. */

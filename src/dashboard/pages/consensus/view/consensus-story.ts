@@ -1,13 +1,13 @@
 /** What the latest faults did to the Raft log: who was elected, which vote went on, and which entries were overwritten. */
 
-import { type Fault, joinFaults, nameNodes } from "../../../../analysis/faults/fault.ts";
-import { ELECTION_US, findElection, type LeaderFault } from "../../../../analysis/faults/repairs.ts";
-import { eventIdText } from "../../../../analysis/narration/why.ts";
-import { nodeName } from "../../../../beam/base/index.ts";
-import type { Context } from "../../../../worker/raft-log/context.ts";
-import type { Lane } from "../../../../worker/raft-log/reading.ts";
-import { OPEN_MAX } from "../../../../foundation/consensus/index.ts";
-import type { Proposal } from "../../../../mabeam/variables/index.ts";
+import { type Fault, joinFaults, nameNodes } from "#analysis/faults/fault.ts";
+import { ELECTION_US, findElection, type LeaderFault } from "#analysis/faults/repairs.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { OPEN_MAX } from "#foundation/consensus/index.ts";
+import type { Proposal } from "#mabeam/variables/index.ts";
+import type { Context } from "#worker/raft-log/context.ts";
+import type { Lane } from "#worker/raft-log/reading.ts";
 import type { InterruptedVote, LogServer, LogStory } from "./consensus-assigns.ts";
 import { termAt } from "./consensus-columns.ts";
 

@@ -1,9 +1,9 @@
 // The lists of the Consensus page on real runs: every entry, term and vote.
 
 import { describe, expect, test } from "vitest";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { openRun } from "../../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun } from "#testing/testkit/sim/open-run.ts";
 import { createConsensusView } from "./consensus-view.ts";
 
 const read = (run: Run, params = {}) =>

@@ -1,27 +1,14 @@
 /** The view of the Consensus page. It follows one proposal: the one asked for, the one that a fault met, or the newest. */
 
-import { formatVariableValue } from "../../../../analysis/figures/numbers.ts";
-import { findYourRequest } from "../../../../analysis/run/proposers.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { listed, listedUpTo, nodeName } from "../../../../beam/base/index.ts";
-import { formatTerm, type Term } from "../../../../beam/kernel/index.ts";
-import { clusterNodes } from "../../../../beam/world/scenario.ts";
-import type { World } from "../../../../beam/world/world.ts";
-import { type LiveView, numberParam, type ViewParams } from "../../../../worker/live-view.ts";
-import { type Context, contextOf } from "../../../../worker/raft-log/context.ts";
-import { committedUsOf, historyOf } from "../../../../worker/raft-log/history.ts";
-import { configurationText, votersOf } from "../../../../worker/raft-log/messages.ts";
-import {
-  type ConfigurationReading,
-  type DiskMemory,
-  type EntryReading,
-  type Lane,
-  membershipOf,
-  readLane,
-} from "../../../../worker/raft-log/reading.ts";
-import { readElection, type SettledElection, termsOf } from "../../../../worker/raft-log/story.ts";
-import { proposerName, readProposals } from "../../../../mabeam/platform/index.ts";
-import { isServerHung } from "../../../../foundation/consensus/index.ts";
+import { formatVariableValue } from "#analysis/figures/numbers.ts";
+import { findYourRequest } from "#analysis/run/proposers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { listed, listedUpTo, nodeName } from "#beam/base/index.ts";
+import { formatTerm, type Term } from "#beam/kernel/index.ts";
+import { clusterNodes } from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
+import { isServerHung } from "#foundation/consensus/index.ts";
+import { proposerName, readProposals } from "#mabeam/platform/index.ts";
 import {
   changeOf,
   isTerminal,
@@ -30,7 +17,20 @@ import {
   readVariables,
   type VariablesState,
   variablesOf,
-} from "../../../../mabeam/variables/index.ts";
+} from "#mabeam/variables/index.ts";
+import { type LiveView, numberParam, type ViewParams } from "#worker/live-view.ts";
+import { type Context, contextOf } from "#worker/raft-log/context.ts";
+import { committedUsOf, historyOf } from "#worker/raft-log/history.ts";
+import { configurationText, votersOf } from "#worker/raft-log/messages.ts";
+import {
+  type ConfigurationReading,
+  type DiskMemory,
+  type EntryReading,
+  type Lane,
+  membershipOf,
+  readLane,
+} from "#worker/raft-log/reading.ts";
+import { readElection, type SettledElection, termsOf } from "#worker/raft-log/story.ts";
 import {
   type DecisionLog,
   LISTED_ENTRIES,

@@ -2,18 +2,18 @@
 // @vitest-environment happy-dom
 
 import { expect, test } from "vitest";
-import { readLosses } from "../../../../analysis/cluster/losses.ts";
-import { incidentText } from "../../../../analysis/incident/cards.ts";
-import { readBand } from "../../../../analysis/variants/band.ts";
-import { DAY } from "../../../../analysis/variants/day.ts";
-import { scriptedDigits } from "../../../../testing/testkit/scripted-digits.ts";
-import { testSeeds } from "../../../../testing/testkit/seeds.ts";
-import { createPrng } from "../../../../beam/base/index.ts";
-import { readTeam } from "../../../../mabeam/platform/index.ts";
-import { pixelsOf } from "../../../../ml/drawing.ts";
+import { readLosses } from "#analysis/cluster/losses.ts";
+import { incidentText } from "#analysis/incident/cards.ts";
+import { readBand } from "#analysis/variants/band.ts";
+import { DAY } from "#analysis/variants/day.ts";
+import { createPrng } from "#beam/base/index.ts";
+import { readTeam } from "#mabeam/platform/index.ts";
+import { pixelsOf } from "#ml/drawing.ts";
+import { scriptedDigits } from "#testing/testkit/scripted-digits.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
+import { loadRecording } from "../../../parts/variants/recording.ts";
 import { runStore, uiStore } from "../../../shell/state/hooks.ts";
 import { specOfHash } from "../../../shell/state/run-spec.ts";
-import { loadRecording } from "../../../parts/variants/recording.ts";
 import { CAPTIONS } from "./captions.ts";
 import { newestInput } from "./facts.ts";
 import { DAY_END_US, SCENES, SUBJECT_PAGES } from "./scenes.ts";

@@ -3,7 +3,7 @@
 
 import { cleanup, fireEvent, renderHook } from "@testing-library/react";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
-import { recordingSession } from "../../../../testing/testkit/session-fixture.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { runStore } from "../../../shell/state/hooks.ts";
 import { EMPTY_RUN } from "../../../shell/state/run-store.ts";
 import { CAPTIONS } from "./captions.ts";

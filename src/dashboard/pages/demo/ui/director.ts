@@ -8,7 +8,7 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { DAY } from "../../../../analysis/variants/day.ts";
+import { DAY } from "#analysis/variants/day.ts";
 import { runStore, uiStore } from "../../../shell/state/hooks.ts";
 import { addressOfHash } from "../../../shell/state/run-spec.ts";
 import type { Session } from "../../../shell/state/session.ts";

@@ -1,10 +1,10 @@
 /** What the demo knows of the run on the screen. Its captions and its waiting use nothing else. */
 
-import type { PictureClients } from "../../../../analysis/cluster/picture-data.ts";
-import type { TrafficSecond } from "../../../../analysis/cluster/traffic.ts";
-import { findResponse, type Incident, type ResponseOf } from "../../../../analysis/incident/incident.ts";
-import type { AssignsByView } from "../../../../worker/assigns/views.ts";
-import type { InputRecord } from "../../../../worker/protocol.ts";
+import type { PictureClients } from "#analysis/cluster/picture-data.ts";
+import type { TrafficSecond } from "#analysis/cluster/traffic.ts";
+import { findResponse, type Incident, type ResponseOf } from "#analysis/incident/incident.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
+import type { InputRecord } from "#worker/protocol.ts";
 import type { RunState } from "../../../shell/state/run-store.ts";
 
 type OverviewData = NonNullable<AssignsByView["overview"]["data"]>;

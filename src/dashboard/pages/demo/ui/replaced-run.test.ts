@@ -1,9 +1,9 @@
 // The offer to return to the run that the demo replaced.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { SUMMARIES } from "../../../../catalog/summaries.ts";
-import { runFixture } from "../../../../testing/testkit/assigns/run.ts";
-import { recordingSession } from "../../../../testing/testkit/session-fixture.ts";
+import { SUMMARIES } from "#catalog/summaries.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
 import { runStore, uiStore } from "../../../shell/state/hooks.ts";
 import { defaultAddress } from "../../../shell/state/session-address.ts";
 import { writeAddress } from "../../../shell/state/url-state.ts";

@@ -1,9 +1,9 @@
 /** The demo's script. Each step has a few scenes: one asks the visitor for an action, and the others show what it causes. */
 
-import { findResponse } from "../../../../analysis/incident/incident.ts";
-import { DAY } from "../../../../analysis/variants/day.ts";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import type { Action } from "../../../../worker/protocol.ts";
+import { findResponse } from "#analysis/incident/incident.ts";
+import { DAY } from "#analysis/variants/day.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { PageId } from "../../../shell/navigation/index.ts";
 import type { Params } from "../../../shell/state/ui-store.ts";
 import type { CAPTIONS } from "./captions.ts";

@@ -1,8 +1,8 @@
 /** The primary button of a diagnosis: it kills each unsupervised process in turn, or else a supervised one. */
 
-import type { Moment, UnsupervisedProcess } from "../../../../elixir/diagnosis/report.ts";
-import type { Action, InputRecord } from "../../../../worker/protocol.ts";
-import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "../../../../worker/user-code.ts";
+import type { Moment, UnsupervisedProcess } from "#elixir/diagnosis/report.ts";
+import type { Action, InputRecord } from "#worker/protocol.ts";
+import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "#worker/user-code.ts";
 import type { TopicAction, TopicInput } from "../../../parts/picture/contract.ts";
 import type { Crash, Report } from "./report.ts";
 

@@ -1,6 +1,7 @@
 /** The Diagnosis page: the picture of a user's Elixir project, the roadmap's metrics, and all findings. */
 
 import { memo, type ReactNode, useMemo, useState, useSyncExternalStore } from "react";
+import { groupBy, percentText } from "#beam/base/index.ts";
 import type {
   Diagnosis,
   Finding,
@@ -9,29 +10,28 @@ import type {
   Moment,
   Place,
   Progress,
-} from "../../../../elixir/diagnosis/report.ts";
-import { groupBy, percentText } from "../../../../beam/base/index.ts";
-import { attach } from "../../../../worker/attachments/attach.ts";
-import { type DiagnosisJob, diagnosisOf } from "../../../../worker/diagnosis/client.ts";
-import { projectIn, withTests } from "../../../../worker/diagnosis/projects.ts";
-import type { InputRecord } from "../../../../worker/protocol.ts";
-import { approveCode } from "../../../../worker/sandbox/approval.ts";
-import { CODE_PARAMETER, codeIn, EXAMPLE_PROJECTS, isProjectScenario } from "../../../../worker/user-code.ts";
+} from "#elixir/diagnosis/report.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import { type DiagnosisJob, diagnosisOf } from "#worker/diagnosis/client.ts";
+import { projectIn, withTests } from "#worker/diagnosis/projects.ts";
+import type { InputRecord } from "#worker/protocol.ts";
+import { approveCode } from "#worker/sandbox/approval.ts";
+import { CODE_PARAMETER, codeIn, EXAMPLE_PROJECTS, isProjectScenario } from "#worker/user-code.ts";
 import type { PageProps, TopicRun } from "../../../page.ts";
 import { Card, Page } from "../../../parts/page.tsx";
-import { type Stat, StatCards } from "../../../parts/stat-cards.tsx";
 import type { TopicOf } from "../../../parts/picture/contract.ts";
 import { PageTopic } from "../../../parts/picture/page-topic.tsx";
 import { Details } from "../../../parts/picture/topic.tsx";
+import { type Stat, StatCards } from "../../../parts/stat-cards.tsx";
+import { Button } from "../../../parts/widgets/button.tsx";
+import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
+import { formatCount } from "../../../parts/widgets/format.ts";
+import { counted } from "../../../parts/widgets/words.ts";
 import { withEditor } from "../../../shell/open-editor.ts";
 import { useSession } from "../../../shell/session-context.tsx";
 import { runStore, uiStore, useRun } from "../../../shell/state/hooks.ts";
 import type { Session } from "../../../shell/state/session.ts";
 import { addNotice, type Notice } from "../../../shell/state/ui-store.ts";
-import { Button } from "../../../parts/widgets/button.tsx";
-import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
-import { formatCount } from "../../../parts/widgets/format.ts";
-import { counted } from "../../../parts/widgets/words.ts";
 import { ExampleTwin } from "../../shared/ui/example-twin.tsx";
 import { scenarioOf } from "./crash-action.ts";
 import { topicOfDiagnosis, topicOfProgress } from "./diagnosis-topic.tsx";

@@ -1,14 +1,9 @@
 // @vitest-environment happy-dom
 import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, test, vi } from "vitest";
-import { openFigure } from "../../../../testing/testkit/figure-run.ts";
-import type {
-  Diagnosis,
-  Moment,
-  TreeProcess,
-  UnsupervisedProcess,
-} from "../../../../elixir/diagnosis/report.ts";
-import { exampleRun } from "../../../../worker/diagnosis/examples.ts";
+import type { Diagnosis, Moment, TreeProcess, UnsupervisedProcess } from "#elixir/diagnosis/report.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { exampleRun } from "#worker/diagnosis/examples.ts";
 import type { TopicInput, TopicParts } from "../../../parts/picture/contract.ts";
 import { PictureWidth } from "../../../parts/picture/picture.tsx";
 import { topicOfDiagnosis } from "./diagnosis-topic.tsx";

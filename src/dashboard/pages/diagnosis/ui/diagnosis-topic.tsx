@@ -1,7 +1,7 @@
 /** The picture of a project's diagnosis, with its outcome and the button that crashes a process in the live run. */
 
 import type { ReactNode } from "react";
-import type { Diagnosis, Progress } from "../../../../elixir/diagnosis/report.ts";
+import type { Diagnosis, Progress } from "#elixir/diagnosis/report.ts";
 import type { TopicOf } from "../../../parts/picture/contract.ts";
 import { Gauge } from "../../../parts/picture/gauges.tsx";
 import { type Point, translate } from "../../../parts/picture/geometry.ts";

@@ -1,7 +1,7 @@
 /** A file and line in the picture. On the dashboard it opens in the editor; in a figure it is only text. */
 
 import { createContext, type ReactNode, use } from "react";
-import type { Place } from "../../../../elixir/diagnosis/report.ts";
+import type { Place } from "#elixir/diagnosis/report.ts";
 import { Control } from "../../../parts/picture/control.tsx";
 import type { Point } from "../../../parts/picture/geometry.ts";
 import { Label } from "../../../parts/picture/shapes.tsx";

@@ -6,8 +6,8 @@ import type {
   ServerLoad,
   TreeProcess,
   UnsupervisedProcess,
-} from "../../../../elixir/diagnosis/report.ts";
-import type { KilledProcess } from "../../../../worker/assigns/diagnosis.ts";
+} from "#elixir/diagnosis/report.ts";
+import type { KilledProcess } from "#worker/assigns/diagnosis.ts";
 
 export interface TreeEntry {
   readonly pid: string;

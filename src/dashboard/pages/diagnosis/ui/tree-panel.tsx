@@ -1,8 +1,8 @@
 /** The supervision tree of a diagnosis, with the hottest server and the calls that wait in its mailbox. */
 
 import type { ReactNode } from "react";
-import type { ServerLoad } from "../../../../elixir/diagnosis/report.ts";
-import { groupBy } from "../../../../beam/base/index.ts";
+import { groupBy } from "#beam/base/index.ts";
+import type { ServerLoad } from "#elixir/diagnosis/report.ts";
 import type { Point } from "../../../parts/picture/geometry.ts";
 import { Link } from "../../../parts/picture/links.tsx";
 import { Pill } from "../../../parts/picture/panel.tsx";

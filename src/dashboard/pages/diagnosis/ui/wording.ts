@@ -1,7 +1,7 @@
 /** The sentences of a diagnosis: its outcome, and what a crash has done. */
 
-import type { Place } from "../../../../elixir/diagnosis/report.ts";
-import { listed } from "../../../../beam/base/index.ts";
+import { listed } from "#beam/base/index.ts";
+import type { Place } from "#elixir/diagnosis/report.ts";
 import type { TopicOutcome } from "../../../parts/picture/contract.ts";
 import { counted, shortened } from "../../../parts/widgets/words.ts";
 import type { Crash, Report } from "./report.ts";

@@ -1,13 +1,13 @@
 /** The processes that have been killed in a run, with who noticed and whether they are back. */
 
-import type { InputNote } from "../../../../analysis/run/input-note.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import type { Node } from "../../../../beam/kernel/index.ts";
-import { findProcess } from "../../../../beam/world/find-process.ts";
-import { readTree } from "../../../../beam/world/read-tree.ts";
-import type { KilledProcess } from "../../../../worker/assigns/diagnosis.ts";
-import type { LiveView } from "../../../../worker/live-view.ts";
-import { factsInTree } from "../../../../worker/views/process-facts.ts";
+import type { InputNote } from "#analysis/run/input-note.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { findProcess } from "#beam/world/find-process.ts";
+import { readTree } from "#beam/world/read-tree.ts";
+import type { KilledProcess } from "#worker/assigns/diagnosis.ts";
+import type { LiveView } from "#worker/live-view.ts";
+import { factsInTree } from "#worker/views/process-facts.ts";
 
 const KILLED_MAX = 20;
 const OUTSIDE_MAX = 1_000;

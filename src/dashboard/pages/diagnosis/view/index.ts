@@ -1,6 +1,6 @@
 /** The worker's side of the Diagnosis page, loaded on demand. */
 
-import type { FeatureViews } from "../../../../worker/live-view.ts";
+import type { FeatureViews } from "#worker/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   views: {

@@ -1,8 +1,8 @@
 /** The Errors tab of the Events page: what the services have reported, with code and severity. */
 import type { ReactNode } from "react";
-import { ERRORS_KEPT } from "../../../../foundation/errors/index.ts";
-import { useThrottled } from "../../../parts/charts/use-throttled.ts";
+import { ERRORS_KEPT } from "#foundation/errors/index.ts";
 import type { PageProps } from "../../../page.ts";
+import { useThrottled } from "../../../parts/charts/use-throttled.ts";
 import { Card, Page } from "../../../parts/page.tsx";
 import { type Column, Table } from "../../../parts/table.tsx";
 import { timeColumn } from "../../shared/ui/page-elements.tsx";

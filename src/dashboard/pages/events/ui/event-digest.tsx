@@ -1,14 +1,14 @@
 /** The incidents and decisions of the run. A row expands into its events, and an event leads to its causes. */
 
 import type { ComponentProps, ReactNode } from "react";
-import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
 import type { PageProps } from "../../../page.ts";
 import { CompareButton } from "../../../parts/incident-timeline.tsx";
-import { useUi } from "../../../shell/state/hooks.ts";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { Icon } from "../../../parts/widgets/icon.tsx";
 import { usePush } from "../../../parts/widgets/use-push.ts";
 import { isEvent } from "../../../parts/widgets/why-messages.ts";
+import { useUi } from "../../../shell/state/hooks.ts";
 import { openPage } from "../../shared/ui/page-elements.tsx";
 import type { Digest, DigestRow } from "../view/event-digest.ts";
 import "./event-digest.css";

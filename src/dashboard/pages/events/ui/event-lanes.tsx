@@ -3,16 +3,16 @@
  * A press on a mark seeks to it. The keyboard and screen readers get a lane's events as a list, through its title.
  */
 import { type CSSProperties, memo, type ReactNode } from "react";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import type { MarkKind, TimelineMark } from "../../../../worker/assigns/views.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { MarkKind, TimelineMark } from "#worker/assigns/views.ts";
 import { useTextScale, useWidth } from "../../../parts/charts/use-width.ts";
 import { useMarks } from "../../../parts/event-lists.tsx";
+import { formatTime } from "../../../parts/widgets/format.ts";
 import { MarkGlyph } from "../../../shell/mark-key.tsx";
 import { useSession } from "../../../shell/session-context.tsx";
+import { useAssigns } from "../../../shell/state/hooks.ts";
 import { type Axis, ticksOf, xOf } from "../../../shell/strip-axis.ts";
 import { layMarks, MARK_KINDS, MARK_STYLES } from "../../../shell/strip-marks.ts";
-import { useAssigns } from "../../../shell/state/hooks.ts";
-import { formatTime } from "../../../parts/widgets/format.ts";
 import type { IncidentSpan } from "../view/event-digest.ts";
 import "./event-lanes.css";
 

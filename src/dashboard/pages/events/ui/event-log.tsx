@@ -1,6 +1,6 @@
 /** The list of events itself, with the line below that says whether it follows the run or is held. */
 
-import type { EventRow } from "../../../../worker/assigns/views.ts";
+import type { EventRow } from "#worker/assigns/views.ts";
 import { useTextScale, useWidth } from "../../../parts/charts/use-width.ts";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { DataGrid, type GridColumn } from "../../../parts/widgets/data-grid.tsx";

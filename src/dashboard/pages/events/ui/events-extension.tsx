@@ -1,11 +1,11 @@
 /** The tabs that the platform adds to the Events page: the digest, the event store, its replay, and the errors. */
 
 import { type ReactNode, use } from "react";
-import { useThrottled } from "../../../parts/charts/use-throttled.ts";
 import type { ExtensionProps, PageProps } from "../../../page.ts";
+import { useThrottled } from "../../../parts/charts/use-throttled.ts";
 import { Card, Page } from "../../../parts/page.tsx";
-import { type Column, Table } from "../../../parts/table.tsx";
 import { EventStoreSlot } from "../../../parts/slots/event-store-slot.ts";
+import { type Column, Table } from "../../../parts/table.tsx";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { formatCount } from "../../../parts/widgets/format.ts";
 import { usePush } from "../../../parts/widgets/use-push.ts";

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { act, cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { eventsFixture } from "../../../../testing/testkit/assigns/events.ts";
-import { recordingSession } from "../../../../testing/testkit/session-fixture.ts";
-import type { EventRow, EventsAssigns } from "../../../../worker/assigns/views.ts";
+import { eventsFixture } from "#testing/testkit/assigns/events.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import type { EventRow, EventsAssigns } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../page.ts";
 import { SessionProvider } from "../../../shell/session-context.tsx";
 import { uiStore } from "../../../shell/state/hooks.ts";

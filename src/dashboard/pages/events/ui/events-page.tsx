@@ -4,19 +4,19 @@
  */
 
 import { type ReactNode, useCallback, useEffect, useId } from "react";
-import { isEventId } from "../../../../beam/base/index.ts";
-import type { EventsAssigns, MarkKind, WhyAssigns } from "../../../../worker/assigns/views.ts";
-import { useWidth } from "../../../parts/charts/use-width.ts";
+import { isEventId } from "#beam/base/index.ts";
+import type { EventsAssigns, MarkKind, WhyAssigns } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../page.ts";
+import { useWidth } from "../../../parts/charts/use-width.ts";
 import { KeyEventList, NarrationList } from "../../../parts/event-lists.tsx";
 import { PageIntro } from "../../../parts/story-cards.tsx";
-import { useSession } from "../../../shell/session-context.tsx";
-import { useUi } from "../../../shell/state/hooks.ts";
 import { FilterBox } from "../../../parts/widgets/filter-box.tsx";
 import { formatCount } from "../../../parts/widgets/format.ts";
 import { usePush } from "../../../parts/widgets/use-push.ts";
 import { isEvent, isFold } from "../../../parts/widgets/why-messages.ts";
 import { counted } from "../../../parts/widgets/words.ts";
+import { useSession } from "../../../shell/session-context.tsx";
+import { useUi } from "../../../shell/state/hooks.ts";
 import type { IncidentSpan } from "../view/event-digest.ts";
 import { EventLanes } from "./event-lanes.tsx";
 import { EventLog } from "./event-log.tsx";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { eventsFixture } from "../../../../testing/testkit/assigns/events.ts";
-import type { EventRow, EventsAssigns } from "../../../../worker/assigns/views.ts";
+import { eventsFixture } from "#testing/testkit/assigns/events.ts";
+import type { EventRow, EventsAssigns } from "#worker/assigns/views.ts";
 import {
   chainSpanUs,
   endSentence,

@@ -1,17 +1,17 @@
 /** The run's newest messages as a sequence diagram. Selecting an event marks every row as before it, after it or concurrent. */
 
 import { type ReactNode, useEffect } from "react";
-import { isEventId } from "../../../../beam/base/index.ts";
-import type { SelectedEvent, SequenceAssigns } from "../../../../worker/assigns/sequence.ts";
+import { isEventId } from "#beam/base/index.ts";
+import type { SelectedEvent, SequenceAssigns } from "#worker/assigns/sequence.ts";
+import type { PageProps } from "../../../page.ts";
 import { useThrottled } from "../../../parts/charts/use-throttled.ts";
 import { useWidth } from "../../../parts/charts/use-width.ts";
-import type { PageProps } from "../../../page.ts";
 import { SequenceDiagram } from "../../../parts/sequence-diagram.tsx";
-import { useSession } from "../../../shell/session-context.tsx";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { formatCount, formatTime } from "../../../parts/widgets/format.ts";
 import { usePush } from "../../../parts/widgets/use-push.ts";
 import { counted } from "../../../parts/widgets/words.ts";
+import { useSession } from "../../../shell/session-context.tsx";
 import "./sequence-page.css";
 
 /** Rows that move faster cannot be read or pressed. */

@@ -1,10 +1,10 @@
 // The agents' history, rebuilt from the event stores.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../../analysis/run/run.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../../beam/world/fault-script.ts";
-import { readStoredHistory } from "../../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { readStoredHistory } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { historyOutcome } from "./stored-history.tsx";
 
 function open(plan: string) {

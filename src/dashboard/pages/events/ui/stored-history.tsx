@@ -1,12 +1,12 @@
 /** The Replay tab of the Events page: variables and agents rebuilt from stored events, beside the live state. */
 
 import type { CSSProperties, ReactNode } from "react";
-import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
-import type { StoredAgent, StoredHistory, StoredVariable } from "../../../../mabeam/platform/index.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import type { StoredAgent, StoredHistory, StoredVariable } from "#mabeam/platform/index.ts";
 import type { PageProps } from "../../../page.ts";
 import { Card, Page } from "../../../parts/page.tsx";
-import { type Column, Table } from "../../../parts/table.tsx";
 import { type TopicAction, TopicBar, type TopicOutcome } from "../../../parts/picture/topic.tsx";
+import { type Column, Table } from "../../../parts/table.tsx";
 import { usePush } from "../../../parts/widgets/use-push.ts";
 import { counted } from "../../../parts/widgets/words.ts";
 import type { ReplayData } from "../view/replay.ts";

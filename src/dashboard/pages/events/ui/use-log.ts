@@ -1,6 +1,6 @@
 /** Tracks whether the log follows the run or is held at the reader's position. */
 import { useState } from "react";
-import type { EventRow, EventsAssigns } from "../../../../worker/assigns/views.ts";
+import type { EventRow, EventsAssigns } from "#worker/assigns/views.ts";
 
 export interface Log {
   readonly rows: readonly EventRow[];

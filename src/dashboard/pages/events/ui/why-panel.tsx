@@ -2,7 +2,7 @@
  * Why the selected event happened. Each step links to its time without closing the panel.
  */
 import { useEffect, useState } from "react";
-import type { WhyAssigns } from "../../../../worker/assigns/views.ts";
+import type { WhyAssigns } from "#worker/assigns/views.ts";
 import { Button, IconButton } from "../../../parts/widgets/button.tsx";
 import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
 import type { WhyListProps } from "../../../parts/widgets/why-list.tsx";

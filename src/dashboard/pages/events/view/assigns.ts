@@ -1,6 +1,6 @@
 /** What the platform adds to the assigns of the Events page. */
 
-import type { EventTotals } from "../../../../mabeam/platform/index.ts";
+import type { EventTotals } from "#mabeam/platform/index.ts";
 import type { ErrorRow } from "../../shared/view/assigns.ts";
 
 export interface StoredEventRow {
@@ -23,7 +23,7 @@ export interface StoreData {
   readonly rows: readonly StoredEventRow[];
 }
 
-declare module "../../../../worker/assigns/events.ts" {
+declare module "#worker/assigns/events.ts" {
   interface EventsAssigns {
     readonly store?: StoreData | null;
     readonly errors?: readonly ErrorRow[] | null;

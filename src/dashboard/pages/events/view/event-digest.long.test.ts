@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { countedBallots, tallyText } from "../../../../analysis/narration/vote-wording.ts";
-import { briefLines } from "../../../../cli/summary-brief.ts";
-import { playFeatures, SMALL_SERVICE } from "../../../../testing/testkit/sim/run-with-features.ts";
-import { createDomainRows } from "../../../../worker/views/domain-log-rows.ts";
-import { readProposals } from "../../../../mabeam/platform/index.ts";
+import { countedBallots, tallyText } from "#analysis/narration/vote-wording.ts";
+import { briefLines } from "#cli/summary-brief.ts";
+import { readProposals } from "#mabeam/platform/index.ts";
+import { playFeatures, SMALL_SERVICE } from "#testing/testkit/sim/run-with-features.ts";
+import { createDomainRows } from "#worker/views/domain-log-rows.ts";
 import { readDigest } from "./event-digest.ts";
 
 const SETTINGS = {

@@ -1,27 +1,22 @@
 /** The first tab of Events: one row for each incident or decision, and one for each stretch of other news on one topic. */
 
-import { incidentCards } from "../../../../analysis/incident/cards.ts";
-import { lacksFailover } from "../../../../analysis/incident/cluster-responses.ts";
-import {
-  countsHarm,
-  findResponse,
-  type Incident,
-  type TimelineBar,
-} from "../../../../analysis/incident/incident.ts";
-import { readIncidents } from "../../../../analysis/incident/read-incident.ts";
-import { field } from "../../../../analysis/narration/facts.ts";
-import { isRoutine } from "../../../../analysis/narration/narrate.ts";
-import { eventIdText } from "../../../../analysis/narration/why.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { nameVariablesInFull } from "../../../../analysis/narration/variable-wording.ts";
-import type { AnyEvent, DomainEvent } from "../../../../beam/world/domain-log.ts";
-import type { EventRow, Level } from "../../../../worker/assigns/events.ts";
-import { numberParam, textParam, type ViewParams } from "../../../../worker/live-view.ts";
-import { createAlertFilter } from "../../../../worker/views/domain-log-rows.ts";
-import { domainRow, inputRow, topicOf } from "../../../../worker/views/domain-rows.ts";
-import { levelOf } from "../../../../worker/views/names.ts";
-import { notableEvents } from "../../../../worker/views/why-subject.ts";
-import { readTeam, readTuning } from "../../../../mabeam/platform/index.ts";
+import { incidentCards } from "#analysis/incident/cards.ts";
+import { lacksFailover } from "#analysis/incident/cluster-responses.ts";
+import { countsHarm, findResponse, type Incident, type TimelineBar } from "#analysis/incident/incident.ts";
+import { readIncidents } from "#analysis/incident/read-incident.ts";
+import { field } from "#analysis/narration/facts.ts";
+import { isRoutine } from "#analysis/narration/narrate.ts";
+import { nameVariablesInFull } from "#analysis/narration/variable-wording.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { AnyEvent, DomainEvent } from "#beam/world/domain-log.ts";
+import { readTeam, readTuning } from "#mabeam/platform/index.ts";
+import type { EventRow, Level } from "#worker/assigns/events.ts";
+import { numberParam, textParam, type ViewParams } from "#worker/live-view.ts";
+import { createAlertFilter } from "#worker/views/domain-log-rows.ts";
+import { domainRow, inputRow, topicOf } from "#worker/views/domain-rows.ts";
+import { levelOf } from "#worker/views/names.ts";
+import { notableEvents } from "#worker/views/why-subject.ts";
 
 export interface DigestRow {
   readonly id: string;
@@ -54,7 +49,7 @@ export interface IncidentSpan {
   readonly isGood: boolean;
 }
 
-declare module "../../../../worker/assigns/events.ts" {
+declare module "#worker/assigns/events.ts" {
   interface EventsAssigns {
     readonly digest?: Digest | null;
     readonly incidents?: readonly IncidentSpan[];

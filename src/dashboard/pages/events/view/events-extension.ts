@@ -1,19 +1,18 @@
 /** What the Events page gets on the platform: the digest, the errors, the replay and the event store. */
 
-import { tellEvent } from "../../../../analysis/narration/narrate.ts";
-import { isYourProposal } from "../../../../analysis/run/proposers.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { RETURN_NOTE } from "../../../../analysis/trials/returns.ts";
+import { tellEvent } from "#analysis/narration/narrate.ts";
 import {
   nameVariablesInFull,
   variableNames,
   withCapitalArticle,
-} from "../../../../analysis/narration/variable-wording.ts";
-import { decidingRule } from "../../../../analysis/narration/vote-wording.ts";
-import { formatTerm, type Term } from "../../../../beam/kernel/index.ts";
-import type { AnyEvent, DomainEvent } from "../../../../beam/world/domain-log.ts";
-import type { World } from "../../../../beam/world/world.ts";
-import { textParam, type ViewExtension, type ViewParams } from "../../../../worker/live-view.ts";
+} from "#analysis/narration/variable-wording.ts";
+import { decidingRule } from "#analysis/narration/vote-wording.ts";
+import { isYourProposal } from "#analysis/run/proposers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { RETURN_NOTE } from "#analysis/trials/returns.ts";
+import { formatTerm, type Term } from "#beam/kernel/index.ts";
+import type { AnyEvent, DomainEvent } from "#beam/world/domain-log.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   describeAgentEvent,
   isReturn,
@@ -23,7 +22,8 @@ import {
   readInterestVote,
   readStoredEvents,
   readTeam,
-} from "../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import { textParam, type ViewExtension, type ViewParams } from "#worker/live-view.ts";
 import { readErrorRows } from "../../shared/view/errors.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { type Offers, readOffers } from "../../shared/view/offers.ts";
@@ -37,7 +37,7 @@ const EVENTS_SHOWN = 200;
 /** A vote of the largest team leaves two events for each agent. */
 const CORRELATED_EVENTS_SHOWN = 600;
 
-declare module "../../../../worker/assigns/events.ts" {
+declare module "#worker/assigns/events.ts" {
   interface EventsAssigns {
     readonly offers?: Offers;
   }

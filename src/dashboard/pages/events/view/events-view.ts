@@ -6,17 +6,17 @@
  * frame may bring more records than the window holds; the older ones are then only counted.
  */
 
-import { KIND_NAMES } from "../../../../analysis/narration/describe-record.ts";
-import { parseEventId } from "../../../../analysis/narration/why.ts";
-import { labelNode } from "../../../../beam/base/index.ts";
-import { INPUT_NODE, type Node, type TraceRecord } from "../../../../beam/kernel/index.ts";
-import type { EventRow, EventsAssigns } from "../../../../worker/assigns/views.ts";
-import { type LiveView, numberParam, textParam } from "../../../../worker/live-view.ts";
-import { createDomainRows } from "../../../../worker/views/domain-log-rows.ts";
-import { levelOf, namesOf } from "../../../../worker/views/names.ts";
-import { withSessionPids } from "../../../../worker/views/session-pids.ts";
-import { toldRow } from "../../../../worker/views/told-rows.ts";
-import { type WhyContext, whyOf } from "../../../../worker/views/why-rows.ts";
+import { KIND_NAMES } from "#analysis/narration/describe-record.ts";
+import { parseEventId } from "#analysis/narration/why.ts";
+import { labelNode } from "#beam/base/index.ts";
+import { INPUT_NODE, type Node, type TraceRecord } from "#beam/kernel/index.ts";
+import type { EventRow, EventsAssigns } from "#worker/assigns/views.ts";
+import { type LiveView, numberParam, textParam } from "#worker/live-view.ts";
+import { createDomainRows } from "#worker/views/domain-log-rows.ts";
+import { levelOf, namesOf } from "#worker/views/names.ts";
+import { withSessionPids } from "#worker/views/session-pids.ts";
+import { toldRow } from "#worker/views/told-rows.ts";
+import { type WhyContext, whyOf } from "#worker/views/why-rows.ts";
 
 const WINDOW = 4_000;
 const LIMIT_MAX = 1_000;

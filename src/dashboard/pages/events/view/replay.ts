@@ -1,8 +1,8 @@
 /** The data of the Events page's Replay tab. Parameter `replayUntil`: the second at which the replay stops. */
 
-import type { Run } from "../../../../analysis/run/run.ts";
-import { textParam, type ViewParams } from "../../../../worker/live-view.ts";
-import { readStoredHistory, type StoredHistory } from "../../../../mabeam/platform/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { readStoredHistory, type StoredHistory } from "#mabeam/platform/index.ts";
+import { textParam, type ViewParams } from "#worker/live-view.ts";
 
 export interface ReplayData {
   readonly history: StoredHistory;
@@ -11,7 +11,7 @@ export interface ReplayData {
   readonly untilS: number | null;
 }
 
-declare module "../../../../worker/assigns/events.ts" {
+declare module "#worker/assigns/events.ts" {
   interface EventsAssigns {
     readonly replay?: ReplayData | null;
   }

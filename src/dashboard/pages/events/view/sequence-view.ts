@@ -1,31 +1,20 @@
 /** The run's newest events as a sequence diagram, in which each row says how it is ordered against the selected event. */
 
-import { CausalLog, NO_EVENT } from "../../../../analysis/causality/causal-log.ts";
-import { coneSizes, futureCut, messagePath, relationOf } from "../../../../analysis/causality/relation.ts";
-import { unwrap } from "../../../../analysis/console/sequence.ts";
-import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
-import { describeRecord } from "../../../../analysis/narration/describe-record.ts";
-import { eventIdText, parseEventId } from "../../../../analysis/narration/why.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { labelNode, SECOND_US } from "../../../../beam/base/index.ts";
-import {
-  EVENT_KIND,
-  type EventKind,
-  INPUT_NODE,
-  type Node,
-  type TraceRecord,
-} from "../../../../beam/kernel/index.ts";
-import { valueText } from "../../../../beam/world/messages.ts";
-import type {
-  Participant,
-  SelectedEvent,
-  SequenceArrow,
-  SequenceAssigns,
-} from "../../../../worker/assigns/sequence.ts";
-import { type LiveView, numberParam, textParam, type ViewParams } from "../../../../worker/live-view.ts";
-import { findBySerial } from "../../../../worker/views/find-by-serial.ts";
-import { namesOf } from "../../../../worker/views/names.ts";
-import { factsOf } from "../../../../worker/views/process-facts.ts";
+import { CausalLog, NO_EVENT } from "#analysis/causality/causal-log.ts";
+import { coneSizes, futureCut, messagePath, relationOf } from "#analysis/causality/relation.ts";
+import { unwrap } from "#analysis/console/sequence.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { describeRecord } from "#analysis/narration/describe-record.ts";
+import { eventIdText, parseEventId } from "#analysis/narration/why.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { labelNode, SECOND_US } from "#beam/base/index.ts";
+import { EVENT_KIND, type EventKind, INPUT_NODE, type Node, type TraceRecord } from "#beam/kernel/index.ts";
+import { valueText } from "#beam/world/messages.ts";
+import type { Participant, SelectedEvent, SequenceArrow, SequenceAssigns } from "#worker/assigns/sequence.ts";
+import { type LiveView, numberParam, textParam, type ViewParams } from "#worker/live-view.ts";
+import { findBySerial } from "#worker/views/find-by-serial.ts";
+import { namesOf } from "#worker/views/names.ts";
+import { factsOf } from "#worker/views/process-facts.ts";
 
 const EVENTS_MAX = 10_000;
 const PAGE_ROWS = 100;

@@ -1,18 +1,18 @@
 /** The cluster's health and its picture, in which a user selects nodes and agents and cuts links. */
 
 import { type CSSProperties, type ReactNode, useCallback, useMemo } from "react";
-import { partitionOf } from "../../../../analysis/cluster/partition.ts";
-import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
-import { nodesText } from "../../../../analysis/incident/words.ts";
-import { lazyComponent } from "../../../shell/loading/lazy-component.tsx";
+import { partitionOf } from "#analysis/cluster/partition.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { nodesText } from "#analysis/incident/words.ts";
 import type { PageProps } from "../../../page.ts";
 import { ClusterPicture } from "../../../parts/picture/cluster/cluster-picture.tsx";
 import { CutLayer } from "../../../parts/picture/cluster/cut-layer.tsx";
 import { incompleteCut } from "../../../parts/picture/cluster/cuts.ts";
 import type { RowLayout } from "../../../parts/picture/cluster/row-layout.ts";
-import { useRun } from "../../../shell/state/hooks.ts";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { usePush } from "../../../parts/widgets/use-push.ts";
+import { lazyComponent } from "../../../shell/loading/lazy-component.tsx";
+import { useRun } from "../../../shell/state/hooks.ts";
 import type { OverviewData } from "../view/assigns.ts";
 import { healthLineOf } from "./overview-words.ts";
 import { marksOf } from "./story/tuning-marks.ts";

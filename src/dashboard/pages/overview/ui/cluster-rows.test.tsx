@@ -3,9 +3,9 @@
 
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
-import { openFigure } from "../../../../testing/testkit/figure-run.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
 import { PictureWidth } from "../../../parts/picture/picture.tsx";
 
 const SMALL = { nodes: 3, agentsPerNode: 1, requestsPerSecond: 30, tuning: "off", networkVariables: "off" };

@@ -1,11 +1,11 @@
 // A broken constraint is never green: in the health, the summary and on the Overview.
 
 import { expect, test } from "vitest";
-import { incidentCards } from "../../../../analysis/incident/cards.ts";
-import { readIncident } from "../../../../analysis/incident/read-incident.ts";
-import { briefLines } from "../../../../cli/summary-brief.ts";
-import { openTuned, workFeature } from "../../../../testing/testkit/sim/tuned-platform.ts";
-import { readCurrentGoals, readGoalLevels, readStatus } from "../../../../mabeam/platform/index.ts";
+import { incidentCards } from "#analysis/incident/cards.ts";
+import { readIncident } from "#analysis/incident/read-incident.ts";
+import { briefLines } from "#cli/summary-brief.ts";
+import { readCurrentGoals, readGoalLevels, readStatus } from "#mabeam/platform/index.ts";
+import { openTuned, workFeature } from "#testing/testkit/sim/tuned-platform.ts";
 import { createOverviewView } from "../view/overview-view.ts";
 import { healthLineOf } from "./overview-words.ts";
 

@@ -1,17 +1,17 @@
 /** The Overview: what this is, what happened, the cluster, and what its clients get. */
 
 import { type ReactNode, use, useCallback } from "react";
-import { loadCode } from "../../../../worker/load-code.ts";
-import type { Action } from "../../../../worker/protocol.ts";
+import { loadCode } from "#worker/load-code.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { PageProps } from "../../../page.ts";
 import { IncidentCards } from "../../../parts/incident-cards.tsx";
 import { Page } from "../../../parts/page.tsx";
-import { PageIntro } from "../../../parts/story-cards.tsx";
 import type { TopicOf } from "../../../parts/picture/contract.ts";
 import { PredictionSlot } from "../../../parts/slots/prediction-slot.ts";
-import { useRun } from "../../../shell/state/hooks.ts";
+import { PageIntro } from "../../../parts/story-cards.tsx";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { usePush } from "../../../parts/widgets/use-push.ts";
+import { useRun } from "../../../shell/state/hooks.ts";
 import { FaultButtons } from "../../shared/ui/fault-buttons.tsx";
 import { NoPlatform, openPage } from "../../shared/ui/page-elements.tsx";
 import type { OverviewData } from "../view/assigns.ts";

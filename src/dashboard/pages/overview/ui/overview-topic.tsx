@@ -1,16 +1,11 @@
 /** The overview's pictures as figures. The parameter `picture` chooses: the cluster or a user's application, `tuning` (the cluster with trials and votes) or `search`. */
 
-import type { Offer, Offers } from "../../../../analysis/cluster/offers.ts";
-import { cardText } from "../../../../analysis/incident/card.ts";
-import {
-  incidentCards,
-  incidentText,
-  incidentTone,
-  presentValueSentence,
-} from "../../../../analysis/incident/cards.ts";
-import { findResponse, type Incident } from "../../../../analysis/incident/incident.ts";
-import { responseSentences } from "../../../../analysis/incident/response-text.ts";
-import { pluralize } from "../../../../beam/base/index.ts";
+import type { Offer, Offers } from "#analysis/cluster/offers.ts";
+import { cardText } from "#analysis/incident/card.ts";
+import { incidentCards, incidentText, incidentTone, presentValueSentence } from "#analysis/incident/cards.ts";
+import { findResponse, type Incident } from "#analysis/incident/incident.ts";
+import { responseSentences } from "#analysis/incident/response-text.ts";
+import { pluralize } from "#beam/base/index.ts";
 import { ApplicationPicture } from "../../../parts/picture/application/application-picture.tsx";
 import { ClusterPicture } from "../../../parts/picture/cluster/cluster-picture.tsx";
 import type { StoryStep, TopicInput, TopicOutcome, TopicParts } from "../../../parts/picture/contract.ts";

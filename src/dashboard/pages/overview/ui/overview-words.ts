@@ -1,10 +1,10 @@
 /** The Overview's introduction and its line on the cluster's health. */
 
-import { failedShareOf, isOverloaded, type PictureClients } from "../../../../analysis/cluster/picture-data.ts";
-import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
-import { settingsText } from "../../../../analysis/incident/words.ts";
-import { givenNameOf } from "../../../../beam/world/attachments.ts";
-import type { PlatformParameters } from "../../../../mabeam/platform/index.ts";
+import { failedShareOf, isOverloaded, type PictureClients } from "#analysis/cluster/picture-data.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { settingsText } from "#analysis/incident/words.ts";
+import { givenNameOf } from "#beam/world/attachments.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
 import { counted, shortened } from "../../../parts/widgets/words.ts";
 import type { Figures, OverviewData } from "../view/assigns.ts";
 

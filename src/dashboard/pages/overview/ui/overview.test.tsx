@@ -2,14 +2,14 @@
 
 import { renderToStaticMarkup } from "react-dom/server";
 import { beforeAll, describe, expect, test } from "vitest";
-import { readTrafficSeconds } from "../../../../analysis/cluster/traffic.ts";
-import { formatCount } from "../../../../analysis/figures/numbers.ts";
-import { incidentText } from "../../../../analysis/incident/cards.ts";
-import { readIncident, readIncidents } from "../../../../analysis/incident/read-incident.ts";
-import { Run } from "../../../../analysis/run/run.ts";
-import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
+import { readTrafficSeconds } from "#analysis/cluster/traffic.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
+import { incidentText } from "#analysis/incident/cards.ts";
+import { readIncident, readIncidents } from "#analysis/incident/read-incident.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { PictureWidth } from "../../../parts/picture/picture.tsx";
 import { readTrialSpans } from "../../shared/view/trial-spans.ts";
 import { createOverviewView } from "../view/overview-view.ts";

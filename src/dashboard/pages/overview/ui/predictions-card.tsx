@@ -1,7 +1,7 @@
 /** Validation samples with what an agent's model predicts for each. */
 import { memo, type ReactNode } from "react";
-import { givenNameOf } from "../../../../beam/world/attachments.ts";
-import type { PlatformParameters } from "../../../../mabeam/platform/index.ts";
+import { givenNameOf } from "#beam/world/attachments.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
 import { Card } from "../../../parts/page.tsx";
 import { useSession } from "../../../shell/session-context.tsx";
 import { useRun } from "../../../shell/state/hooks.ts";

@@ -2,8 +2,8 @@
 
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
-import { openFigure } from "../../../../testing/testkit/figure-run.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
 import { readVariableTrack } from "../view/variable-track.ts";
 import { VariableCard } from "./variable-card.tsx";
 

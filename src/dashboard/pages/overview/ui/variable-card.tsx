@@ -1,11 +1,11 @@
 /** One variable on a track: its value, the one before, what became of the others that were tried, and what it is judged by. */
 
 import { type CSSProperties, memo, type ReactNode } from "react";
-import type { VariableWords } from "../../../../analysis/narration/variable-wording.ts";
-import { goalLevelText } from "../../../../mabeam/platform/index.ts";
-import type { VariableValue } from "../../../../mabeam/variables/index.ts";
-import { describeRange, RangeShade } from "../../../parts/range-shade.tsx";
+import type { VariableWords } from "#analysis/narration/variable-wording.ts";
+import { goalLevelText } from "#mabeam/platform/index.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
 import { placeText, textWidth, variableAxis, withoutOverlap } from "../../../parts/picture/search/scales.ts";
+import { describeRange, RangeShade } from "../../../parts/range-shade.tsx";
 import { openPage } from "../../shared/ui/page-elements.tsx";
 import { capitalised, capitalisedName } from "../../shared/view/messages.ts";
 import type { Rules } from "../view/challenge/rules.ts";

@@ -1,10 +1,10 @@
 /** The assigns of the Overview. Accuracies are from 0 to 1, except in charts, where they are percent. */
 
-import type { ApplicationPictureData } from "../../../../analysis/application/states.ts";
-import type { ClusterPictureData, PictureRequests } from "../../../../analysis/cluster/picture-data.ts";
-import type { Change } from "../../../../analysis/incident/incident.ts";
-import type { OverviewAdditions } from "../../../../worker/assigns/overview.ts";
-import type { QuorumStatus } from "../../../../foundation/consensus/index.ts";
+import type { ApplicationPictureData } from "#analysis/application/states.ts";
+import type { ClusterPictureData, PictureRequests } from "#analysis/cluster/picture-data.ts";
+import type { Change } from "#analysis/incident/incident.ts";
+import type { QuorumStatus } from "#foundation/consensus/index.ts";
+import type { OverviewAdditions } from "#worker/assigns/overview.ts";
 import type { HealthFigure, PageAssigns, Predictions } from "../../shared/view/assigns.ts";
 import type { Offers } from "../../shared/view/offers.ts";
 import type { SearchReading } from "../../shared/view/search-reading.ts";
@@ -58,7 +58,7 @@ export interface Figures {
   readonly quorum: QuorumStatus | null;
 }
 
-declare module "../../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly overview: OverviewAssigns;
   }

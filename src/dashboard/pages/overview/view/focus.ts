@@ -4,11 +4,11 @@
  * Invariant: neither time nor the agents' work changes what the chart measures. Only the user's actions and choice do.
  */
 
-import { observedSpec, roleOf } from "../../../../analysis/run/action-role.ts";
-import type { InputNote } from "../../../../analysis/run/input-note.ts";
-import { isScripted } from "../../../../analysis/run/input-note.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { readSearchedVariables } from "../../../../analysis/trials/in-play.ts";
+import { observedSpec, roleOf } from "#analysis/run/action-role.ts";
+import type { InputNote } from "#analysis/run/input-note.ts";
+import { isScripted } from "#analysis/run/input-note.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { readSearchedVariables } from "#analysis/trials/in-play.ts";
 import {
   clientFiguresOf,
   isAboutOwnSystem,
@@ -19,8 +19,8 @@ import {
   readOwnService,
   readSource,
   readTeam,
-} from "../../../../mabeam/platform/index.ts";
-import { variableOf } from "../../../../mabeam/variables/index.ts";
+} from "#mabeam/platform/index.ts";
+import { variableOf } from "#mabeam/variables/index.ts";
 
 export interface Focus {
   /** Undefined until the variables are declared. */

@@ -1,7 +1,7 @@
 /** The accuracy chart of the overview, from the run's samples. */
 
-import type { Run } from "../../../../analysis/run/run.ts";
-import { readMetric, taskOf } from "../../../../mabeam/platform/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { readMetric, taskOf } from "#mabeam/platform/index.ts";
 import type { History } from "../../shared/view/assigns.ts";
 import { METRICS } from "../../shared/view/messages.ts";
 import { type Point, scorePointsOf } from "../../shared/view/score-points.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { Run } from "../../../../analysis/run/run.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
-import { platformPreset } from "../../../../scenarios/platform/index.ts";
-import { readAccuracy, taskOf } from "../../../../mabeam/platform/index.ts";
+import { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { readAccuracy, taskOf } from "#mabeam/platform/index.ts";
+import { platformPreset } from "#scenarios/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { createSearchReading } from "../../shared/view/search-reading.ts";
 import { readHistory } from "./history.ts";
 import { referenceScores } from "./reference-learner.ts";

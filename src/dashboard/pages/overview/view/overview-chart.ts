@@ -1,10 +1,10 @@
 /** What the Overview's charts draw. */
 
-import { type CounterSeries, readCounterSeries } from "../../../../analysis/cluster/counters.ts";
-import { readTrafficSeconds } from "../../../../analysis/cluster/traffic.ts";
-import type { Clients } from "../../../../analysis/incident/harm.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../../beam/base/index.ts";
+import { type CounterSeries, readCounterSeries } from "#analysis/cluster/counters.ts";
+import { readTrafficSeconds } from "#analysis/cluster/traffic.ts";
+import type { Clients } from "#analysis/incident/harm.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import {
   isAboutOwnSystem,
   listTeamVariables,
@@ -12,7 +12,7 @@ import {
   ownTeamOf,
   readClientFigures,
   readObjectiveSeries,
-} from "../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import type { History } from "../../shared/view/assigns.ts";
 import { readTrialSpans, type TrialSpan } from "../../shared/view/trial-spans.ts";
 import type { Focus } from "./focus.ts";

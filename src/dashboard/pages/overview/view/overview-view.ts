@@ -1,10 +1,10 @@
 /** The overview: headline figures, the cluster, variables and predictions. */
 
-import type { PictureRequests } from "../../../../analysis/cluster/picture-data.ts";
-import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts";
-import { readHarmfulTrial } from "../../../../analysis/incident/read-incident.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { type LiveView, textParam, type ViewParams } from "../../../../worker/live-view.ts";
+import type { PictureRequests } from "#analysis/cluster/picture-data.ts";
+import { readClusterPicture } from "#analysis/cluster/read-picture.ts";
+import { readHarmfulTrial } from "#analysis/incident/read-incident.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { readQuorumStatus } from "#foundation/consensus/index.ts";
 import {
   type AgentReading,
   type ClusterStatus,
@@ -17,8 +17,8 @@ import {
   readStage,
   readStatus,
   sizeOf,
-} from "../../../../mabeam/platform/index.ts";
-import { readQuorumStatus } from "../../../../foundation/consensus/index.ts";
+} from "#mabeam/platform/index.ts";
+import { type LiveView, textParam, type ViewParams } from "#worker/live-view.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { readOffers } from "../../shared/view/offers.ts";
 import { healthFigure, predictionsOf } from "../../shared/view/rows.ts";

@@ -9,16 +9,16 @@
  * Invariant: its score is a function of the task, the widest network and the number of examples alone, whatever was asked before.
  */
 
-import { createPrng } from "../../../../beam/base/index.ts";
-import type { Parameters } from "../../../../beam/world/scenario.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { initialModelOf } from "#mabeam/agents/core/index.ts";
 import {
   type LearningTask,
   MODEL_NAME,
   networkOf,
   SEARCHED_UNITS_MAX,
   shapeFor,
-} from "../../../../mabeam/platform/index.ts";
-import { initialModelOf } from "../../../../mabeam/agents/core/index.ts";
+} from "#mabeam/platform/index.ts";
 import {
   type BatchCursor,
   type Dataset,
@@ -28,7 +28,7 @@ import {
   type StepOptions,
   startBatches,
   trainSteps,
-} from "../../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 
 const RATES = { sgd: [0.01, 0.03, 0.1], adam: [0.06, 0.2, 0.6] };
 const SETTINGS = { momentum: 0.9, batchSize: 16 };

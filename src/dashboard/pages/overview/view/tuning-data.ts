@@ -1,17 +1,13 @@
 /** What the Overview draws of the tuning loop at one moment: trials, ballots and a change of the data. */
 
-import { type Dip, findResponse, type Incident } from "../../../../analysis/incident/incident.ts";
-import { readIncident } from "../../../../analysis/incident/read-incident.ts";
-import { eventsOfNames } from "../../../../analysis/run/event-index.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { isBackground } from "../../../../analysis/trials/in-play.ts";
-import {
-  type VariableWords,
-  variableTitle,
-  variableWords,
-} from "../../../../analysis/narration/variable-wording.ts";
-import { listed } from "../../../../beam/base/index.ts";
-import { readObservations } from "../../../../beam/kernel/index.ts";
+import { type Dip, findResponse, type Incident } from "#analysis/incident/incident.ts";
+import { readIncident } from "#analysis/incident/read-incident.ts";
+import { type VariableWords, variableTitle, variableWords } from "#analysis/narration/variable-wording.ts";
+import { eventsOfNames } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { isBackground } from "#analysis/trials/in-play.ts";
+import { listed } from "#beam/base/index.ts";
+import { readObservations } from "#beam/kernel/index.ts";
 import {
   CAST_VOTES,
   type CastVote,
@@ -23,9 +19,9 @@ import {
   readProposals,
   readTeam,
   type VoteReading,
-} from "../../../../mabeam/platform/index.ts";
-import type { Proposal } from "../../../../mabeam/variables/index.ts";
-import type { Trial } from "../../../../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Trial } from "#mabeam/tuning/model/index.ts";
+import type { Proposal } from "#mabeam/variables/index.ts";
 
 export interface TuningData {
   /** The newest proposal, while it is voted on. */

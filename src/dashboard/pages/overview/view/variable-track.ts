@@ -1,8 +1,8 @@
 /** The Overview's variable card: the value in force, the one before it, and the others that the agents have tried. */
 
-import type { Run } from "../../../../analysis/run/run.ts";
-import { readSearchedVariables } from "../../../../analysis/trials/in-play.ts";
-import { type VariableWords, variableWords } from "../../../../analysis/narration/variable-wording.ts";
+import { type VariableWords, variableWords } from "#analysis/narration/variable-wording.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { readSearchedVariables } from "#analysis/trials/in-play.ts";
 import {
   type GoalLevel,
   isAboutOwnSystem,
@@ -10,13 +10,9 @@ import {
   readFeatureVariable,
   readTeam,
   readTuning,
-} from "../../../../mabeam/platform/index.ts";
-import {
-  type VariableSpec,
-  type VariableValue,
-  variableOf,
-} from "../../../../mabeam/variables/index.ts";
-import type { Trial, VariableRange } from "../../../../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Trial, VariableRange } from "#mabeam/tuning/model/index.ts";
+import { type VariableSpec, type VariableValue, variableOf } from "#mabeam/variables/index.ts";
 import type { Focus } from "./focus.ts";
 
 export interface TriedMark {

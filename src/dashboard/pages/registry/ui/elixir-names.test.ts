@@ -1,11 +1,11 @@
 // @vitest-environment happy-dom
 // The Registry page on a user's Elixir.
 import { expect, test } from "vitest";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { openFigure } from "../../../../testing/testkit/figure-run.ts";
-import { attach } from "../../../../worker/attachments/attach.ts";
-import type { Action } from "../../../../worker/protocol.ts";
-import { ELIXIR_APPLICATION } from "../../../../worker/user-code.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import type { Action } from "#worker/protocol.ts";
+import { ELIXIR_APPLICATION } from "#worker/user-code.ts";
 import { createRegistryView } from "../view/registry-view.ts";
 import { cardsOf } from "./name-cards.ts";
 

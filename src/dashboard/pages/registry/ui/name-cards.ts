@@ -1,6 +1,6 @@
 /** The three cards of the Registry page: how a name lost its holder, who took it, and what a lookup finds since. */
 
-import type { ChosenName, NamePeriod, NameStory } from "../../../../worker/assigns/registry.ts";
+import type { ChosenName, NamePeriod, NameStory } from "#worker/assigns/registry.ts";
 import type { StoryCard } from "../../../parts/story-cards.tsx";
 import { counted, shortenLabel } from "../../../parts/widgets/words.ts";
 import { describeLength } from "../../shared/ui/name-lanes.tsx";

@@ -1,9 +1,9 @@
 /** The Registry page: which process on which node holds each name, and what a lookup returns. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../../beam/base/index.ts";
-import type { ChosenName, NameLane, OwnershipAssigns } from "../../../../worker/assigns/registry.ts";
-import type { Action } from "../../../../worker/protocol.ts";
+import { labelAgent } from "#beam/base/index.ts";
+import type { ChosenName, NameLane, OwnershipAssigns } from "#worker/assigns/registry.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { PageProps } from "../../../page.ts";
 import { Choice } from "../../../parts/choice.tsx";
 import { Page } from "../../../parts/page.tsx";

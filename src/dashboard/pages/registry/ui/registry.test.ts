@@ -1,11 +1,11 @@
 // The record of ownership against the registries themselves, and the cards that the page makes of it.
 import { expect, test } from "vitest";
-import { NAMES_MAX } from "../../../../analysis/run/ownership-log.ts";
-import { Run } from "../../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import type { Action } from "../../../../worker/protocol.ts";
-import { lanesFor } from "../../../../worker/views/name-lanes.ts";
-import { readRegistry } from "../../../../foundation/registry/index.ts";
+import { NAMES_MAX } from "#analysis/run/ownership-log.ts";
+import { Run } from "#analysis/run/run.ts";
+import { readRegistry } from "#foundation/registry/index.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
+import type { Action } from "#worker/protocol.ts";
+import { lanesFor } from "#worker/views/name-lanes.ts";
 import { createRegistryView } from "../view/registry-view.ts";
 import { cardsOf, describeGap, findLatestGap } from "./name-cards.ts";
 

@@ -1,17 +1,19 @@
 /** The view of the Registry page: the names that match a search, by node, and the story of one name. */
 
-import { readOutageWindow } from "../../../../analysis/faults/fault.ts";
-import { declareFault } from "../../../../analysis/run/action-role.ts";
-import type { InputNote } from "../../../../analysis/run/input-note.ts";
-import { isScripted } from "../../../../analysis/run/input-note.ts";
-import { type Holding, isVoluntary, NAMES_MAX } from "../../../../analysis/run/ownership-log.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { groupBy, labelNode, nodeName } from "../../../../beam/base/index.ts";
-import { formatTerm, type Node, type Pid, type Term } from "../../../../beam/kernel/index.ts";
-import { isSupervisor, PARTITION_SUFFIX } from "../../../../beam/otp/index.ts";
-import { isRuntimeProcess } from "../../../../beam/world/process-name.ts";
-import { clusterNodes } from "../../../../beam/world/scenario.ts";
-import type { World } from "../../../../beam/world/world.ts";
+import { readOutageWindow } from "#analysis/faults/fault.ts";
+import { declareFault } from "#analysis/run/action-role.ts";
+import type { InputNote } from "#analysis/run/input-note.ts";
+import { isScripted } from "#analysis/run/input-note.ts";
+import { type Holding, isVoluntary, NAMES_MAX } from "#analysis/run/ownership-log.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { groupBy, labelNode, nodeName } from "#beam/base/index.ts";
+import { formatTerm, type Node, type Pid, type Term } from "#beam/kernel/index.ts";
+import { isSupervisor, PARTITION_SUFFIX } from "#beam/otp/index.ts";
+import { isRuntimeProcess } from "#beam/world/process-name.ts";
+import { clusterNodes } from "#beam/world/scenario.ts";
+import type { World } from "#beam/world/world.ts";
+import { backendsIn, type RegistryEntry, readRegistry } from "#foundation/registry/index.ts";
+import { readClusterNames, readRegistryStatus } from "#foundation/registry/switching/index.ts";
 import type {
   ChosenName,
   LookupLane,
@@ -19,9 +21,9 @@ import type {
   NameStory,
   NodeNames,
   OwnershipAssigns,
-} from "../../../../worker/assigns/registry.ts";
-import { type LiveView, numberParam, textParam } from "../../../../worker/live-view.ts";
-import { createNodeReading } from "../../../../worker/views/moment.ts";
+} from "#worker/assigns/registry.ts";
+import { type LiveView, numberParam, textParam } from "#worker/live-view.ts";
+import { createNodeReading } from "#worker/views/moment.ts";
 import {
   findFailedRestarts,
   holdersOf,
@@ -29,15 +31,9 @@ import {
   periodsOf,
   type RecordedName,
   recordedNames,
-} from "../../../../worker/views/name-lanes.ts";
-import { purposeOf } from "../../../../worker/views/process-purpose.ts";
-import { withSessionPids } from "../../../../worker/views/session-pids.ts";
-import { readClusterNames, readRegistryStatus } from "../../../../foundation/registry/switching/index.ts";
-import {
-  backendsIn,
-  type RegistryEntry,
-  readRegistry,
-} from "../../../../foundation/registry/index.ts";
+} from "#worker/views/name-lanes.ts";
+import { purposeOf } from "#worker/views/process-purpose.ts";
+import { withSessionPids } from "#worker/views/session-pids.ts";
 
 const LANES = { initial: 20, max: 500, inLine: 4 } as const;
 const NOTES_MAX = 20;

@@ -1,10 +1,10 @@
 /** The button that leads from an example project to its repaired twin, and back. Other runs have none. */
 
 import type { ReactNode } from "react";
-import { codeIn, EXAMPLE_PROJECTS } from "../../../../worker/user-code.ts";
+import { codeIn, EXAMPLE_PROJECTS } from "#worker/user-code.ts";
+import { Button } from "../../../parts/widgets/button.tsx";
 import { useSession } from "../../../shell/session-context.tsx";
 import { useRun } from "../../../shell/state/hooks.ts";
-import { Button } from "../../../parts/widgets/button.tsx";
 
 /** The picture shows that the name is lost, but not which call loses it. */
 const SINGLETON_BUG = "The bug: after a split, the losing scheduler unregisters the winner’s name.";

@@ -1,7 +1,7 @@
 /** A chart by the light renderer, for a first screen. The newest figures stand above it and name its lines, so that it takes the whole width. */
 
 import type { CSSProperties, ReactNode } from "react";
-import type { CurvePoint } from "../../../../mabeam/platform/index.ts";
+import type { CurvePoint } from "#mabeam/platform/index.ts";
 import { fillTo, LightPlot, pathOf, type Scales } from "../../../parts/charts/light-plot.tsx";
 import { CHAR_WIDTH_PX } from "../../../parts/charts/ticks.ts";
 import type { Point } from "../../../parts/picture/geometry.ts";

@@ -1,9 +1,9 @@
 /** For each name, what a lookup has returned, from left to right. A gap may last microseconds, so widths show order and not duration. */
 
 import type { ReactNode } from "react";
-import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
-import { labelAgent, listedUpTo, SECOND_US } from "../../../../beam/base/index.ts";
-import type { LookupLane, NameLane, NamePeriod } from "../../../../worker/assigns/registry.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { labelAgent, listedUpTo, SECOND_US } from "#beam/base/index.ts";
+import type { LookupLane, NameLane, NamePeriod } from "#worker/assigns/registry.ts";
 import { formatCount, formatDuration, unbroken } from "../../../parts/widgets/format.ts";
 import "./name-lanes.css";
 

@@ -1,13 +1,13 @@
 /** What the platform's pages share: the status label, navigation, and the notice for other scenarios. */
 
 import type { ReactNode } from "react";
-import { formatExactSeconds } from "../../../../analysis/figures/numbers.ts";
-import type { PageId } from "../../../shell/navigation/index.ts";
+import { formatExactSeconds } from "#analysis/figures/numbers.ts";
 import type { Stat } from "../../../parts/stat-cards.tsx";
 import type { Column } from "../../../parts/table.tsx";
+import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
+import type { PageId } from "../../../shell/navigation/index.ts";
 import { uiStore } from "../../../shell/state/hooks.ts";
 import { type Params, setPage, setParams } from "../../../shell/state/ui-store.ts";
-import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
 import "./page-elements.css";
 
 export function timeColumn<Row>(title: string, atUs: (row: Row) => number): Column<Row> {

@@ -3,7 +3,7 @@
  * range and validation errors, and never submits a value outside the bounds.
  */
 import { type FormEvent, type KeyboardEvent, useEffect, useId, useRef, useState } from "react";
-import { variableTitle } from "../../../../analysis/narration/variable-wording.ts";
+import { variableTitle } from "#analysis/narration/variable-wording.ts";
 import {
   choicesOf,
   isText,

@@ -1,13 +1,13 @@
 /** The actions of a run as marks across rows on a time axis. */
 
-import { describeInput } from "../../../../analysis/narration/action-descriptions.ts";
-import { isScripted } from "../../../../analysis/run/input-note.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { variableNames } from "../../../../analysis/narration/variable-wording.ts";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import { fieldOf } from "../../../../beam/world/faults/action.ts";
-import type { Happening } from "../../../../worker/assigns/board.ts";
-import type { TelemetryDeclaration } from "../../../../worker/telemetry-rows.ts";
+import { describeInput } from "#analysis/narration/action-descriptions.ts";
+import { variableNames } from "#analysis/narration/variable-wording.ts";
+import { isScripted } from "#analysis/run/input-note.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { fieldOf } from "#beam/world/faults/action.ts";
+import type { Happening } from "#worker/assigns/board.ts";
+import type { TelemetryDeclaration } from "#worker/telemetry-rows.ts";
 
 const ACTIONS_MAX = 100;
 const VERBS: Readonly<Record<string, string>> = { propose: "proposed", force: "forced" };

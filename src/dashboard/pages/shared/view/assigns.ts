@@ -1,8 +1,8 @@
 /** The assigns that several pages of the platform share. Accuracies are from 0 to 1, except in charts, where they are percent. */
 
-import type { ClusterStatus, PredictionsReading } from "../../../../mabeam/platform/index.ts";
-import type { ErrorReading } from "../../../../foundation/errors/index.ts";
-import type { Metric } from "../../../../ml/learning/index.ts";
+import type { ErrorReading } from "#foundation/errors/index.ts";
+import type { ClusterStatus, PredictionsReading } from "#mabeam/platform/index.ts";
+import type { Metric } from "#ml/learning/index.ts";
 
 type Values = readonly (number | null)[];
 

@@ -1,10 +1,10 @@
 /** The services' error reports: rows for the Events page, and the inspector of one. */
 
-import { formatTime } from "../../../../analysis/figures/numbers.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { formatTerm } from "../../../../beam/kernel/index.ts";
-import type { InspectorAssigns } from "../../../../worker/assigns/views.ts";
-import { type ErrorReading, readErrors } from "../../../../foundation/errors/index.ts";
+import { formatTime } from "#analysis/figures/numbers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { formatTerm } from "#beam/kernel/index.ts";
+import { type ErrorReading, readErrors } from "#foundation/errors/index.ts";
+import type { InspectorAssigns } from "#worker/assigns/views.ts";
 import type { ErrorRow } from "./assigns.ts";
 
 const ROWS_MAX = 300;

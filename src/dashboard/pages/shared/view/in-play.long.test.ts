@@ -1,13 +1,13 @@
 // The incident and the search's picture on the landing run.
 
 import { expect, test } from "vitest";
-import { findResponse } from "../../../../analysis/incident/incident.ts";
-import { readIncident } from "../../../../analysis/incident/read-incident.ts";
-import { Run } from "../../../../analysis/run/run.ts";
-import { readInPlay } from "../../../../analysis/trials/in-play.ts";
-import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { readProposals, readTeam } from "../../../../mabeam/platform/index.ts";
+import { findResponse } from "#analysis/incident/incident.ts";
+import { readIncident } from "#analysis/incident/read-incident.ts";
+import { Run } from "#analysis/run/run.ts";
+import { readInPlay } from "#analysis/trials/in-play.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { readProposals, readTeam } from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 test("after a drift the picture shows the change on probation, not the proposal that it has overtaken", () => {
   const run = new Run({ ...optionsFor("platform", 5, DEFAULT_SCENARIO.preset), checks: false });

@@ -1,18 +1,18 @@
 // Which action is charged with harm and with repairs, when actions come close together or lie far back.
 
 import { beforeAll, beforeEach, expect, test } from "vitest";
-import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts";
-import { readNewestSecond } from "../../../../analysis/cluster/traffic.ts";
-import { incidentText } from "../../../../analysis/incident/cards.ts";
-import { readIncident, readIncidents } from "../../../../analysis/incident/read-incident.ts";
-import { Run } from "../../../../analysis/run/run.ts";
-import type { RunCapture } from "../../../../analysis/run/run-capture.ts";
-import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
-import { describeIncident } from "../../../../testing/testkit/incident-words.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
-import type { Action } from "../../../../beam/world/input.ts";
-import { featureSample } from "../../../../mabeam/platform/index.ts";
+import { readClusterPicture } from "#analysis/cluster/read-picture.ts";
+import { readNewestSecond } from "#analysis/cluster/traffic.ts";
+import { incidentText } from "#analysis/incident/cards.ts";
+import { readIncident, readIncidents } from "#analysis/incident/read-incident.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { RunCapture } from "#analysis/run/run-capture.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { featureSample } from "#mabeam/platform/index.ts";
+import { describeIncident } from "#testing/testkit/incident-words.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 const SMALL = {
   nodes: 3,

@@ -2,17 +2,17 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { incidentTone } from "../../../../analysis/incident/cards.ts";
-import { readIncident } from "../../../../analysis/incident/read-incident.ts";
-import { Run } from "../../../../analysis/run/run.ts";
-import { settingsOf } from "../../../../api/options.ts";
-import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
-import { describeIncident } from "../../../../testing/testkit/incident-words.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { type DomainEvent, eventsNamed } from "../../../../beam/world/domain-log.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
-import type { Action } from "../../../../beam/world/input.ts";
-import { loadCode } from "../../../../api/user-code/load.ts";
+import { incidentTone } from "#analysis/incident/cards.ts";
+import { readIncident } from "#analysis/incident/read-incident.ts";
+import { Run } from "#analysis/run/run.ts";
+import { settingsOf } from "#api/options.ts";
+import { loadCode } from "#api/user-code/load.ts";
+import { type DomainEvent, eventsNamed } from "#beam/world/domain-log.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { describeIncident } from "#testing/testkit/incident-words.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 const SURGE = { kind: "set_inference_load", target: "network", requests: 1_000 } as const;
 

@@ -1,20 +1,20 @@
 // The incident record and its cards on runs with clients.
 
 import { expect, test } from "vitest";
-import { readTrafficSeconds } from "../../../../analysis/cluster/traffic.ts";
-import { cardText } from "../../../../analysis/incident/card.ts";
-import { incidentCards } from "../../../../analysis/incident/cards.ts";
-import { findResponse } from "../../../../analysis/incident/incident.ts";
-import { readIncident, readIncidents } from "../../../../analysis/incident/read-incident.ts";
-import { listTimeline } from "../../../../analysis/incident/timeline-text.ts";
-import { Run } from "../../../../analysis/run/run.ts";
-import { ALL_ACTIONS } from "../../../../catalog/actions.ts";
-import { DEFAULT_SCENARIO } from "../../../../catalog/provided.ts";
-import { incidentLines } from "../../../../cli/summary-brief.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { scriptOf } from "../../../../beam/world/fault-script.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
-import { loadConsole } from "../../../../worker/load-console.ts";
+import { readTrafficSeconds } from "#analysis/cluster/traffic.ts";
+import { cardText } from "#analysis/incident/card.ts";
+import { incidentCards } from "#analysis/incident/cards.ts";
+import { findResponse } from "#analysis/incident/incident.ts";
+import { readIncident, readIncidents } from "#analysis/incident/read-incident.ts";
+import { listTimeline } from "#analysis/incident/timeline-text.ts";
+import { Run } from "#analysis/run/run.ts";
+import { scriptOf } from "#beam/world/fault-script.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { ALL_ACTIONS } from "#catalog/actions.ts";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { incidentLines } from "#cli/summary-brief.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { loadConsole } from "#worker/load-console.ts";
 
 /** Each node gets as many requests as on the landing page. */
 const SMALL = { nodes: 3, agentsPerNode: 2, requestsPerSecond: 60 };

@@ -1,17 +1,17 @@
 // The overview's picture and the incident under each fault, on real runs without clients.
 
 import { beforeAll, beforeEach, expect, test } from "vitest";
-import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts";
-import { cardText } from "../../../../analysis/incident/card.ts";
-import { incidentCards, incidentText } from "../../../../analysis/incident/cards.ts";
-import { findResponse } from "../../../../analysis/incident/incident.ts";
-import { readIncident, readIncidents } from "../../../../analysis/incident/read-incident.ts";
-import { Run } from "../../../../analysis/run/run.ts";
-import type { RunCapture } from "../../../../analysis/run/run-capture.ts";
-import { describeIncident } from "../../../../testing/testkit/incident-words.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
-import type { Action } from "../../../../beam/world/input.ts";
+import { readClusterPicture } from "#analysis/cluster/read-picture.ts";
+import { cardText } from "#analysis/incident/card.ts";
+import { incidentCards, incidentText } from "#analysis/incident/cards.ts";
+import { findResponse } from "#analysis/incident/incident.ts";
+import { readIncident, readIncidents } from "#analysis/incident/read-incident.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { RunCapture } from "#analysis/run/run-capture.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { describeIncident } from "#testing/testkit/incident-words.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { createInspectorExtension } from "../../agents/view/inspect-agent.ts";
 
 const LIGHT = { nodes: 3, agentsPerNode: 1, taskEveryMs: 2_000, trialEveryTasks: 0 };

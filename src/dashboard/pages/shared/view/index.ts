@@ -1,6 +1,6 @@
 /** What every page gets in a run of the platform, loaded on demand. */
 
-import type { FeatureViews } from "../../../../worker/live-view.ts";
+import type { FeatureViews } from "#worker/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   extensions: {

@@ -5,36 +5,32 @@
  * Invariant: no figure is from after an action that is not named, which may be its cause instead.
  */
 
-import { formatTime } from "../../../../analysis/figures/numbers.ts";
-import { cardText } from "../../../../analysis/incident/card.ts";
-import { incidentCards } from "../../../../analysis/incident/cards.ts";
+import { formatTime } from "#analysis/figures/numbers.ts";
+import { cardText } from "#analysis/incident/card.ts";
+import { incidentCards } from "#analysis/incident/cards.ts";
 import {
   ACTION_TARGET,
   actionTarget,
   findResponse,
   HARM_TARGET,
   type Incident,
-} from "../../../../analysis/incident/incident.ts";
-import {
-  type ActionRecord,
-  readActionRecords,
-  readIncidents,
-} from "../../../../analysis/incident/read-incident.ts";
-import { responseSentences } from "../../../../analysis/incident/response-text.ts";
-import { dipSentence, resultCard } from "../../../../analysis/incident/result-card.ts";
-import { canAffectClients } from "../../../../analysis/incident/taken-action.ts";
-import { inLowerCase } from "../../../../analysis/incident/words.ts";
-import { eventsFrom } from "../../../../analysis/run/event-index.ts";
-import type { InputNote } from "../../../../analysis/run/input-note.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { variableTitle, variableWords } from "../../../../analysis/narration/variable-wording.ts";
-import { listedUpTo, nodeName, SECOND_US } from "../../../../beam/base/index.ts";
-import { eventsNamed } from "../../../../beam/world/domain-log.ts";
-import type { InspectorAssigns } from "../../../../worker/assigns/views.ts";
-import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../../worker/telemetry-rows.ts";
-import { inputRow } from "../../../../worker/views/domain-rows.ts";
-import { evidenceOf, proposalDecidedBy, proposalOpenedBy, voteSteps } from "../../../../worker/views/why-vote.ts";
-import { readClientFigures, type TelemetrySample } from "../../../../mabeam/platform/index.ts";
+} from "#analysis/incident/incident.ts";
+import { type ActionRecord, readActionRecords, readIncidents } from "#analysis/incident/read-incident.ts";
+import { responseSentences } from "#analysis/incident/response-text.ts";
+import { dipSentence, resultCard } from "#analysis/incident/result-card.ts";
+import { canAffectClients } from "#analysis/incident/taken-action.ts";
+import { inLowerCase } from "#analysis/incident/words.ts";
+import { variableTitle, variableWords } from "#analysis/narration/variable-wording.ts";
+import { eventsFrom } from "#analysis/run/event-index.ts";
+import type { InputNote } from "#analysis/run/input-note.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { listedUpTo, nodeName, SECOND_US } from "#beam/base/index.ts";
+import { eventsNamed } from "#beam/world/domain-log.ts";
+import { readClientFigures, type TelemetrySample } from "#mabeam/platform/index.ts";
+import type { InspectorAssigns } from "#worker/assigns/views.ts";
+import type { Aftermath, DeclareTelemetry, Mechanism } from "#worker/telemetry-rows.ts";
+import { inputRow } from "#worker/views/domain-rows.ts";
+import { evidenceOf, proposalDecidedBy, proposalOpenedBy, voteSteps } from "#worker/views/why-vote.ts";
 import { explainRequests } from "./service-telemetry.ts";
 
 /** A feature explains the seconds up to this long after the incident's end. */

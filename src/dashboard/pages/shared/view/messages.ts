@@ -1,8 +1,8 @@
 /** How figures, proposals and votes are worded, on the pages and in the inspector. */
 
-import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
-import type { ProposalReading, VoteReading } from "../../../../mabeam/platform/index.ts";
-import type { Metric } from "../../../../ml/learning/index.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import type { ProposalReading, VoteReading } from "#mabeam/platform/index.ts";
+import type { Metric } from "#ml/learning/index.ts";
 
 export function decimal(value: number | null): string {
   return value === null ? "–" : value.toFixed(3);

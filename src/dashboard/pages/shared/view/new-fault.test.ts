@@ -1,17 +1,17 @@
 // A new kind of fault needs only its own definition. This file has two, and nothing else in the repository names them.
 
 import { expect, test } from "vitest";
-import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts";
-import { faultBehind } from "../../../../analysis/explanation/silence.ts";
-import { incidentText } from "../../../../analysis/incident/cards.ts";
-import { readIncident } from "../../../../analysis/incident/read-incident.ts";
-import { Run } from "../../../../analysis/run/run.ts";
-import { incidentLines } from "../../../../cli/summary-brief.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import type { ActionSpec } from "../../../../beam/world/faults/action-spec.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
-import type { Action } from "../../../../beam/world/input.ts";
-import { faultsNow } from "../../../../worker/views/instant.ts";
+import { readClusterPicture } from "#analysis/cluster/read-picture.ts";
+import { faultBehind } from "#analysis/explanation/silence.ts";
+import { incidentText } from "#analysis/incident/cards.ts";
+import { readIncident } from "#analysis/incident/read-incident.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { incidentLines } from "#cli/summary-brief.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { faultsNow } from "#worker/views/instant.ts";
 import { notesOn } from "../../../parts/picture/cluster/wording.ts";
 import { readActionMarks } from "./action-marks.ts";
 import { readOffers } from "./offers.ts";

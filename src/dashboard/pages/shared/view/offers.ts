@@ -1,16 +1,15 @@
 /** The faults and cures that the fault buttons offer in the cluster's present state. */
 
-import type { Offer, Offers, Toggle } from "../../../../analysis/cluster/offers.ts";
-import { partitionOf } from "../../../../analysis/cluster/partition.ts";
-import type { ClusterPictureData, PictureAgent } from "../../../../analysis/cluster/picture-data.ts";
-import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts";
-import { readSurge } from "../../../../analysis/cluster/surge.ts";
-import { listCures, listStanding } from "../../../../analysis/faults/fault.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { settingText, variableWords } from "../../../../analysis/narration/variable-wording.ts";
-import { nodeName, pluralize } from "../../../../beam/base/index.ts";
-import type { World } from "../../../../beam/world/world.ts";
-import type { Action } from "../../../../worker/protocol.ts";
+import type { Offer, Offers, Toggle } from "#analysis/cluster/offers.ts";
+import { partitionOf } from "#analysis/cluster/partition.ts";
+import type { ClusterPictureData, PictureAgent } from "#analysis/cluster/picture-data.ts";
+import { readClusterPicture } from "#analysis/cluster/read-picture.ts";
+import { readSurge } from "#analysis/cluster/surge.ts";
+import { listCures, listStanding } from "#analysis/faults/fault.ts";
+import { settingText, variableWords } from "#analysis/narration/variable-wording.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName, pluralize } from "#beam/base/index.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   isAboutOwnSystem,
   ownTeamOf,
@@ -18,7 +17,8 @@ import {
   readDriftedDigits,
   readStatus,
   readVariableValues,
-} from "../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Action } from "#worker/protocol.ts";
 
 export type { Offer, Offers };
 

@@ -1,19 +1,19 @@
 // The rules of the readers that all pages share, and of the search for a fault behind a silence.
 import { beforeAll, beforeEach, expect, test } from "vitest";
-import { faultBehind, faultOfProcess } from "../../../../analysis/explanation/silence.ts";
-import { Run } from "../../../../analysis/run/run.ts";
-import type { RunCapture } from "../../../../analysis/run/run-capture.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
-import type { Action } from "../../../../beam/world/input.ts";
+import { faultBehind, faultOfProcess } from "#analysis/explanation/silence.ts";
+import { Run } from "#analysis/run/run.ts";
+import type { RunCapture } from "#analysis/run/run-capture.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import type { Action } from "#beam/world/input.ts";
+import { readQuorumStatus } from "#foundation/consensus/index.ts";
 import {
   readAgents,
   readPlacement,
   readProposals,
   readStatus,
   takePlatformSample,
-} from "../../../../mabeam/platform/index.ts";
-import { readQuorumStatus } from "../../../../foundation/consensus/index.ts";
+} from "#mabeam/platform/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 
 let run: Run;
 let start: RunCapture;

@@ -1,8 +1,8 @@
 /** Health and predictions in the form that several pages show them. */
 
-import type { Node } from "../../../../beam/kernel/index.ts";
-import type { AgentReading, ClusterStatus } from "../../../../mabeam/platform/index.ts";
-import { readPredictions } from "../../../../mabeam/platform/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { AgentReading, ClusterStatus } from "#mabeam/platform/index.ts";
+import { readPredictions } from "#mabeam/platform/index.ts";
 import type { HealthFigure, Predictions } from "./assigns.ts";
 
 export function healthFigure({

@@ -1,13 +1,12 @@
 /** An incident, with the cluster's and the clients' side of it, for every page. It is read in each frame, so it leaves out the services' health. */
 
-import { lacksFailover } from "../../../../analysis/incident/cluster-responses.ts";
-import { readIncident } from "../../../../analysis/incident/read-incident.ts";
-import { describeRequest } from "../../../../analysis/incident/request-outcome.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { tryReading } from "../../../../beam/world/console-errors.ts";
-import type { ClusterFacts, RequestFacts } from "../../../../worker/assigns/incident.ts";
-import type { ViewExtension } from "../../../../worker/live-view.ts";
-import { toOutcome } from "../../../../worker/views/run-view.ts";
+import { lacksFailover } from "#analysis/incident/cluster-responses.ts";
+import { readIncident } from "#analysis/incident/read-incident.ts";
+import { describeRequest } from "#analysis/incident/request-outcome.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { tryReading } from "#beam/world/console-errors.ts";
+import { readQuorumStatus } from "#foundation/consensus/index.ts";
+import { readAlertBook } from "#foundation/health/index.ts";
 import {
   breachText,
   listPartlyCutOff,
@@ -16,9 +15,10 @@ import {
   readAlertHistory,
   readClientFigures,
   readCurrentGoals,
-} from "../../../../mabeam/platform/index.ts";
-import { readQuorumStatus } from "../../../../foundation/consensus/index.ts";
-import { readAlertBook } from "../../../../foundation/health/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { ClusterFacts, RequestFacts } from "#worker/assigns/incident.ts";
+import type { ViewExtension } from "#worker/live-view.ts";
+import { toOutcome } from "#worker/views/run-view.ts";
 import { hasPlatform } from "./has-platform.ts";
 
 export function createRunExtension(): ViewExtension<"run"> {

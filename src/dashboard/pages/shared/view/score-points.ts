@@ -1,9 +1,9 @@
 /** The agents' validation scores over time, for the charts of the Overview and of Agents. */
 
-import type { Run } from "../../../../analysis/run/run.ts";
-import type { Sample } from "../../../../analysis/run/samples.ts";
-import { shownSamples } from "../../../../worker/views/scenario-series.ts";
-import { type PlatformSample, readAccuracy, readAgentStates } from "../../../../mabeam/platform/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { type PlatformSample, readAccuracy, readAgentStates } from "#mabeam/platform/index.ts";
+import { shownSamples } from "#worker/views/scenario-series.ts";
 
 function platformOf({ custom }: Sample): PlatformSample {
   return custom as PlatformSample;

@@ -1,12 +1,11 @@
 /** Reads the search on one variable, for the Tuning page and for the figure of the Overview. */
 
-import type { Run } from "../../../../analysis/run/run.ts";
-import { type InPlay, isTrainingBesideService, readInPlay } from "../../../../analysis/trials/in-play.ts";
-import { readSearch } from "../../../../analysis/trials/read-search.ts";
-import type { SearchData } from "../../../../analysis/trials/search-data.ts";
-import { type VariableWords, variableWords } from "../../../../analysis/narration/variable-wording.ts";
-import type { Node } from "../../../../beam/kernel/index.ts";
-import { textParam, type ViewParams } from "../../../../worker/live-view.ts";
+import { type VariableWords, variableWords } from "#analysis/narration/variable-wording.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { type InPlay, isTrainingBesideService, readInPlay } from "#analysis/trials/in-play.ts";
+import { readSearch } from "#analysis/trials/read-search.ts";
+import type { SearchData } from "#analysis/trials/search-data.ts";
+import type { Node } from "#beam/kernel/index.ts";
 import {
   type Forecast,
   forecastProposal,
@@ -17,8 +16,9 @@ import {
   readTeam,
   readVariableValues,
   type VariableReading,
-} from "../../../../mabeam/platform/index.ts";
-import { variableOf } from "../../../../mabeam/variables/index.ts";
+} from "#mabeam/platform/index.ts";
+import { variableOf } from "#mabeam/variables/index.ts";
+import { textParam, type ViewParams } from "#worker/live-view.ts";
 import { readSearchStatus, type SearchStatus } from "./search-status.ts";
 
 export interface SearchReading {

@@ -1,7 +1,7 @@
 // What the search card says of the user's requests, above all of those that cannot be carried out.
 
 import { expect, test } from "vitest";
-import { openTuned, workFeature } from "../../../../testing/testkit/sim/tuned-platform.ts";
+import { openTuned, workFeature } from "#testing/testkit/sim/tuned-platform.ts";
 import { createSearchReading } from "./search-reading.ts";
 
 async function open(...plan: readonly string[]) {

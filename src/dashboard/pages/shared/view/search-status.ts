@@ -1,17 +1,13 @@
 /** One or two sentences on what is happening to the variable in the picture, or why nothing can. */
 
-import { outcomesOf } from "../../../../analysis/run/input-outcomes.ts";
-import { withAuthor } from "../../../../analysis/run/proposers.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import type { InPlay } from "../../../../analysis/trials/in-play.ts";
-import { variableNames } from "../../../../analysis/narration/variable-wording.ts";
-import {
-  decidingRule,
-  groundsText,
-  isByInterest,
-  reasonText,
-} from "../../../../analysis/narration/vote-wording.ts";
-import { listed, nodeName, pluralize } from "../../../../beam/base/index.ts";
+import { variableNames } from "#analysis/narration/variable-wording.ts";
+import { decidingRule, groundsText, isByInterest, reasonText } from "#analysis/narration/vote-wording.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import { withAuthor } from "#analysis/run/proposers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { InPlay } from "#analysis/trials/in-play.ts";
+import { listed, nodeName, pluralize } from "#beam/base/index.ts";
+import { readQuorumStatus } from "#foundation/consensus/index.ts";
 import {
   type PlatformParameters,
   type ProposalReading,
@@ -20,10 +16,9 @@ import {
   readProposals,
   readTeam,
   readTuning,
-} from "../../../../mabeam/platform/index.ts";
-import { readQuorumStatus } from "../../../../foundation/consensus/index.ts";
-import { awaitsProbation, variableOf } from "../../../../mabeam/variables/index.ts";
-import { holdsLease, type Trial } from "../../../../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import { holdsLease, type Trial } from "#mabeam/tuning/model/index.ts";
+import { awaitsProbation, variableOf } from "#mabeam/variables/index.ts";
 import { capitalised, rounded, STATE_WORDS } from "./messages.ts";
 
 export interface SearchStatus {

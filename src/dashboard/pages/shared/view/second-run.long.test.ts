@@ -1,7 +1,7 @@
 // The cards against raw events and a second run: every fault of the Overview alone, and every pair one second apart.
 
 import { expect, test } from "vitest";
-import { checkPair, checkStory, faultTitles, pairs } from "../../../../scenarios/platform/testkit/second-run.ts";
+import { checkPair, checkStory, faultTitles, pairs } from "#scenarios/platform/testkit/second-run.ts";
 
 test.each(faultTitles())("“%s” alone", (title) => {
   const cards = checkStory([[new RegExp(`^${title}$`), 0]], 24);

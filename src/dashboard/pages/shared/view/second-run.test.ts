@@ -1,7 +1,7 @@
 // The cards against raw events and a second run, for three pairs of faults. The long tests have all pairs.
 
 import { expect, test } from "vitest";
-import { BUTTONS, checkStory } from "../../../../scenarios/platform/testkit/second-run.ts";
+import { BUTTONS, checkStory } from "#scenarios/platform/testkit/second-run.ts";
 
 const { surge, kill, crash, hang } = BUTTONS;
 const resultOf = (first: RegExp, second: RegExp, forS: number) =>

@@ -1,24 +1,14 @@
 /** Telemetry and Why? for a user's service, from the roles of its metrics. */
 
-import { formatCount } from "../../../../analysis/figures/numbers.ts";
-import { trafficFactorOf } from "../../../../analysis/run/action-role.ts";
-import type { Sample } from "../../../../analysis/run/samples.ts";
-import { nodeName, SECOND_US } from "../../../../beam/base/index.ts";
-import { sum } from "../../../../beam/numeric/index.ts";
-import { flowText, outcomeText, worstFirst } from "../../../../worker/board/request-mechanism.ts";
-import {
-  byNode,
-  failureColumn,
-  queueColumn,
-  queueRow,
-  requestRows,
-} from "../../../../worker/board/request-rows.ts";
-import type { Aftermath, DeclareTelemetry, Mechanism } from "../../../../worker/telemetry-rows.ts";
-import {
-  type ClientFigures,
-  type RequestFigures,
-  readClientFigures,
-} from "../../../../mabeam/platform/index.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
+import { trafficFactorOf } from "#analysis/run/action-role.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { nodeName, SECOND_US } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { type ClientFigures, type RequestFigures, readClientFigures } from "#mabeam/platform/index.ts";
+import { flowText, outcomeText, worstFirst } from "#worker/board/request-mechanism.ts";
+import { byNode, failureColumn, queueColumn, queueRow, requestRows } from "#worker/board/request-rows.ts";
+import type { Aftermath, DeclareTelemetry, Mechanism } from "#worker/telemetry-rows.ts";
 
 export const declareTelemetry: DeclareTelemetry = ({ world }) => {
   const clients = readClientFigures(world.nodes);

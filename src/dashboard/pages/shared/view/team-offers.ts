@@ -1,10 +1,10 @@
 /** The faults that the page of a user's own agents offers. They hit the selected agent or its node. */
 
-import { partitionOf } from "../../../../analysis/cluster/partition.ts";
-import { readClusterPicture } from "../../../../analysis/cluster/read-picture.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { labelAgent, listedUpTo, nodeName } from "../../../../beam/base/index.ts";
-import { readMistake, readOwnAgents, readStatus } from "../../../../mabeam/platform/index.ts";
+import { partitionOf } from "#analysis/cluster/partition.ts";
+import { readClusterPicture } from "#analysis/cluster/read-picture.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { labelAgent, listedUpTo, nodeName } from "#beam/base/index.ts";
+import { readMistake, readOwnAgents, readStatus } from "#mabeam/platform/index.ts";
 import {
   aimAtLeader,
   killOffer,

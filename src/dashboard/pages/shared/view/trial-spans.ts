@@ -1,10 +1,10 @@
 /** When each value of a variable was on trial, for the Overview's chart and for Telemetry. */
 
-import type { Run } from "../../../../analysis/run/run.ts";
-import { trialTimesIn } from "../../../../analysis/trials/trial-times.ts";
-import { nodeName, SECOND_US } from "../../../../beam/base/index.ts";
-import { readTuning } from "../../../../mabeam/platform/index.ts";
-import type { VariableValue } from "../../../../mabeam/variables/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { trialTimesIn } from "#analysis/trials/trial-times.ts";
+import { nodeName, SECOND_US } from "#beam/base/index.ts";
+import { readTuning } from "#mabeam/platform/index.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
 
 export interface TrialSpan {
   readonly number: number;

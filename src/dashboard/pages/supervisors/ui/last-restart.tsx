@@ -1,11 +1,11 @@
 /** The last restart as numbered steps in the part of the tree that it touched, and in full sentences. */
 import type { ReactNode } from "react";
-import { formatExactSeconds } from "../../../../analysis/figures/numbers.ts";
-import { groupBy, listed } from "../../../../beam/base/index.ts";
-import type { Failover, Restart } from "../../../../worker/assigns/supervision.ts";
-import type { SupervisionAssigns } from "../../../../worker/assigns/views.ts";
-import { useWidth } from "../../../parts/charts/use-width.ts";
+import { formatExactSeconds } from "#analysis/figures/numbers.ts";
+import { groupBy, listed } from "#beam/base/index.ts";
+import type { Failover, Restart } from "#worker/assigns/supervision.ts";
+import type { SupervisionAssigns } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../page.ts";
+import { useWidth } from "../../../parts/charts/use-width.ts";
 import { PictureWidth } from "../../../parts/picture/picture.tsx";
 import { type Lane, lanesOf, type TreeProcess } from "../../../parts/picture/supervision/restart-lanes.ts";
 import { RestartPicture } from "../../../parts/picture/supervision/restart-picture.tsx";

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { supervisionFixture } from "../../../../testing/testkit/assigns/supervision.ts";
-import type { ExitPreview, SupervisionAssigns, SupervisionFocus } from "../../../../worker/assigns/views.ts";
+import { supervisionFixture } from "#testing/testkit/assigns/supervision.ts";
+import type { ExitPreview, SupervisionAssigns, SupervisionFocus } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../page.ts";
 import { PageComponent } from "./supervision-page.tsx";
 

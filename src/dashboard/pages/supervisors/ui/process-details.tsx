@@ -1,18 +1,18 @@
 /** The details of the tree's subject: an exit with any reason, its last crash, its supervisor's restart intensity and its incarnations. */
 import { type ReactNode, useId } from "react";
-import { pluralize, SECOND_US } from "../../../../beam/base/index.ts";
+import { pluralize, SECOND_US } from "#beam/base/index.ts";
 import type {
   Incarnation,
   RestartBudget,
   StoryStep,
   SupervisionFocus,
   SupervisionRow,
-} from "../../../../worker/assigns/views.ts";
+} from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../page.ts";
 import { Card, Grid } from "../../../parts/page.tsx";
+import { exitAction } from "../../../parts/picture/supervision/row-actions.ts";
 import { PlainTable } from "../../../parts/plain-table.tsx";
 import { type Column, Table } from "../../../parts/table.tsx";
-import { exitAction } from "../../../parts/picture/supervision/row-actions.ts";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { formatDuration, formatTime } from "../../../parts/widgets/format.ts";
 import { counted } from "../../../parts/widgets/words.ts";

@@ -1,15 +1,15 @@
 /** The cards below the picture: the subject's name in the registry, and what it does and what its crash would do. */
 import type { ReactNode } from "react";
-import { groupBy, listedUpTo } from "../../../../beam/base/index.ts";
-import type { NameLane } from "../../../../worker/assigns/registry.ts";
+import { groupBy, listedUpTo } from "#beam/base/index.ts";
+import type { NameLane } from "#worker/assigns/registry.ts";
 import type { PageProps } from "../../../page.ts";
 import { Card } from "../../../parts/page.tsx";
 import { RELATION_WORDS } from "../../../parts/picture/supervision/row-messages.ts";
 import { nodeOf } from "../../../parts/picture/supervision/tree-entries.ts";
 import type { Subject } from "../../../parts/picture/supervision/use-subject.ts";
+import { Button } from "../../../parts/widgets/button.tsx";
 import { uiStore } from "../../../shell/state/hooks.ts";
 import { setPage, setParams } from "../../../shell/state/ui-store.ts";
-import { Button } from "../../../parts/widgets/button.tsx";
 import { NameLanes } from "../../shared/ui/name-lanes.tsx";
 
 interface SubjectCardsProps extends Pick<PageProps<"supervision">, "assigns" | "select"> {

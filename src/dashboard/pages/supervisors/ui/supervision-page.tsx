@@ -1,16 +1,16 @@
 /** Supervisors: one node's live tree with the story of the last crash, or that crash step by step. */
 import { type ReactNode, use, useState } from "react";
-import { findNewestUs, type Incident } from "../../../../analysis/incident/incident.ts";
-import { listedUpTo } from "../../../../beam/base/index.ts";
-import type { CrashStory } from "../../../../worker/assigns/supervision.ts";
+import { findNewestUs, type Incident } from "#analysis/incident/incident.ts";
+import { listedUpTo } from "#beam/base/index.ts";
+import type { CrashStory } from "#worker/assigns/supervision.ts";
 import type { PageProps } from "../../../page.ts";
 import { Choice } from "../../../parts/choice.tsx";
 import { IncidentCards } from "../../../parts/incident-cards.tsx";
-import { PageIntro, type StoryCard, StoryCards } from "../../../parts/story-cards.tsx";
 import { ProcessTree } from "../../../parts/picture/supervision/process-tree.tsx";
 import { KillButton, NodeChoice, treeKeys } from "../../../parts/picture/supervision/subject-controls.tsx";
 import { isDistributedSupervisor } from "../../../parts/picture/supervision/tree-entries.ts";
 import { useSubject } from "../../../parts/picture/supervision/use-subject.ts";
+import { PageIntro, type StoryCard, StoryCards } from "../../../parts/story-cards.tsx";
 import { ShowsOpenRun } from "../../../shell/incident-line.tsx";
 import { uiStore, useRun } from "../../../shell/state/hooks.ts";
 import { setPage } from "../../../shell/state/ui-store.ts";

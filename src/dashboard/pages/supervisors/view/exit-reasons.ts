@@ -1,6 +1,6 @@
 /** Exit reasons in plain English: what OTP's term says about how a process ended. */
 
-import { describeElixirCrash, formatTerm, type Term } from "../../../../beam/kernel/index.ts";
+import { describeElixirCrash, formatTerm, type Term } from "#beam/kernel/index.ts";
 
 /** Errors of the runtime by name (Erlang reference manual, "Exit Reasons"). */
 const ERRORS: Readonly<Record<string, string>> = {

@@ -1,10 +1,10 @@
 // Supervisors and Registry tell one crash alike: when its names were found again, and what each pid was.
 import { expect, test } from "vitest";
-import { formatNumber } from "../../../../analysis/figures/numbers.ts";
-import { readIncident } from "../../../../analysis/incident/read-incident.ts";
-import { Run } from "../../../../analysis/run/run.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { laneOf, recordedNames } from "../../../../worker/views/name-lanes.ts";
+import { formatNumber } from "#analysis/figures/numbers.ts";
+import { readIncident } from "#analysis/incident/read-incident.ts";
+import { Run } from "#analysis/run/run.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { laneOf, recordedNames } from "#worker/views/name-lanes.ts";
 import { createSupervisionView } from "./supervision-view.ts";
 
 const run = new Run({ ...optionsFor("platform", 42), checks: false });

@@ -1,6 +1,6 @@
 /** The run's latest crash for the Supervisors page: its cards, its rows in the tree, and its numbered steps. */
 
-import { type Crash, type Exit, exitsOf, liveProcess } from "../../../../analysis/crash/crash.ts";
+import { type Crash, type Exit, exitsOf, liveProcess } from "#analysis/crash/crash.ts";
 import {
   causeText,
   crashCards,
@@ -8,30 +8,30 @@ import {
   describeOtherCrashes,
   type NameGap,
   type Telling,
-} from "../../../../analysis/crash/crash-words.ts";
-import { listLostNames } from "../../../../analysis/crash/recovery.ts";
-import { eventIdText } from "../../../../analysis/narration/why.ts";
-import { isScripted } from "../../../../analysis/run/input-note.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { nodeName, SECOND_US } from "../../../../beam/base/index.ts";
-import { describeElixirCrash, type Pid } from "../../../../beam/kernel/index.ts";
-import { decideRestart, PARTITION_SUFFIX } from "../../../../beam/otp/index.ts";
-import { consoleSessionOf } from "../../../../beam/world/console.ts";
-import { type Deadlock, describeDeadlock } from "../../../../beam/world/deadlock.ts";
-import { valueText } from "../../../../beam/world/messages.ts";
-import { isRuntimeProcess, processName } from "../../../../beam/world/process-name.ts";
-import type { World } from "../../../../beam/world/world.ts";
+} from "#analysis/crash/crash-words.ts";
+import { listLostNames } from "#analysis/crash/recovery.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import { isScripted } from "#analysis/run/input-note.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName, SECOND_US } from "#beam/base/index.ts";
+import { describeElixirCrash, type Pid } from "#beam/kernel/index.ts";
+import { decideRestart, PARTITION_SUFFIX } from "#beam/otp/index.ts";
+import { consoleSessionOf } from "#beam/world/console.ts";
+import { type Deadlock, describeDeadlock } from "#beam/world/deadlock.ts";
+import { valueText } from "#beam/world/messages.ts";
+import { isRuntimeProcess, processName } from "#beam/world/process-name.ts";
+import type { World } from "#beam/world/world.ts";
 import type {
   CrashStory,
   ExitedRow,
   Restart,
   StoryStep,
   SupervisionAssigns,
-} from "../../../../worker/assigns/supervision.ts";
-import { periodsOf, recordedNames } from "../../../../worker/views/name-lanes.ts";
-import { namesOf } from "../../../../worker/views/names.ts";
-import { type FactsInTree, factsInTree } from "../../../../worker/views/process-facts.ts";
-import { type DrawnExit, restartOf } from "../../../../worker/views/restart-steps.ts";
+} from "#worker/assigns/supervision.ts";
+import { periodsOf, recordedNames } from "#worker/views/name-lanes.ts";
+import { namesOf } from "#worker/views/names.ts";
+import { type FactsInTree, factsInTree } from "#worker/views/process-facts.ts";
+import { type DrawnExit, restartOf } from "#worker/views/restart-steps.ts";
 import { formatChildId } from "./supervision-lives.ts";
 
 type Rows = SupervisionAssigns["rows"];

@@ -1,16 +1,11 @@
 /** Details of the focused row: its incarnations, its latest crash, and when it gave up. */
 
-import { eventIdText } from "../../../../analysis/narration/why.ts";
-import { eventsOfNames } from "../../../../analysis/run/event-index.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { formatTerm } from "../../../../beam/kernel/index.ts";
-import { valueText } from "../../../../beam/world/messages.ts";
-import type {
-  GiveUp,
-  Incarnation,
-  SupervisionFocus,
-  SupervisionRow,
-} from "../../../../worker/assigns/supervision.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import { eventsOfNames } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { formatTerm } from "#beam/kernel/index.ts";
+import { valueText } from "#beam/world/messages.ts";
+import type { GiveUp, Incarnation, SupervisionFocus, SupervisionRow } from "#worker/assigns/supervision.ts";
 import { explainReason } from "./exit-reasons.ts";
 import { lastCrashOf } from "./supervision-crash.ts";
 import type { Life, Lives, RowLives } from "./supervision-lives.ts";

@@ -8,14 +8,14 @@
  * Invariants: reading changes nothing in the run; each row keeps its newest `LIVES_MAX` lives and counts all of them.
  */
 
-import type { Family } from "../../../../analysis/application/family.ts";
-import { isDynamicSupervisor } from "../../../../analysis/application/process-contents.ts";
-import { isOwnExit } from "../../../../analysis/crash/own-exit.ts";
-import { eventIdText } from "../../../../analysis/narration/why.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { EVENT_KIND, formatTerm, Pid, type Term } from "../../../../beam/kernel/index.ts";
-import type { DomainEvent } from "../../../../beam/world/domain-log.ts";
-import type { TreeRow } from "../../../../beam/world/read-tree.ts";
+import type { Family } from "#analysis/application/family.ts";
+import { isDynamicSupervisor } from "#analysis/application/process-contents.ts";
+import { isOwnExit } from "#analysis/crash/own-exit.ts";
+import { eventIdText } from "#analysis/narration/why.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { EVENT_KIND, formatTerm, Pid, type Term } from "#beam/kernel/index.ts";
+import type { DomainEvent } from "#beam/world/domain-log.ts";
+import type { TreeRow } from "#beam/world/read-tree.ts";
 
 export interface Life {
   readonly pid: Pid;

@@ -1,18 +1,18 @@
 /** What the Supervisors page draws beside the trees: unsupervised processes, backlogs, and one process's links and monitors. */
 
-import { backlogOf, partitionOf } from "../../../../analysis/application/process-contents.ts";
-import { nodeName, SECOND_US } from "../../../../beam/base/index.ts";
-import { isConsoleProcess, type Node, Pid, type Process } from "../../../../beam/kernel/index.ts";
-import { isRuntimeProcess, processName } from "../../../../beam/world/process-name.ts";
-import type { Tree } from "../../../../beam/world/read-tree.ts";
-import type { World } from "../../../../beam/world/world.ts";
+import { backlogOf, partitionOf } from "#analysis/application/process-contents.ts";
+import { nodeName, SECOND_US } from "#beam/base/index.ts";
+import { isConsoleProcess, type Node, Pid, type Process } from "#beam/kernel/index.ts";
+import { isRuntimeProcess, processName } from "#beam/world/process-name.ts";
+import type { Tree } from "#beam/world/read-tree.ts";
+import type { World } from "#beam/world/world.ts";
 import type {
   ProgramFacts,
   Relation,
   SupervisionAssigns,
   SupervisionRow,
-} from "../../../../worker/assigns/supervision.ts";
-import { kindOf } from "../../../../worker/views/process-facts.ts";
+} from "#worker/assigns/supervision.ts";
+import { kindOf } from "#worker/views/process-facts.ts";
 import { rowsByPid } from "./supervision-crash.ts";
 
 /** Dynamic children of one supervisor, or unsupervised processes of one node, that are listed. The rest are counted. */

@@ -1,28 +1,23 @@
 /** What the exit of a row's process would do, as tried on a copy of the run: in words, and as a mark on each affected row. */
 
-import type { Exit } from "../../../../analysis/crash/crash.ts";
-import { crashLines, forecastHeadline, forecastText } from "../../../../analysis/crash/crash-words.ts";
-import { isOrderly } from "../../../../analysis/crash/exit-cause.ts";
-import {
-  type Forecast,
-  forecastExit,
-  isTooLargeToCopy,
-  type Origin,
-} from "../../../../analysis/crash/forecast.ts";
-import { formatNumber, formatSeconds } from "../../../../analysis/figures/numbers.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import { formatTerm, type Process } from "../../../../beam/kernel/index.ts";
-import { parseExitReason } from "../../../../beam/world/exit-reason.ts";
+import type { Exit } from "#analysis/crash/crash.ts";
+import { crashLines, forecastHeadline, forecastText } from "#analysis/crash/crash-words.ts";
+import { isOrderly } from "#analysis/crash/exit-cause.ts";
+import { type Forecast, forecastExit, isTooLargeToCopy, type Origin } from "#analysis/crash/forecast.ts";
+import { formatNumber, formatSeconds } from "#analysis/figures/numbers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { formatTerm, type Process } from "#beam/kernel/index.ts";
+import { parseExitReason } from "#beam/world/exit-reason.ts";
 import type {
   ExitPreview,
   PreviewMark,
   SupervisionAssigns,
   SupervisionRow,
-} from "../../../../worker/assigns/supervision.ts";
-import type { Background } from "../../../../worker/background.ts";
-import type { Driving } from "../../../../worker/live-view.ts";
-import { momentOf } from "../../../../worker/views/moment.ts";
+} from "#worker/assigns/supervision.ts";
+import type { Background } from "#worker/background.ts";
+import type { Driving } from "#worker/live-view.ts";
+import { momentOf } from "#worker/views/moment.ts";
 import { explainReason } from "./exit-reasons.ts";
 import { rowsByPid, tellingOf } from "./supervision-crash.ts";
 

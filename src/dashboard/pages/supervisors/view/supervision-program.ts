@@ -1,21 +1,11 @@
 /** What the live picture says about the processes of an Elixir program: their state in a few words, their links, and which are new. */
 
-import {
-  createContentsReader,
-  isPartition,
-  partitionOf,
-} from "../../../../analysis/application/process-contents.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { pluralize } from "../../../../beam/base/index.ts";
-import {
-  formatElixir,
-  type Node,
-  type Process,
-  type TableContents,
-  type Term,
-} from "../../../../beam/kernel/index.ts";
-import { isSupervisor } from "../../../../beam/otp/index.ts";
-import type { ProgramFacts } from "../../../../worker/assigns/supervision.ts";
+import { createContentsReader, isPartition, partitionOf } from "#analysis/application/process-contents.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { formatElixir, type Node, type Process, type TableContents, type Term } from "#beam/kernel/index.ts";
+import { isSupervisor } from "#beam/otp/index.ts";
+import type { ProgramFacts } from "#worker/assigns/supervision.ts";
 
 const STATE_LENGTH_MAX = 48;
 const LINKS_MAX = 40;

@@ -1,13 +1,13 @@
 // The supervision page's data in real runs: exit forecasts, incarnations, explanations and restart budgets.
 
 import { beforeAll, describe, expect, test } from "vitest";
-import { EXITS_MAX } from "../../../../analysis/crash/crash.ts";
-import { Run } from "../../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import { giveInput } from "../../../../beam/world/give-input.ts";
-import type { SupervisionAssigns } from "../../../../worker/assigns/views.ts";
-import { createView, loadView } from "../../../../worker/views/index.ts";
+import { EXITS_MAX } from "#analysis/crash/crash.ts";
+import { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
+import type { SupervisionAssigns } from "#worker/assigns/views.ts";
+import { createView, loadView } from "#worker/views/index.ts";
 import { readCrash } from "./supervision-crash.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

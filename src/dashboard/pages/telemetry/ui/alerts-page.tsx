@@ -1,13 +1,13 @@
 /** The Alerts page: the objectives, the other alert rules, and every alert that they have fired. */
 
 import { type ReactNode, useMemo } from "react";
-import { percentText } from "../../../../beam/base/index.ts";
-import type { AlertRecord, ObjectiveRow } from "../../../../mabeam/platform/index.ts";
+import { percentText } from "#beam/base/index.ts";
+import type { AlertRecord, ObjectiveRow } from "#mabeam/platform/index.ts";
 import type { PageProps } from "../../../page.ts";
 import { Card, Page } from "../../../parts/page.tsx";
+import { Details } from "../../../parts/picture/topic.tsx";
 import { StatCards } from "../../../parts/stat-cards.tsx";
 import { type Column, Table } from "../../../parts/table.tsx";
-import { Details } from "../../../parts/picture/topic.tsx";
 import { formatDuration } from "../../../parts/widgets/format.ts";
 import { counted } from "../../../parts/widgets/words.ts";
 import { NoPlatform, Status, timeColumn } from "../../shared/ui/page-elements.tsx";

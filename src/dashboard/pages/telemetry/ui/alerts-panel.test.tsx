@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import type { AlertRow, AlertRuleRow, AlertsAssigns } from "../../../../worker/assigns/alerts.ts";
+import type { AlertRow, AlertRuleRow, AlertsAssigns } from "#worker/assigns/alerts.ts";
 import { AlertsPanel } from "./alerts-panel.tsx";
 
 afterEach(cleanup);

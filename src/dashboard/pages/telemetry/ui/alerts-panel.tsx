@@ -4,8 +4,8 @@
  */
 
 import { type KeyboardEvent, useState } from "react";
-import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "../../../../worker/assigns/alerts.ts";
-import type { Action } from "../../../../worker/protocol.ts";
+import type { AlertRow, AlertRuleRow, AlertsAssigns, PastAlertRow } from "#worker/assigns/alerts.ts";
+import type { Action } from "#worker/protocol.ts";
 import { PlainTable } from "../../../parts/plain-table.tsx";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { formatDuration, formatNumber, formatTime } from "../../../parts/widgets/format.ts";

@@ -1,9 +1,9 @@
 /** The present value of every metric, by subsystem. */
 import type { ReactNode } from "react";
-import type { MetricCard, TelemetryAssigns } from "../../../../worker/assigns/views.ts";
+import type { MetricCard, TelemetryAssigns } from "#worker/assigns/views.ts";
 import { Section } from "../../../parts/page.tsx";
-import { type Stat, StatCards } from "../../../parts/stat-cards.tsx";
 import { Details } from "../../../parts/picture/topic.tsx";
+import { type Stat, StatCards } from "../../../parts/stat-cards.tsx";
 import { formatCount, formatNumber } from "../../../parts/widgets/format.ts";
 
 export function AllMetrics({ subsystems, cards }: Pick<TelemetryAssigns, "subsystems" | "cards">): ReactNode {

@@ -1,7 +1,7 @@
 /** The Services tab's sentence, and the plain names of services and alerts. */
 
-import { listed } from "../../../../beam/base/index.ts";
-import type { AlertRecord } from "../../../../mabeam/platform/index.ts";
+import { listed } from "#beam/base/index.ts";
+import type { AlertRecord } from "#mabeam/platform/index.ts";
 import type { TopicOutcome } from "../../../parts/picture/topic.tsx";
 import { capitalised } from "../../shared/view/messages.ts";
 import type { ServicesData } from "../view/assigns.ts";

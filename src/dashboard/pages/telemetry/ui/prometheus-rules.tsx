@@ -2,23 +2,19 @@
 
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { formatExactSeconds } from "../../../../analysis/figures/numbers.ts";
-import {
-  DEFAULT_VERSION,
-  PROMETHEUS_VERSIONS,
-  type PrometheusVersion,
-} from "../../../../analysis/promql/version.ts";
-import { decodeText } from "../../../../beam/base/index.ts";
-import { PROMETHEUS_RULES, RULES_FILE_NAME } from "../../../../mabeam/platform/index.ts";
+import { formatExactSeconds } from "#analysis/figures/numbers.ts";
+import { DEFAULT_VERSION, PROMETHEUS_VERSIONS, type PrometheusVersion } from "#analysis/promql/version.ts";
+import { decodeText } from "#beam/base/index.ts";
+import { PROMETHEUS_RULES, RULES_FILE_NAME } from "#mabeam/platform/index.ts";
 import type { PageProps } from "../../../page.ts";
 import { Card, Section } from "../../../parts/page.tsx";
 import { type Column, Table } from "../../../parts/table.tsx";
-import { saveFile } from "../../../shell/save-file.ts";
-import { createSharedStore } from "../../../shell/storage/shared-store.ts";
-import { isObject } from "../../../shell/storage/stored-record.ts";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { usePush } from "../../../parts/widgets/use-push.ts";
 import { counted } from "../../../parts/widgets/words.ts";
+import { saveFile } from "../../../shell/save-file.ts";
+import { createSharedStore } from "../../../shell/storage/shared-store.ts";
+import { isObject } from "../../../shell/storage/stored-record.ts";
 import { Status, timeColumn } from "../../shared/ui/page-elements.tsx";
 import type { AlertRow, MetricRow, PendingRow, PrometheusData, RuleRow } from "../view/prometheus-assigns.ts";
 import "./prometheus-rules.css";

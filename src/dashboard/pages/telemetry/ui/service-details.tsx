@@ -1,16 +1,16 @@
 /** The sections below the Services tab's grid: the settings with the agents' fallback, dependencies, and coordination. */
 import { type ReactNode, useState } from "react";
-import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
-import type { Census, ConfigReading, ServiceRow } from "../../../../mabeam/platform/index.ts";
-import { checkUpdate } from "../../../../foundation/config/index.ts";
-import type { ProposalHealth } from "../../../../mabeam/coordination/index.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { checkUpdate } from "#foundation/config/index.ts";
+import type { ProposalHealth } from "#mabeam/coordination/index.ts";
+import type { Census, ConfigReading, ServiceRow } from "#mabeam/platform/index.ts";
 import type { PageProps } from "../../../page.ts";
 import { Form, type FormProps } from "../../../parts/form.tsx";
 import type { Field } from "../../../parts/form-fields.ts";
 import { Card, Grid } from "../../../parts/page.tsx";
+import { Details } from "../../../parts/picture/topic.tsx";
 import { type Stat, StatCards } from "../../../parts/stat-cards.tsx";
 import { type Column, Table } from "../../../parts/table.tsx";
-import { Details } from "../../../parts/picture/topic.tsx";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { Status } from "../../shared/ui/page-elements.tsx";
 import type { ServicesData } from "../view/assigns.ts";

@@ -1,13 +1,13 @@
 /** The Services tab: every service on every node, beside the alerts that are firing. */
 
 import { type KeyboardEvent, type ReactNode, useState } from "react";
-import { formatExactSeconds } from "../../../../analysis/figures/numbers.ts";
-import { nodeName } from "../../../../beam/base/index.ts";
-import type { ServiceRow } from "../../../../mabeam/platform/index.ts";
+import { formatExactSeconds } from "#analysis/figures/numbers.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { ServiceRow } from "#mabeam/platform/index.ts";
 import type { PageProps } from "../../../page.ts";
 import { Page } from "../../../parts/page.tsx";
-import { type PlainColumn, PlainTable } from "../../../parts/plain-table.tsx";
 import { type TopicAction, TopicBar } from "../../../parts/picture/topic.tsx";
+import { type PlainColumn, PlainTable } from "../../../parts/plain-table.tsx";
 import { NoPlatform } from "../../shared/ui/page-elements.tsx";
 import type { ServicesData } from "../view/assigns.ts";
 import { healthOutcome, observersOf, plainWords, serviceName, subjectOf } from "./health-outcome.ts";

@@ -1,7 +1,7 @@
 /** The cards that open beside the rows: the nodes and events at the moment that is read, and the failing services. */
 
 import type { ReactNode } from "react";
-import type { Board, NodeLane } from "../../../../worker/assigns/board.ts";
+import type { Board, NodeLane } from "#worker/assigns/board.ts";
 import { Card } from "../../../parts/page.tsx";
 import { type PlainColumn, PlainTable } from "../../../parts/plain-table.tsx";
 import { openPage } from "../../shared/ui/page-elements.tsx";

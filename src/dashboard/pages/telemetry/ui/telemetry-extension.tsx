@@ -5,7 +5,7 @@
  */
 
 import { memo, type ReactNode } from "react";
-import type { Board } from "../../../../worker/assigns/board.ts";
+import type { Board } from "#worker/assigns/board.ts";
 import type { ExtensionProps, PageProps } from "../../../page.ts";
 import { IncidentCards } from "../../../parts/incident-cards.tsx";
 import { Page } from "../../../parts/page.tsx";

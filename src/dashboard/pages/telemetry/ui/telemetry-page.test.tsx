@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { telemetryFixture } from "../../../../testing/testkit/assigns/telemetry.ts";
-import type { MetricCard, TelemetryAssigns } from "../../../../worker/assigns/views.ts";
+import { telemetryFixture } from "#testing/testkit/assigns/telemetry.ts";
+import type { MetricCard, TelemetryAssigns } from "#worker/assigns/views.ts";
 import { seriesData } from "../../../parts/charts/series-chart.tsx";
 import { metricStat } from "./all-metrics.tsx";
 import { PageComponent } from "./telemetry-page.tsx";

@@ -1,7 +1,7 @@
 /** The run's charts on one time axis and cursor. The metrics of each subsystem are one click further. */
 
-import { SeriesChart } from "../../../parts/charts/series-chart.tsx";
 import type { PageProps } from "../../../page.ts";
+import { SeriesChart } from "../../../parts/charts/series-chart.tsx";
 import { Grid, Page } from "../../../parts/page.tsx";
 import { Details } from "../../../parts/picture/topic.tsx";
 import { EmptyState } from "../../../parts/widgets/empty-state.tsx";

@@ -1,7 +1,7 @@
 /** Rows of the Telemetry page as a figure. The parameter `rows` lists their ids. Without it, an embed shows the whole page. */
 
 import type { ReactNode } from "react";
-import type { Board, Row } from "../../../../worker/assigns/board.ts";
+import type { Board, Row } from "#worker/assigns/board.ts";
 import { pathOf } from "../../../parts/charts/light-plot.tsx";
 import { TimeAxis } from "../../../parts/picture/axes.tsx";
 import type { TopicInput, TopicParts } from "../../../parts/picture/contract.ts";

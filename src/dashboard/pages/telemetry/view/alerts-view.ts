@@ -1,24 +1,15 @@
 /** The Alerts page: the platform's own alerts, and those of the user's Prometheus rules (parameters `rules`, the file's text, and `prometheus`, the version). */
 
-import { type FiredAlert, type PendingAlert, RuleEvaluator } from "../../../../analysis/promql/evaluator.ts";
-import { formatLabels } from "../../../../analysis/promql/labels.ts";
-import { readRules } from "../../../../analysis/promql/rules-file.ts";
-import {
-  DEFAULT_VERSION,
-  PROMETHEUS_VERSIONS,
-  type PrometheusVersion,
-} from "../../../../analysis/promql/version.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import type { Sample } from "../../../../analysis/run/samples.ts";
-import { listedObjectives } from "../../../../analysis/trials/in-play.ts";
-import type { AssignsByView } from "../../../../worker/assigns/views.ts";
-import { type LiveView, textParam, type ViewParams } from "../../../../worker/live-view.ts";
-import {
-  alertRulesIn,
-  memberNodes,
-  readAlertHistory,
-  readObjectiveRows,
-} from "../../../../mabeam/platform/index.ts";
+import { type FiredAlert, type PendingAlert, RuleEvaluator } from "#analysis/promql/evaluator.ts";
+import { formatLabels } from "#analysis/promql/labels.ts";
+import { readRules } from "#analysis/promql/rules-file.ts";
+import { DEFAULT_VERSION, PROMETHEUS_VERSIONS, type PrometheusVersion } from "#analysis/promql/version.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { listedObjectives } from "#analysis/trials/in-play.ts";
+import { alertRulesIn, memberNodes, readAlertHistory, readObjectiveRows } from "#mabeam/platform/index.ts";
+import type { AssignsByView } from "#worker/assigns/views.ts";
+import { type LiveView, textParam, type ViewParams } from "#worker/live-view.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import type { MetricRow, PrometheusData, RuleRow } from "./prometheus-assigns.ts";
 

@@ -1,5 +1,6 @@
 /** The assigns of the Services and Alerts tabs. */
 
+import type { ProposalHealth } from "#mabeam/coordination/index.ts";
 import type {
   AlertRecord,
   Census,
@@ -7,8 +8,7 @@ import type {
   ConfigReading,
   ObjectiveRow,
   ServiceRow,
-} from "../../../../mabeam/platform/index.ts";
-import type { ProposalHealth } from "../../../../mabeam/coordination/index.ts";
+} from "#mabeam/platform/index.ts";
 import type { HealthFigure, PageAssigns } from "../../shared/view/assigns.ts";
 import type { MetricRow, PrometheusData } from "./prometheus-assigns.ts";
 
@@ -47,7 +47,7 @@ export interface AlertsData {
   readonly prometheus: PrometheusData | null;
 }
 
-declare module "../../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly services: PageAssigns<ServicesData>;
     readonly alerts: PageAssigns<AlertsData>;

@@ -4,17 +4,11 @@
  * Invariant: a row's value at a moment is the one that it shows as the present after a rewind to that moment.
  */
 
-import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
-import { hasMajority } from "../../../../analysis/incident/node-history.ts";
-import { eventsOfNames } from "../../../../analysis/run/event-index.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { listedUpTo, nodeName, SECOND_US } from "../../../../beam/base/index.ts";
-import type { AlertLane, Board, Happening, NodeLane, NodeRole, Span } from "../../../../worker/assigns/board.ts";
-import { idsIn, spanOf } from "../../../../worker/board/params.ts";
-import { linesOf, renderRow, sampledMoments } from "../../../../worker/board/read-rows.ts";
-import type { ViewExtension, ViewParams } from "../../../../worker/live-view.ts";
-import type { Moment, TelemetryDeclaration } from "../../../../worker/telemetry-rows.ts";
-import { domainRow } from "../../../../worker/views/domain-rows.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { hasMajority } from "#analysis/incident/node-history.ts";
+import { eventsOfNames } from "#analysis/run/event-index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { listedUpTo, nodeName, SECOND_US } from "#beam/base/index.ts";
 import {
   isAboutOwnSystem,
   ownTeamOf,
@@ -25,8 +19,14 @@ import {
   readStatus,
   readTeam,
   type TelemetrySample,
-} from "../../../../mabeam/platform/index.ts";
-import { variableOf } from "../../../../mabeam/variables/index.ts";
+} from "#mabeam/platform/index.ts";
+import { variableOf } from "#mabeam/variables/index.ts";
+import type { AlertLane, Board, Happening, NodeLane, NodeRole, Span } from "#worker/assigns/board.ts";
+import { idsIn, spanOf } from "#worker/board/params.ts";
+import { linesOf, renderRow, sampledMoments } from "#worker/board/read-rows.ts";
+import type { ViewExtension, ViewParams } from "#worker/live-view.ts";
+import type { Moment, TelemetryDeclaration } from "#worker/telemetry-rows.ts";
+import { domainRow } from "#worker/views/domain-rows.ts";
 import { readActionMarks } from "../../shared/view/action-marks.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { type Offers, readOffers } from "../../shared/view/offers.ts";
@@ -34,7 +34,7 @@ import { teamOffers } from "../../shared/view/team-offers.ts";
 import { metricRows, platformRows, RUNTIME_COLUMNS, teamRow } from "./metric-rows.ts";
 import { decisionsOf, renderVariable, variableRowId, variableRows } from "./variable-rows.ts";
 
-declare module "../../../../worker/assigns/platform.ts" {
+declare module "#worker/assigns/platform.ts" {
   interface TelemetryAssigns {
     readonly offers?: Offers;
   }

@@ -1,10 +1,10 @@
 /** The worker's side of the Telemetry page, loaded on demand. */
 
-import type { FeatureViews } from "../../../../worker/live-view.ts";
+import type { FeatureViews } from "#worker/live-view.ts";
 
 export const VIEWS: FeatureViews = {
   views: {
-    telemetry: async () => (await import("../../../../worker/views/telemetry-view.ts")).createTelemetryView,
+    telemetry: async () => (await import("#worker/views/telemetry-view.ts")).createTelemetryView,
     services: async () => (await import("./services-view.ts")).createServicesView,
     alerts: async () => (await import("./alerts-view.ts")).createAlertsView,
   },

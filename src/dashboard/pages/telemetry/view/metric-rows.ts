@@ -1,18 +1,12 @@
 /** The rows that every run of the platform offers: its own figures, and each metric of the nodes, read from the scrapes. */
 
-import { readExportedId } from "../../../../analysis/exports/exported-ids.ts";
-import { inBaseUnit } from "../../../../analysis/exports/prometheus-names.ts";
-import { type Scrape, seriesOf } from "../../../../analysis/exports/scrape.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import type { Sample } from "../../../../analysis/run/samples.ts";
-import { sumBy } from "../../../../beam/numeric/index.ts";
-import {
-  type ColumnSpec,
-  growthOf,
-  type Moment,
-  type RowReading,
-  type RowSpec,
-} from "../../../../worker/telemetry-rows.ts";
+import { readExportedId } from "#analysis/exports/exported-ids.ts";
+import { inBaseUnit } from "#analysis/exports/prometheus-names.ts";
+import { type Scrape, seriesOf } from "#analysis/exports/scrape.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { MetricDefinition } from "#foundation/telemetry/index.ts";
 import {
   featureSample,
   type MessageCounts,
@@ -22,8 +16,14 @@ import {
   shownMetrics,
   TEAM_RESULTS,
   type TelemetrySample,
-} from "../../../../mabeam/platform/index.ts";
-import type { MetricDefinition } from "../../../../foundation/telemetry/index.ts";
+} from "#mabeam/platform/index.ts";
+import {
+  type ColumnSpec,
+  growthOf,
+  type Moment,
+  type RowReading,
+  type RowSpec,
+} from "#worker/telemetry-rows.ts";
 import { METRICS } from "../../shared/view/messages.ts";
 
 interface Total {

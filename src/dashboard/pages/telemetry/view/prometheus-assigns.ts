@@ -1,6 +1,6 @@
 /** What the Alerts page shows of the user's Prometheus rules. */
 
-import type { PrometheusVersion } from "../../../../analysis/promql/version.ts";
+import type { PrometheusVersion } from "#analysis/promql/version.ts";
 
 export interface RuleRow {
   readonly name: string;

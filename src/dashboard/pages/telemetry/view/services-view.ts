@@ -1,9 +1,11 @@
 /** The Services tab: the health of every service on every node, and the configuration. */
 
-import type { Run } from "../../../../analysis/run/run.ts";
-import type { Node } from "../../../../beam/kernel/index.ts";
-import type { LiveView } from "../../../../worker/live-view.ts";
-import type { ManagerState } from "../../../../mabeam/platform/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { ConfigClient } from "#foundation/config/index.ts";
+import { readNodeCounter } from "#foundation/service/index.ts";
+import { FALLBACK_TURNS } from "#mabeam/agents/core/index.ts";
+import type { ManagerState } from "#mabeam/platform/index.ts";
 import {
   AGENT_MANAGER,
   agentSettingsIn,
@@ -16,10 +18,8 @@ import {
   readProposalHealth,
   readServerState,
   readStatus,
-} from "../../../../mabeam/platform/index.ts";
-import type { ConfigClient } from "../../../../foundation/config/index.ts";
-import { readNodeCounter } from "../../../../foundation/service/index.ts";
-import { FALLBACK_TURNS } from "../../../../mabeam/agents/core/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { healthFigure } from "../../shared/view/rows.ts";
 import type { Fallback, ServicesData } from "./assigns.ts";

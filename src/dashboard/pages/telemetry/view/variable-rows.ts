@@ -1,25 +1,20 @@
 /** A variable as a row with its trials, and the decisions on it. */
 
-import { formatVariableValue } from "../../../../analysis/figures/numbers.ts";
-import { readTimedProposals } from "../../../../analysis/incident/decisions.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { variableTitle, variableWords } from "../../../../analysis/narration/variable-wording.ts";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import type { Happening, Row } from "../../../../worker/assigns/board.ts";
-import type { Moment, RowHeading } from "../../../../worker/telemetry-rows.ts";
+import { formatVariableValue } from "#analysis/figures/numbers.ts";
+import { readTimedProposals } from "#analysis/incident/decisions.ts";
+import { variableTitle, variableWords } from "#analysis/narration/variable-wording.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import {
   isAboutOwnSystem,
   listTeamVariables,
   readSource,
   readTeam,
   type TelemetrySample,
-} from "../../../../mabeam/platform/index.ts";
-import {
-  needsVote,
-  type Variable,
-  type VariableValue,
-  variablesOf,
-} from "../../../../mabeam/variables/index.ts";
+} from "#mabeam/platform/index.ts";
+import { needsVote, type Variable, type VariableValue, variablesOf } from "#mabeam/variables/index.ts";
+import type { Happening, Row } from "#worker/assigns/board.ts";
+import type { Moment, RowHeading } from "#worker/telemetry-rows.ts";
 import { capitalised } from "../../shared/view/messages.ts";
 import { readTrialSpans } from "../../shared/view/trial-spans.ts";
 

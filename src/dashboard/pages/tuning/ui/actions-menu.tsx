@@ -1,18 +1,18 @@
 /** What a visitor can do with the variable in the plot, and the tools that look further. */
 
 import { type ReactNode, useRef, useState } from "react";
-import { UNTUNED } from "../../../../analysis/variants/variation.ts";
-import type { Action } from "../../../../worker/protocol.ts";
-import type { VariableValue } from "../../../../mabeam/variables/index.ts";
+import { UNTUNED } from "#analysis/variants/variation.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
+import type { Action } from "#worker/protocol.ts";
+import type { PageProps } from "../../../page.ts";
 import type { MenuEntry } from "../../../parts/aria/menu.tsx";
 import { MenuButton } from "../../../parts/aria/menu-button.tsx";
 import { Popover } from "../../../parts/aria/popover.tsx";
+import { useRunCommands } from "../../../parts/story-actions.tsx";
+import type { ProposedVariable } from "../../../parts/variables/variable-values.ts";
+import { compareStore } from "../../../shell/state/compare-store.ts";
 import { useComparison } from "../../../tools/compare/use-comparison.ts";
 import { findGoodValues, startSweepOf, useCanSearch } from "../../../tools/measure/open-sweep.ts";
-import type { PageProps } from "../../../page.ts";
-import { useRunCommands } from "../../../parts/story-actions.tsx";
-import { compareStore } from "../../../shell/state/compare-store.ts";
-import type { ProposedVariable } from "../../../parts/variables/variable-values.ts";
 import { openPage } from "../../shared/ui/page-elements.tsx";
 import { ProposeForm } from "../../shared/ui/propose-form.tsx";
 import type { TuningData, Variable } from "../view/assigns.ts";

@@ -1,10 +1,10 @@
 /** What one decision rests on: the figure that each tried value gave, beside the objective. */
 
 import type { CSSProperties, ReactNode } from "react";
-import { NBSP } from "../../../../analysis/figures/numbers.ts";
-import type { SearchData } from "../../../../analysis/trials/search-data.ts";
-import { listTriedRows } from "../../../../analysis/trials/tried-rows.ts";
-import { figureText } from "../../../../analysis/trials/wording.ts";
+import { NBSP } from "#analysis/figures/numbers.ts";
+import type { SearchData } from "#analysis/trials/search-data.ts";
+import { listTriedRows } from "#analysis/trials/tried-rows.ts";
+import { figureText } from "#analysis/trials/wording.ts";
 import { placeText } from "../../../parts/picture/search/scales.ts";
 import { quantityText } from "../../../parts/picture/search/search-layout.ts";
 import { SearchPlot } from "../../../parts/picture/search/search-plot.tsx";

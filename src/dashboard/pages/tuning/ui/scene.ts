@@ -1,8 +1,8 @@
 /** Joins the open run, the other runs and the page's parameters into what the page and its figure show. */
 
-import type { Band } from "../../../../analysis/variants/band.ts";
-import { DAY } from "../../../../analysis/variants/day.ts";
-import type { VariableValue } from "../../../../mabeam/variables/index.ts";
+import type { Band } from "#analysis/variants/band.ts";
+import { DAY } from "#analysis/variants/day.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
 import type { PageProps } from "../../../page.ts";
 import { nearestStop, variableAxis } from "../../../parts/picture/search/scales.ts";
 import { parseBySpec } from "../../../parts/variables/variable-values.ts";

@@ -1,10 +1,10 @@
 /** Sets the open run beside the other runs, over the seconds that all of them have covered. */
 
-import type { Band, Contender } from "../../../../analysis/variants/band.ts";
-import { isClearlyMore } from "../../../../analysis/variants/chance.ts";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import { sumBy } from "../../../../beam/numeric/index.ts";
-import { levelText, limitText } from "../../../../mabeam/platform/index.ts";
+import type { Band, Contender } from "#analysis/variants/band.ts";
+import { isClearlyMore } from "#analysis/variants/chance.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { levelText, limitText } from "#mabeam/platform/index.ts";
 import type { RunSecond, TuningData } from "../view/assigns.ts";
 
 export interface Standing extends Pick<Contender, "value" | "lost" | "breaksConstraint" | "problem"> {

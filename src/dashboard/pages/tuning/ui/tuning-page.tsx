@@ -1,23 +1,23 @@
 /** The Tuning page: the verdict, one variable against time, the totals, and the evidence of one decision. */
 
 import type { CSSProperties, ReactNode } from "react";
-import { formatCount } from "../../../../analysis/figures/numbers.ts";
-import { labelVariable } from "../../../../analysis/narration/variable-wording.ts";
-import type { Band } from "../../../../analysis/variants/band.ts";
-import { DAY } from "../../../../analysis/variants/day.ts";
-import { pluralize } from "../../../../beam/base/index.ts";
-import type { Forecast } from "../../../../mabeam/platform/index.ts";
-import { findGoodValues, useCanSearch } from "../../../tools/measure/open-sweep.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
+import { labelVariable } from "#analysis/narration/variable-wording.ts";
+import type { Band } from "#analysis/variants/band.ts";
+import { DAY } from "#analysis/variants/day.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { Forecast } from "#mabeam/platform/index.ts";
 import type { PageProps } from "../../../page.ts";
 import { Page } from "../../../parts/page.tsx";
 import { PlayButton } from "../../../parts/story-actions.tsx";
-import { useSession } from "../../../shell/session-context.tsx";
-import { useRun } from "../../../shell/state/hooks.ts";
 import { playDay } from "../../../parts/variants/play-day.ts";
 import { useBand } from "../../../parts/variants/use-band.ts";
 import { Button } from "../../../parts/widgets/button.tsx";
 import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
 import { usePush } from "../../../parts/widgets/use-push.ts";
+import { useSession } from "../../../shell/session-context.tsx";
+import { useRun } from "../../../shell/state/hooks.ts";
+import { findGoodValues, useCanSearch } from "../../../tools/measure/open-sweep.ts";
 import { capitalised, capitalisedName } from "../../shared/view/messages.ts";
 import type { TuningData } from "../view/assigns.ts";
 import { ActionsMenu } from "./actions-menu.tsx";

@@ -1,9 +1,9 @@
 /** The Tuning page as a figure. A figure computes no other runs, so it has the band and the totals only on the recorded day. */
 
-import { readBand } from "../../../../analysis/variants/band.ts";
-import { DAY } from "../../../../analysis/variants/day.ts";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../../worker/assigns/views.ts";
+import { readBand } from "#analysis/variants/band.ts";
+import { DAY } from "#analysis/variants/day.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 import type { TopicOf } from "../../../parts/picture/contract.ts";
 import { DAY_RUN, loadRecording } from "../../../parts/variants/recording.ts";
 import { TuningPicture } from "./plot/tuning-picture.tsx";

@@ -1,11 +1,11 @@
 /** Judges the agents against no tuning and the best fixed value, and writes the headline from that verdict. */
 
-import { formatCount } from "../../../../analysis/figures/numbers.ts";
-import { labelVariable } from "../../../../analysis/narration/variable-wording.ts";
-import type { Band } from "../../../../analysis/variants/band.ts";
-import { isClearlyMore } from "../../../../analysis/variants/chance.ts";
-import { pluralize } from "../../../../beam/base/index.ts";
-import { sumBy } from "../../../../beam/numeric/index.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
+import { labelVariable } from "#analysis/narration/variable-wording.ts";
+import type { Band } from "#analysis/variants/band.ts";
+import { isClearlyMore } from "#analysis/variants/chance.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import type { TopicOutcome } from "../../../parts/picture/contract.ts";
 import type { TuningData } from "../view/assigns.ts";
 import { compareGoals, losesMoreThanUntuned, type Standings } from "./standings.ts";

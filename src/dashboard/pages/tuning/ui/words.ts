@@ -1,7 +1,7 @@
 /** How the Tuning page names a variable, its values and the steps of its path. */
 
-import type { VariableWords } from "../../../../analysis/narration/variable-wording.ts";
-import type { VariableValue } from "../../../../mabeam/variables/index.ts";
+import type { VariableWords } from "#analysis/narration/variable-wording.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
 import { placeText } from "../../../parts/picture/search/scales.ts";
 import type { Step, TuningData } from "../view/assigns.ts";
 

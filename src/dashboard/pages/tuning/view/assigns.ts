@@ -1,10 +1,10 @@
 /** The assigns of the Tuning page. They describe the open run; what other runs gave is in `Band`. */
 
-import type { SearchData } from "../../../../analysis/trials/search-data.ts";
-import type { TuningAdditions } from "../../../../worker/assigns/tuning.ts";
-import type { GoalLevel } from "../../../../mabeam/platform/index.ts";
-import type { VariableValue } from "../../../../mabeam/variables/index.ts";
-import type { VariableRange } from "../../../../mabeam/tuning/model/index.ts";
+import type { SearchData } from "#analysis/trials/search-data.ts";
+import type { GoalLevel } from "#mabeam/platform/index.ts";
+import type { VariableRange } from "#mabeam/tuning/model/index.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
+import type { TuningAdditions } from "#worker/assigns/tuning.ts";
 import type { Offer } from "../../shared/view/offers.ts";
 import type { SearchReading } from "../../shared/view/search-reading.ts";
 import type { SearchStatus } from "../../shared/view/search-status.ts";
@@ -100,7 +100,7 @@ export interface TuningAssigns extends TuningAdditions {
   readonly data: TuningData | null;
 }
 
-declare module "../../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly tuning: TuningAssigns;
   }

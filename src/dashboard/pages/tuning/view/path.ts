@@ -1,13 +1,13 @@
 /** Reads a variable's path through a run: its versions with their causes, and the values that were tried beside them. */
 
-import { isYourProposal } from "../../../../analysis/run/proposers.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { readSoloTrials } from "../../../../analysis/trials/comparisons.ts";
-import { trialTimesIn } from "../../../../analysis/trials/trial-times.ts";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import { isReturn, readTeam, readTuning } from "../../../../mabeam/platform/index.ts";
-import { findProposal, type Variable, variableOf } from "../../../../mabeam/variables/index.ts";
-import { isProbation, TRIALS_KEPT, type Trial } from "../../../../mabeam/tuning/model/index.ts";
+import { isYourProposal } from "#analysis/run/proposers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { readSoloTrials } from "#analysis/trials/comparisons.ts";
+import { trialTimesIn } from "#analysis/trials/trial-times.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { isReturn, readTeam, readTuning } from "#mabeam/platform/index.ts";
+import { isProbation, TRIALS_KEPT, type Trial } from "#mabeam/tuning/model/index.ts";
+import { findProposal, type Variable, variableOf } from "#mabeam/variables/index.ts";
 import type { LiveTrials, Variable as ShownVariable, Step, TrialMark } from "./assigns.ts";
 
 interface TimedTrial extends TrialMark, Pick<Trial, "epoch" | "proposal"> {}

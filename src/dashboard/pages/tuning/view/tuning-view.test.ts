@@ -1,7 +1,7 @@
 // The path has each version with its cause, and the evidence follows the selected decision.
 
 import { expect, test } from "vitest";
-import { openTuned, workFeature } from "../../../../testing/testkit/sim/tuned-platform.ts";
+import { openTuned, workFeature } from "#testing/testkit/sim/tuned-platform.ts";
 import { createTuningView } from "./tuning-view.ts";
 
 test("a forced value and its rollback each have their cause and their evidence", async () => {

@@ -1,16 +1,15 @@
 /** The Tuning page: one variable over time, the conditions around it, and the evidence of one decision. */
 
-import { readLosses, readLossSeconds } from "../../../../analysis/cluster/losses.ts";
-import { readSurge } from "../../../../analysis/cluster/surge.ts";
-import { joinFaults, listRecent } from "../../../../analysis/faults/fault.ts";
-import { observedSpec } from "../../../../analysis/run/action-role.ts";
-import { isScripted } from "../../../../analysis/run/input-note.ts";
-import type { Run } from "../../../../analysis/run/run.ts";
-import { isTrainingBesideService, readSearchedVariables } from "../../../../analysis/trials/in-play.ts";
-import { readSearch } from "../../../../analysis/trials/read-search.ts";
-import { variableWords } from "../../../../analysis/narration/variable-wording.ts";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import { type LiveView, textParam, type ViewParams } from "../../../../worker/live-view.ts";
+import { readLosses, readLossSeconds } from "#analysis/cluster/losses.ts";
+import { readSurge } from "#analysis/cluster/surge.ts";
+import { joinFaults, listRecent } from "#analysis/faults/fault.ts";
+import { variableWords } from "#analysis/narration/variable-wording.ts";
+import { observedSpec } from "#analysis/run/action-role.ts";
+import { isScripted } from "#analysis/run/input-note.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { isTrainingBesideService, readSearchedVariables } from "#analysis/trials/in-play.ts";
+import { readSearch } from "#analysis/trials/read-search.ts";
+import { SECOND_US } from "#beam/base/index.ts";
 import {
   listServiceObjectives,
   listTeamVariables,
@@ -22,8 +21,9 @@ import {
   readTeam,
   readTrialsOf,
   readVariableValues,
-} from "../../../../mabeam/platform/index.ts";
-import { findProposal, variableOf } from "../../../../mabeam/variables/index.ts";
+} from "#mabeam/platform/index.ts";
+import { findProposal, variableOf } from "#mabeam/variables/index.ts";
+import { type LiveView, textParam, type ViewParams } from "#worker/live-view.ts";
 import { hasPlatform } from "../../shared/view/has-platform.ts";
 import { readOffers } from "../../shared/view/offers.ts";
 import { createSearchReading, type SearchReading } from "../../shared/view/search-reading.ts";

@@ -1,8 +1,8 @@
 /** A team that learns: each row shows what its agent gets wrong, or what it knows where agents train on different classes. */
 import { memo, type ReactNode } from "react";
-import { FIGURES } from "../../../../analysis/figures/named-figures.ts";
-import { labelAgent, listedUpTo } from "../../../../beam/base/index.ts";
-import type { AgentsAdditions, RowNote, TeamData, TeamRow } from "../../../../worker/assigns/agents.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { labelAgent, listedUpTo } from "#beam/base/index.ts";
+import type { AgentsAdditions, RowNote, TeamData, TeamRow } from "#worker/assigns/agents.ts";
 import type { AgentsSlots } from "../../slots/agents-slots.ts";
 import type { LegendEntry } from "../picture.tsx";
 import { fitted } from "../search/scales.ts";

@@ -1,8 +1,8 @@
 /** A user's application on the platform: its supervision tree once, and each process's state in a column for each node. */
 
 import { memo, type ReactNode, useState } from "react";
-import type { ApplicationPictureData } from "../../../../analysis/application/states.ts";
-import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
+import type { ApplicationPictureData } from "#analysis/application/states.ts";
+import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
 import { Agents } from "../cluster/agents.tsx";
 import { describePlatform } from "../cluster/cluster-picture.tsx";
 import type { TuningMarks } from "../cluster/marks.ts";

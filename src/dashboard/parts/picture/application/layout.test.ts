@@ -1,8 +1,8 @@
 /** What a full picture of an application folds, and what it keeps in view. */
 
 import { expect, it } from "vitest";
-import type { PictureRow } from "../../../../analysis/application/states.ts";
-import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
+import type { PictureRow } from "#analysis/application/states.ts";
+import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
 import { type Layout, layOut } from "./layout.ts";
 
 const NODE_COUNT = 20;

@@ -1,7 +1,7 @@
 /** Chooses the rows and the nodes that the application's picture has room for, and places them. */
 
-import { isCellTroubled, isTroubled, type PictureRow } from "../../../../analysis/application/states.ts";
-import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
+import { isCellTroubled, isTroubled, type PictureRow } from "#analysis/application/states.ts";
+import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
 import { listShortNames, measureText } from "./wording.ts";
 
 export interface PlacedRow extends PictureRow {

@@ -1,12 +1,8 @@
 /** One node's column, with a cell for each process, and the column that stands for all nodes that have no room. */
 
 import type { ReactNode } from "react";
-import { FIELD, isCellTroubled, type PictureCell } from "../../../../analysis/application/states.ts";
-import type {
-  ClusterPictureData,
-  PictureNode,
-  PictureRequests,
-} from "../../../../analysis/cluster/picture-data.ts";
+import { FIELD, isCellTroubled, type PictureCell } from "#analysis/application/states.ts";
+import type { ClusterPictureData, PictureNode, PictureRequests } from "#analysis/cluster/picture-data.ts";
 import { NodeDisc } from "../cluster/node-disc.tsx";
 import { Control } from "../control.tsx";
 import { Box, type Fill, Label } from "../shapes.tsx";

@@ -1,10 +1,10 @@
 /** The words of the application's picture, cut to the room that they have, and its text alternative. */
 
-import { writeCount, writeValue } from "../../../../analysis/application/change-text.ts";
-import { FIELD, type PictureCell, type PictureRow } from "../../../../analysis/application/states.ts";
-import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
-import { groupBy, listedUpTo } from "../../../../beam/base/index.ts";
-import type { StateField } from "../../../../beam/world/state-field.ts";
+import { writeCount, writeValue } from "#analysis/application/change-text.ts";
+import { FIELD, type PictureCell, type PictureRow } from "#analysis/application/states.ts";
+import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
+import { groupBy, listedUpTo } from "#beam/base/index.ts";
+import type { StateField } from "#beam/world/state-field.ts";
 
 /** An estimate for the typeface at 13 px. Cells are narrow, so one width for all characters would waste too much. */
 export function measureText(text: string, isBold = false): number {

@@ -1,12 +1,8 @@
 /** The agents on one node of a cluster picture, with their states, interests and ballots. */
 
 import type { ReactNode } from "react";
-import type {
-  ClusterPictureData,
-  PictureAgent,
-  PictureNode,
-} from "../../../../analysis/cluster/picture-data.ts";
-import { labelAgent } from "../../../../beam/base/index.ts";
+import type { ClusterPictureData, PictureAgent, PictureNode } from "#analysis/cluster/picture-data.ts";
+import { labelAgent } from "#beam/base/index.ts";
 import { Control } from "../control.tsx";
 import type { Point } from "../geometry.ts";
 import { BALLOT_MARKS, InterestColour, InterestTag } from "../interest.tsx";

@@ -1,6 +1,6 @@
 /** What runs between the nodes of a cluster picture: links, heartbeats, votes, moves and lost messages. The layout gives the paths. */
 import type { ReactNode } from "react";
-import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
+import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
 import { type Path, type Point, pathData, pointOn } from "../geometry.ts";
 import { Flow, Link, Token } from "../links.tsx";
 import { Badge } from "../shapes.tsx";

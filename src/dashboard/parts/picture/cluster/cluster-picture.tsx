@@ -1,7 +1,7 @@
 /** The platform's nodes as rows, with their requests, agents, elections and faults. It reads no store, so two can stand side by side. */
 
 import { memo, type ReactNode, use, useEffect, useMemo, useState } from "react";
-import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
+import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
 import { useMedia } from "../../widgets/use-media.ts";
 import { Ring } from "../gauges.tsx";
 import type { Path, Point } from "../geometry.ts";

@@ -1,6 +1,6 @@
 // The sides of a partition, and what a stroke across straight links cuts.
 import { expect, test } from "vitest";
-import type { PictureNode } from "../../../../analysis/cluster/picture-data.ts";
+import type { PictureNode } from "#analysis/cluster/picture-data.ts";
 import { onEllipse } from "../geometry.ts";
 import { actionOf, incompleteCut, sidesOf } from "./cuts.ts";
 

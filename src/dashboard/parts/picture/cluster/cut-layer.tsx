@@ -1,7 +1,7 @@
 /** The ground of the cluster picture, on which a stroke cuts links. */
 import { type ReactNode, useRef } from "react";
-import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
-import type { Action } from "../../../../worker/protocol.ts";
+import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
+import type { Action } from "#worker/protocol.ts";
 import { Link } from "../links.tsx";
 import type { Segment } from "../segments.ts";
 import { useCutDrag } from "../use-cut-drag.ts";

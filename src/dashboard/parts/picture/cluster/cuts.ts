@@ -1,10 +1,10 @@
 /** Turns a stroke across the cluster picture into an action, and finds what an incomplete cut has left connected. */
 
-import { partitionOf } from "../../../../analysis/cluster/partition.ts";
-import type { ClusterPictureData } from "../../../../analysis/cluster/picture-data.ts";
-import { nodeName } from "../../../../beam/base/index.ts";
-import { sum } from "../../../../beam/numeric/index.ts";
-import type { Action } from "../../../../worker/protocol.ts";
+import { partitionOf } from "#analysis/cluster/partition.ts";
+import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { Point } from "../geometry.ts";
 import { type Segment, segmentsCross, turn } from "../segments.ts";
 

@@ -1,7 +1,7 @@
 /** What the cluster picture can mark of the tuning loop. Its caller chooses what to show. */
 
-import type { ballotOf } from "../../../../analysis/narration/vote-wording.ts";
-import type { InterestRow, VoteReading } from "../../../../mabeam/platform/index.ts";
+import type { ballotOf } from "#analysis/narration/vote-wording.ts";
+import type { InterestRow, VoteReading } from "#mabeam/platform/index.ts";
 import type { Note } from "./wording.ts";
 
 export interface TuningMarks {

@@ -1,7 +1,7 @@
 /** The circle of a node in a cluster picture, in the colours of its state, with its election timer. */
 
 import type { ReactNode } from "react";
-import type { ClusterPictureData, PictureNode } from "../../../../analysis/cluster/picture-data.ts";
+import type { ClusterPictureData, PictureNode } from "#analysis/cluster/picture-data.ts";
 import { Ring } from "../gauges.tsx";
 import type { Point } from "../geometry.ts";
 import { type Fill, NodeShape } from "../shapes.tsx";

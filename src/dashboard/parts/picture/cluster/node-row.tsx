@@ -1,7 +1,7 @@
 /** One node as a row. Its slab and its requests lie under the ground that a stroke cuts on, and its controls above. */
 
 import type { ReactNode } from "react";
-import type { PictureNode, PictureRequests } from "../../../../analysis/cluster/picture-data.ts";
+import type { PictureNode, PictureRequests } from "#analysis/cluster/picture-data.ts";
 import { Control } from "../control.tsx";
 import { translate } from "../geometry.ts";
 import { Badge, Label } from "../shapes.tsx";

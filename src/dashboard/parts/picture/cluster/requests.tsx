@@ -8,8 +8,8 @@ import {
   type PictureClients,
   type PictureQueue,
   type PictureRequests,
-} from "../../../../analysis/cluster/picture-data.ts";
-import { formatCount } from "../../../../analysis/figures/numbers.ts";
+} from "#analysis/cluster/picture-data.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
 import { Control } from "../control.tsx";
 import { type Point, pathData, translate } from "../geometry.ts";
 import { Flow } from "../links.tsx";

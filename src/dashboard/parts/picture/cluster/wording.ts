@@ -8,8 +8,8 @@ import {
   type PictureNode,
   type PictureQueue,
   type PictureRequests,
-} from "../../../../analysis/cluster/picture-data.ts";
-import { labelAgent, percentText, pluralize } from "../../../../beam/base/index.ts";
+} from "#analysis/cluster/picture-data.ts";
+import { labelAgent, percentText, pluralize } from "#beam/base/index.ts";
 import type { Tone } from "../tone.ts";
 
 export interface Note {

@@ -1,6 +1,6 @@
 /** The horizontal lines of a plot: its ticks, and the objective. */
 import type { ReactNode } from "react";
-import { figureText } from "../../../../analysis/trials/wording.ts";
+import { figureText } from "#analysis/trials/wording.ts";
 import { Label } from "../shapes.tsx";
 import { type FigureAxis, textWidth } from "./scales.ts";
 import "./search.css";

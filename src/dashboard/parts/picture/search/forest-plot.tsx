@@ -1,15 +1,9 @@
 /** A trial's evidence as a forest plot: the change that each node or agent has measured, above the pooled result. */
 import type { ReactNode } from "react";
-import type { SearchData } from "../../../../analysis/trials/search-data.ts";
-import {
-  changeText,
-  effectText,
-  figureText,
-  hasMixedPast,
-  verdictLabel,
-} from "../../../../analysis/trials/wording.ts";
-import { lowerMedian } from "../../../../beam/numeric/index.ts";
-import type { Effect } from "../../../../mabeam/platform/index.ts";
+import type { SearchData } from "#analysis/trials/search-data.ts";
+import { changeText, effectText, figureText, hasMixedPast, verdictLabel } from "#analysis/trials/wording.ts";
+import { lowerMedian } from "#beam/numeric/index.ts";
+import type { Effect } from "#mabeam/platform/index.ts";
 import { type Canvas, Picture } from "../picture.tsx";
 import { Label } from "../shapes.tsx";
 import type { Tone } from "../tone.ts";

@@ -1,8 +1,8 @@
 /** The labels of a search's plot: the current and the proposed value above it with the legend, and the tried values below. */
 
 import type { ReactNode } from "react";
-import { formatSeconds } from "../../../../analysis/figures/numbers.ts";
-import type { Place, SearchData } from "../../../../analysis/trials/search-data.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import type { Place, SearchData } from "#analysis/trials/search-data.ts";
 import { Box, Label } from "../shapes.tsx";
 import { MARGIN } from "./figure-grid.tsx";
 import { placeText, textWidth, withoutOverlap } from "./scales.ts";

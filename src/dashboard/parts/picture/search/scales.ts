@@ -1,6 +1,6 @@
 /** Where values stand in the pictures of a search: a variable along its axis, and a measured figure along the other. */
 
-import type { VariableSpec, VariableValue } from "../../../../mabeam/variables/index.ts";
+import type { VariableSpec, VariableValue } from "#mabeam/variables/index.ts";
 import { listMultiples, roundAbove } from "../../charts/ticks.ts";
 import { valueText } from "../../variables/variable-values.ts";
 

@@ -1,6 +1,6 @@
 /** What the parts of a search's picture share: its axes, and the colours and words of its values. */
-import type { Place, SearchData, SearchPoint, Standing } from "../../../../analysis/trials/search-data.ts";
-import { figureText } from "../../../../analysis/trials/wording.ts";
+import type { Place, SearchData, SearchPoint, Standing } from "#analysis/trials/search-data.ts";
+import { figureText } from "#analysis/trials/wording.ts";
 import type { Tone } from "../tone.ts";
 import { type VariableAxis, variableAxis } from "./scales.ts";
 

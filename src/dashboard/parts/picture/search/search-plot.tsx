@@ -1,7 +1,7 @@
 /** The values that have been tried: points with intervals for a number, bars for categories, and a map for two variables. */
 import type { ReactNode } from "react";
-import type { Place, SearchData, SearchPoint } from "../../../../analysis/trials/search-data.ts";
-import { figureText } from "../../../../analysis/trials/wording.ts";
+import type { Place, SearchData, SearchPoint } from "#analysis/trials/search-data.ts";
+import { figureText } from "#analysis/trials/wording.ts";
 import type { Point } from "../geometry.ts";
 import { Link } from "../links.tsx";
 import { type Canvas, Picture } from "../picture.tsx";

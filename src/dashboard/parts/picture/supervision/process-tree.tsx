@@ -5,9 +5,9 @@
  * Invariant: the focus stays on the tree and `aria-activedescendant` names the item, so items may vanish under it.
  */
 import { type KeyboardEvent, type ReactNode, useId, useMemo, useRef, useState } from "react";
-import { groupBy, listedUpTo } from "../../../../beam/base/index.ts";
-import type { Relation } from "../../../../worker/assigns/supervision.ts";
-import type { SupervisionAssigns } from "../../../../worker/assigns/views.ts";
+import { groupBy, listedUpTo } from "#beam/base/index.ts";
+import type { Relation } from "#worker/assigns/supervision.ts";
+import type { SupervisionAssigns } from "#worker/assigns/views.ts";
 import { Button } from "../../widgets/button.tsx";
 import { useContainerSize } from "../../widgets/use-container-size.ts";
 import { ARROW_WORDS, type CrashArrow, CrashArrows, describeArrows, routeCrash } from "./crash-arrows.tsx";

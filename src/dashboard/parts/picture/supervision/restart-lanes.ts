@@ -1,8 +1,8 @@
 /** A restart as one lifeline per process, with numbered marks and the reason for each, and as one sentence. */
 
-import { formatExactSeconds } from "../../../../analysis/figures/numbers.ts";
-import { groupBy, listed, pluralize } from "../../../../beam/base/index.ts";
-import type { Restart, RestartStep } from "../../../../worker/assigns/supervision.ts";
+import { formatExactSeconds } from "#analysis/figures/numbers.ts";
+import { groupBy, listed, pluralize } from "#beam/base/index.ts";
+import type { Restart, RestartStep } from "#worker/assigns/supervision.ts";
 import { formatDuration } from "../../widgets/format.ts";
 import type { TopicOutcome } from "../topic.tsx";
 

@@ -3,7 +3,7 @@
  * takes microseconds, so the axis is the order of the steps. Of a large tree it draws the rows that matter, and counts the rest.
  */
 import { type ReactNode, use } from "react";
-import type { Restart } from "../../../../worker/assigns/supervision.ts";
+import type { Restart } from "#worker/assigns/supervision.ts";
 import { formatDuration } from "../../widgets/format.ts";
 import { counted, shortened, shortenLabel } from "../../widgets/words.ts";
 import { Control } from "../control.tsx";

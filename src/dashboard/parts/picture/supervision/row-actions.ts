@@ -3,8 +3,8 @@
  * suspended.
  */
 
-import type { SupervisionRow } from "../../../../worker/assigns/views.ts";
-import type { Action } from "../../../../worker/protocol.ts";
+import type { SupervisionRow } from "#worker/assigns/views.ts";
+import type { Action } from "#worker/protocol.ts";
 
 /** Kills a row's process, crashes a running node or restarts a crashed one. Null for a row without a living process. */
 export function rowAction({ kind, state, id, pid }: SupervisionRow): Action | null {

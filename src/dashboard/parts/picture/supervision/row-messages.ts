@@ -1,7 +1,7 @@
 /** The supervision tree in words. Terms are those of OTP, unchanged. */
 
-import type { Relation } from "../../../../worker/assigns/supervision.ts";
-import type { PreviewMark } from "../../../../worker/assigns/views.ts";
+import type { Relation } from "#worker/assigns/supervision.ts";
+import type { PreviewMark } from "#worker/assigns/views.ts";
 
 /** The labels for an exit preview's effect on a row. */
 export const MARK_WORDS: Readonly<Record<PreviewMark, string>> = {

@@ -1,7 +1,7 @@
 /** The processes that the picture may draw, each under its supervisor, or else under the process that started it with a link. */
 
-import { labelAgent } from "../../../../beam/base/index.ts";
-import type { SupervisionAssigns, SupervisionRow } from "../../../../worker/assigns/views.ts";
+import { labelAgent } from "#beam/base/index.ts";
+import type { SupervisionAssigns, SupervisionRow } from "#worker/assigns/views.ts";
 
 /** A process that is gone for good has only the first fields. */
 export type Entry = Pick<SupervisionRow, "id" | "parent" | "label" | "kind"> &

@@ -1,6 +1,6 @@
 /** A tree of three pools, in boxes of several sizes. */
 import { expect, it } from "vitest";
-import type { SupervisionAssigns, SupervisionRow } from "../../../../worker/assigns/views.ts";
+import type { SupervisionAssigns, SupervisionRow } from "#worker/assigns/views.ts";
 import { routeCrash } from "./crash-arrows.tsx";
 import { chooseCrashRoute } from "./tree-entries.ts";
 import { layOutToFit, needOfTree } from "./tree-fit.ts";

@@ -3,8 +3,8 @@
  * are an indented list. What is too tall is collapsed.
  */
 
-import { sumBy } from "../../../../beam/numeric/index.ts";
-import type { SupervisionAssigns } from "../../../../worker/assigns/views.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { SupervisionAssigns } from "#worker/assigns/views.ts";
 import { chooseCrashRoute } from "./tree-entries.ts";
 import { type FoldOptions, foldTree, linesOf, type TreeItem } from "./tree-fold.ts";
 import { countText, layOutTree, type PlacedItem, type TreeLayout, textPx, topLinks } from "./tree-layout.ts";

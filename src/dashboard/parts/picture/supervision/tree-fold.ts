@@ -1,8 +1,8 @@
 /** Chooses which of a node's processes the picture draws, and folds the others into counts. */
 
-import { groupBy } from "../../../../beam/base/index.ts";
-import { EVALUATOR_LABEL } from "../../../../beam/world/console.ts";
-import type { SupervisionAssigns } from "../../../../worker/assigns/views.ts";
+import { groupBy } from "#beam/base/index.ts";
+import { EVALUATOR_LABEL } from "#beam/world/console.ts";
+import type { SupervisionAssigns } from "#worker/assigns/views.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { MARK_WORDS } from "./row-messages.ts";
 import {

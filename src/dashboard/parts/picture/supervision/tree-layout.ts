@@ -1,6 +1,6 @@
 /** Places a folded tree on a grid of lines, in pixels, and routes its edges, links and monitors around the labels. */
 
-import type { Relation } from "../../../../worker/assigns/supervision.ts";
+import type { Relation } from "#worker/assigns/supervision.ts";
 import { formatCount } from "../../widgets/format.ts";
 import { linesOf, type TreeItem } from "./tree-fold.ts";
 

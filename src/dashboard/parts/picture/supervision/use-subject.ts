@@ -1,8 +1,8 @@
 /** The process that the live picture is about: the selected one, followed across its restarts, or else one worth killing. */
 
 import { use, useEffect, useState } from "react";
-import { EVALUATOR_LABEL } from "../../../../beam/world/console.ts";
-import type { SupervisionAssigns, SupervisionRow } from "../../../../worker/assigns/views.ts";
+import { EVALUATOR_LABEL } from "#beam/world/console.ts";
+import type { SupervisionAssigns, SupervisionRow } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../page.ts";
 import { ShowsOpenRun } from "../../../shell/incident-line.tsx";
 import { uiStore } from "../../../shell/state/hooks.ts";

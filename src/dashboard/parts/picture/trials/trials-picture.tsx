@@ -1,7 +1,7 @@
 /** Where a study has looked, in its first two parameters, beside the trials of each worker over time. */
 
 import type { ReactNode } from "react";
-import type { StudyData, TrialData } from "../../../../analysis/trials/study-data.ts";
+import type { StudyData, TrialData } from "#analysis/trials/study-data.ts";
 import { counted, shortened } from "../../widgets/words.ts";
 import { TimeAxis } from "../axes.tsx";
 import type { Point } from "../geometry.ts";

@@ -1,7 +1,7 @@
 /** The outcome, action and picture of a study of any objective function. */
 
-import type { StudyData } from "../../../../analysis/trials/study-data.ts";
-import type { ViewName } from "../../../../worker/assigns/views.ts";
+import type { StudyData } from "#analysis/trials/study-data.ts";
+import type { ViewName } from "#worker/assigns/views.ts";
 import { counted } from "../../widgets/words.ts";
 import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../contract.ts";
 import { TrialsPicture, valueText } from "./trials-picture.tsx";

@@ -5,13 +5,13 @@ import {
   type BandRun,
   listBaselines,
   planFixedRun,
-} from "../../../../analysis/variants/band-runs.ts";
-import { readBandSubject } from "../../../../analysis/variants/band-subject.ts";
-import { DAY } from "../../../../analysis/variants/day.ts";
-import type { RunSource } from "../../../../analysis/variants/open-variant.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { assert, ensure } from "../../../../beam/base/index.ts";
-import { loadSimd } from "../../../../worker/load-simd.ts";
+} from "#analysis/variants/band-runs.ts";
+import { readBandSubject } from "#analysis/variants/band-subject.ts";
+import { DAY } from "#analysis/variants/day.ts";
+import type { RunSource } from "#analysis/variants/open-variant.ts";
+import { assert, ensure } from "#beam/base/index.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
+import { loadSimd } from "#worker/load-simd.ts";
 import { DAY_RUN } from "../recording.ts";
 
 export async function openDay(): Promise<{

@@ -2,27 +2,27 @@
 
 import { type FormEvent, type ReactNode, useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
-import { answerSearch } from "../../../../analysis/experiments/search-answer.ts";
-import { advisedRun, planSearch } from "../../../../analysis/experiments/search-plan.ts";
-import { searchCsv } from "../../../../analysis/experiments/search-table.ts";
+import { answerSearch } from "#analysis/experiments/search-answer.ts";
+import { advisedRun, planSearch } from "#analysis/experiments/search-plan.ts";
+import { searchCsv } from "#analysis/experiments/search-table.ts";
 import type {
   ComparisonRow,
   SearchAnswer,
   SearchPlan,
   SearchSpace,
-} from "../../../../analysis/experiments/search-types.ts";
-import { labelVariable } from "../../../../analysis/narration/variable-wording.ts";
-import { err, listed, pluralize, type Result, SECOND_US } from "../../../../beam/base/index.ts";
-import { RANGES_PARAMETER } from "../../../../mabeam/tuning/model/index.ts";
-import { MenuButton } from "../../../parts/aria/menu-button.tsx";
+} from "#analysis/experiments/search-types.ts";
+import { labelVariable } from "#analysis/narration/variable-wording.ts";
+import { err, listed, pluralize, type Result, SECOND_US } from "#beam/base/index.ts";
+import { RANGES_PARAMETER } from "#mabeam/tuning/model/index.ts";
 import type { PageProps } from "../../../page.ts";
+import { MenuButton } from "../../../parts/aria/menu-button.tsx";
 import { type PlainColumn, PlainTable } from "../../../parts/plain-table.tsx";
+import { Button } from "../../../parts/widgets/button.tsx";
+import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
 import { useSession } from "../../../shell/session-context.tsx";
 import { runStore, uiStore } from "../../../shell/state/hooks.ts";
 import { addNotice, setPage } from "../../../shell/state/ui-store.ts";
 import { parseTime } from "../../../shell/state/url-state.ts";
-import { Button } from "../../../parts/widgets/button.tsx";
-import { EmptyState } from "../../../parts/widgets/empty-state.tsx";
 import { exportEntries } from "../sweep/export.ts";
 import type { BaseRun } from "../sweep/form.ts";
 import { dismissWayBack, focusPage, openMeasuredRun, pageOfRun, useBaseRun } from "../sweep/open-run.ts";

@@ -1,12 +1,12 @@
 /** Runs and stores the newest search. It goes on while another page or one of its runs is open, and is saved when it ends. */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { RunOrder } from "../../../../analysis/experiments/order.ts";
-import type { SearchPlan, SearchState } from "../../../../analysis/experiments/search-types.ts";
-import { labelVariable } from "../../../../analysis/narration/variable-wording.ts";
-import { pluralize } from "../../../../beam/base/index.ts";
-import { runSearch } from "../../../../worker/run-search.ts";
-import { codeIn } from "../../../../worker/user-code.ts";
+import type { RunOrder } from "#analysis/experiments/order.ts";
+import type { SearchPlan, SearchState } from "#analysis/experiments/search-types.ts";
+import { labelVariable } from "#analysis/narration/variable-wording.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { runSearch } from "#worker/run-search.ts";
+import { codeIn } from "#worker/user-code.ts";
 import type { Item } from "../../../shell/saved/items.ts";
 import { openMeasurement, saveMeasurement } from "../../../shell/saved/measurements.ts";
 import { askBeforeLeaving } from "../../../shell/saved/tab.ts";

@@ -2,10 +2,10 @@
 // @vitest-environment happy-dom
 
 import { expect, test, vi } from "vitest";
-import { answerSearch } from "../../../../analysis/experiments/search-answer.ts";
-import { listGrid } from "../../../../analysis/experiments/search-grid.ts";
-import { advisedRun, planSearch } from "../../../../analysis/experiments/search-plan.ts";
-import { ok } from "../../../../beam/base/index.ts";
+import { answerSearch } from "#analysis/experiments/search-answer.ts";
+import { listGrid } from "#analysis/experiments/search-grid.ts";
+import { advisedRun, planSearch } from "#analysis/experiments/search-plan.ts";
+import { ok } from "#beam/base/index.ts";
 import { saveMeasurement } from "../../../shell/saved/measurements.ts";
 import { adviceStore, startSearch, stopSearch } from "./advice-store.ts";
 import { plotOf, plottedTrials } from "./plot-data.ts";

@@ -1,9 +1,9 @@
 // The marks of the trials, on a made-up service that loses requests below 8 workers and needs too much memory above 12.
 
 import { describe, expect, test } from "vitest";
-import { answerSearch } from "../../../../analysis/experiments/search-answer.ts";
-import { listGrid } from "../../../../analysis/experiments/search-grid.ts";
-import { planSearch } from "../../../../analysis/experiments/search-plan.ts";
+import { answerSearch } from "#analysis/experiments/search-answer.ts";
+import { listGrid } from "#analysis/experiments/search-grid.ts";
+import { planSearch } from "#analysis/experiments/search-plan.ts";
 import { listLegend, plottedTrials } from "./plot-data.ts";
 
 const domain = { current: 3, min: 2, max: 40, isWhole: true, isLog: true };

@@ -1,21 +1,17 @@
 /** A search's trials as plots: one for each variable, with a dot for each trial over its value. */
 
-import { placeOf } from "../../../../analysis/experiments/search-grid.ts";
-import { isInside } from "../../../../analysis/experiments/search-ranges.ts";
-import { listBrokenLimits } from "../../../../analysis/experiments/search-ranking.ts";
-import type {
-  SearchAnswer,
-  SearchTrial,
-  SearchVariable,
-} from "../../../../analysis/experiments/search-types.ts";
-import type { SweepValue } from "../../../../analysis/experiments/sweep.ts";
-import { marksOf, markText } from "../../../../analysis/experiments/sweep-runs.ts";
-import { limitText, pointText, resultText } from "../../../../analysis/experiments/sweep-text.ts";
-import { formatCount, formatNumber } from "../../../../analysis/figures/numbers.ts";
-import { labelVariable, withCapitalArticle } from "../../../../analysis/narration/variable-wording.ts";
-import { listed } from "../../../../beam/base/index.ts";
-import { median } from "../../../../beam/numeric/index.ts";
-import { hasOneValue, type VariableRange } from "../../../../mabeam/tuning/model/index.ts";
+import { placeOf } from "#analysis/experiments/search-grid.ts";
+import { isInside } from "#analysis/experiments/search-ranges.ts";
+import { listBrokenLimits } from "#analysis/experiments/search-ranking.ts";
+import type { SearchAnswer, SearchTrial, SearchVariable } from "#analysis/experiments/search-types.ts";
+import type { SweepValue } from "#analysis/experiments/sweep.ts";
+import { marksOf, markText } from "#analysis/experiments/sweep-runs.ts";
+import { limitText, pointText, resultText } from "#analysis/experiments/sweep-text.ts";
+import { formatCount, formatNumber } from "#analysis/figures/numbers.ts";
+import { labelVariable, withCapitalArticle } from "#analysis/narration/variable-wording.ts";
+import { listed } from "#beam/base/index.ts";
+import { median } from "#beam/numeric/index.ts";
+import { hasOneValue, type VariableRange } from "#mabeam/tuning/model/index.ts";
 import type { XyAxis, XyData, XyDot, XySeries } from "../../../parts/charts/chart-types.ts";
 import { roundTicks } from "../../../parts/charts/ticks.ts";
 import { fitted, textWidth, withoutOverlap } from "../../../parts/picture/search/scales.ts";

@@ -1,9 +1,9 @@
 /** The trials of a search: a small plot for each variable, with its range shaded and its start marked. */
 
 import { type ReactNode, useMemo, useRef, useState } from "react";
-import type { SearchAnswer, SearchVariable } from "../../../../analysis/experiments/search-types.ts";
-import { labelVariable } from "../../../../analysis/narration/variable-wording.ts";
-import { hasOneValue } from "../../../../mabeam/tuning/model/index.ts";
+import type { SearchAnswer, SearchVariable } from "#analysis/experiments/search-types.ts";
+import { labelVariable } from "#analysis/narration/variable-wording.ts";
+import { hasOneValue } from "#mabeam/tuning/model/index.ts";
 import { XyChart } from "../../../parts/charts/xy-chart.tsx";
 import { useContainerSize } from "../../../parts/widgets/use-container-size.ts";
 import { useRunPicker } from "../use-run-picker.ts";

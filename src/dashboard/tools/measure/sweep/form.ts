@@ -1,9 +1,9 @@
 /** The form of a sweep. It lives in the page's parameters as text, so a link restores it. */
 
-import type { RunOrder } from "../../../../analysis/experiments/order.ts";
-import { type Factor, findFactor, planSweep, type SweepPlan } from "../../../../analysis/experiments/sweep.ts";
-import { err, type Result, SECOND_US } from "../../../../beam/base/index.ts";
-import type { InputRecord } from "../../../../beam/world/input.ts";
+import type { RunOrder } from "#analysis/experiments/order.ts";
+import { type Factor, findFactor, planSweep, type SweepPlan } from "#analysis/experiments/sweep.ts";
+import { err, type Result, SECOND_US } from "#beam/base/index.ts";
+import type { InputRecord } from "#beam/world/input.ts";
 import type { Params } from "../../../shell/state/ui-store.ts";
 import { parseTime, SEED_MAX } from "../../../shell/state/url-state.ts";
 

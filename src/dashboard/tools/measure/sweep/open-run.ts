@@ -1,7 +1,7 @@
 /** The open run as the base of a sweep or a search, and the way from one of their runs to the dashboard and back. */
 
-import type { SweepJob } from "../../../../analysis/experiments/sweep.ts";
-import type { SweepRun } from "../../../../analysis/experiments/sweep-runs.ts";
+import type { SweepJob } from "#analysis/experiments/sweep.ts";
+import type { SweepRun } from "#analysis/experiments/sweep-runs.ts";
 import { firstPageOfRun, type PageId } from "../../../shell/navigation/index.ts";
 import { identifyRun } from "../../../shell/saved/measurements.ts";
 import { markRunSaved } from "../../../shell/saved/tab.ts";

@@ -5,11 +5,11 @@ import {
   type AnsweredRun,
   comparableValues,
   type SweepAnswer,
-} from "../../../../analysis/experiments/sweep-answer.ts";
-import { markText } from "../../../../analysis/experiments/sweep-runs.ts";
-import { limitText, pointText, resultText } from "../../../../analysis/experiments/sweep-text.ts";
-import { variableTitle, withCapitalArticle } from "../../../../analysis/narration/variable-wording.ts";
-import { median } from "../../../../beam/numeric/index.ts";
+} from "#analysis/experiments/sweep-answer.ts";
+import { markText } from "#analysis/experiments/sweep-runs.ts";
+import { limitText, pointText, resultText } from "#analysis/experiments/sweep-text.ts";
+import { variableTitle, withCapitalArticle } from "#analysis/narration/variable-wording.ts";
+import { median } from "#beam/numeric/index.ts";
 import type { XyData, XyDot } from "../../../parts/charts/chart-types.ts";
 import { fitAxis } from "../../../parts/charts/fit-axis.ts";
 

@@ -1,10 +1,10 @@
 /** The plot of a sweep, or the same runs as a table. */
 
 import { type ReactNode, useMemo, useRef, useState } from "react";
-import { listPlatformFigures } from "../../../../analysis/experiments/metric-list.ts";
-import type { SweepAnswer } from "../../../../analysis/experiments/sweep-answer.ts";
-import { resultText } from "../../../../analysis/experiments/sweep-text.ts";
-import { isModelResult, type ResultSpec } from "../../../../beam/world/run-result.ts";
+import { listPlatformFigures } from "#analysis/experiments/metric-list.ts";
+import type { SweepAnswer } from "#analysis/experiments/sweep-answer.ts";
+import { resultText } from "#analysis/experiments/sweep-text.ts";
+import { isModelResult, type ResultSpec } from "#beam/world/run-result.ts";
 import { XyChart } from "../../../parts/charts/xy-chart.tsx";
 import { PlainTable } from "../../../parts/plain-table.tsx";
 import { Button } from "../../../parts/widgets/button.tsx";

@@ -1,12 +1,12 @@
 /** Runs and stores the newest sweep. It goes on while another page or one of its runs is open, and is saved when it ends. */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { SweepPlan } from "../../../../analysis/experiments/sweep.ts";
-import { labelVariable } from "../../../../analysis/narration/variable-wording.ts";
-import { pluralize } from "../../../../beam/base/index.ts";
-import { createExperimentPool, type ExperimentPool, poolSizeFor } from "../../../../worker/experiment-pool.ts";
-import { runRefinedSweep, runSweep, type SweepProgress } from "../../../../worker/experiments.ts";
-import { startExperimentWorker } from "../../../../worker/start-experiment-worker.ts";
+import type { SweepPlan } from "#analysis/experiments/sweep.ts";
+import { labelVariable } from "#analysis/narration/variable-wording.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { createExperimentPool, type ExperimentPool, poolSizeFor } from "#worker/experiment-pool.ts";
+import { runRefinedSweep, runSweep, type SweepProgress } from "#worker/experiments.ts";
+import { startExperimentWorker } from "#worker/start-experiment-worker.ts";
 import type { Item } from "../../../shell/saved/items.ts";
 import { openMeasurement, saveMeasurement } from "../../../shell/saved/measurements.ts";
 import { askBeforeLeaving } from "../../../shell/saved/tab.ts";

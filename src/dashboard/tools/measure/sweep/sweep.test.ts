@@ -1,9 +1,9 @@
 // The Sweep page's form and plot, as data. e2e/sweep.spec.ts uses the page.
 
 import { expect, test } from "vitest";
-import type { Factor } from "../../../../analysis/experiments/sweep.ts";
-import { answerSweep } from "../../../../analysis/experiments/sweep-answer.ts";
-import { sweepRunOf } from "../../../../analysis/experiments/sweep-runs.ts";
+import type { Factor } from "#analysis/experiments/sweep.ts";
+import { answerSweep } from "#analysis/experiments/sweep-answer.ts";
+import { sweepRunOf } from "#analysis/experiments/sweep-runs.ts";
 import { type BaseRun, formOf, planOf } from "./form.ts";
 import { plotOf, plottedRuns } from "./plot-data.ts";
 

@@ -7,8 +7,8 @@
  * A restarted server recovers its entries from its peers; without peers they are lost.
  */
 
-import type { Context, Module, Term } from "../../../../beam/kernel/index.ts";
-import { cast } from "../../../../beam/otp/index.ts";
+import type { Context, Module, Term } from "#beam/kernel/index.ts";
+import { cast } from "#beam/otp/index.ts";
 import {
   backendModule,
   hasMetadata,

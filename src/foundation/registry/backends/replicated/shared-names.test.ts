@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { CALM_NETWORK, type NetworkProfile } from "../../../../testing/testkit/raft/cluster.ts";
-import { ServiceCluster } from "../../../../testing/testkit/raft/service-cluster.ts";
-import { createPrng, SECOND_US } from "../../../../beam/base/index.ts";
-import { type Context, type Node, Pid, receive, type Term } from "../../../../beam/kernel/index.ts";
+import { createPrng, SECOND_US } from "#beam/base/index.ts";
+import { type Context, type Node, Pid, receive, type Term } from "#beam/kernel/index.ts";
+import { CALM_NETWORK, type NetworkProfile } from "#testing/testkit/raft/cluster.ts";
+import { ServiceCluster } from "#testing/testkit/raft/service-cluster.ts";
 import {
   lookup,
   PROCESS_REGISTRY,

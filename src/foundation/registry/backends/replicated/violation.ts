@@ -5,9 +5,9 @@
  * N6  When a name was granted twice, all but the best claim give it up as soon as a server knows of both.
  */
 
-import { nodeName } from "../../../../beam/base/index.ts";
-import type { Process } from "../../../../beam/kernel/index.ts";
-import { sameTerm, serverStateOf } from "../../../../beam/otp/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Process } from "#beam/kernel/index.ts";
+import { sameTerm, serverStateOf } from "#beam/otp/index.ts";
 import { PROCESS_REGISTRY, type RegistryEntry, type RegistryState } from "../../index.ts";
 import { bestClaim, isNewerVersion, type Replica, standingClaims } from "./replicas.ts";
 import type { ReplicatedState } from "./replicated-backend.ts";

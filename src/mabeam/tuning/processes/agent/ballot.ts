@@ -4,9 +4,12 @@
  * interests, it votes on a live change for its own interest instead.
  */
 
-import type { Context } from "../../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { SCORE_MAX } from "#ml/learning/index.ts";
+import type { AgentState, Evaluation, MeasuredComparison } from "../../../agents/agent-state.ts";
+import { queueJob } from "../../../agents/jobs.ts";
+import { finishVote } from "../../../agents/votes.ts";
 import { localView } from "../../../coordination/index.ts";
-import { SCORE_MAX } from "../../../../ml/learning/index.ts";
 import { keyOfValues, stateOf, valuesOf } from "../../../protocols/index.ts";
 import { findProposal, type Proposal, stanceOf } from "../../../variables/index.ts";
 import { findInterest, stanceText } from "../../interests/index.ts";
@@ -25,9 +28,6 @@ import {
   TUNING,
   type Verdict,
 } from "../../model/index.ts";
-import type { AgentState, Evaluation, MeasuredComparison } from "../../../agents/agent-state.ts";
-import { queueJob } from "../../../agents/jobs.ts";
-import { finishVote } from "../../../agents/votes.ts";
 import { measureChanges } from "../compare.ts";
 import { loopView, tellCoordinator } from "../node/view.ts";
 import { memberOf, withMember } from "./state.ts";

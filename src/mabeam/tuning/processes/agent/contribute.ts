@@ -1,24 +1,24 @@
 /** An agent's part in the trials that agents measure: one report in each round, sent to the coordinator. */
 
-import { memoizeByObject } from "../../../../beam/base/index.ts";
-import type { Context, Term } from "../../../../beam/kernel/index.ts";
-import { getDataset } from "../../../agents/core/index.ts";
-import { localView } from "../../../coordination/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import {
   type Dataset,
   flopsOfForward,
   isPending,
   type PackedModel,
   validationOf,
-} from "../../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
+import type { AgentState } from "../../../agents/agent-state.ts";
+import { getDataset } from "../../../agents/core/index.ts";
+import { canComputeNow, roleOf } from "../../../agents/role.ts";
+import { localView } from "../../../coordination/index.ts";
 import { type Behaviour, behaviourOf, DELAY_US } from "../../../protocols/index.ts";
 import { findProposal, variableOf } from "../../../variables/index.ts";
 import { ROUND_US } from "../../log/index.ts";
 import { costUsOf, measurePaired, Z_95 } from "../../measure/index.ts";
 import type { Measurement, Report, Sampling } from "../../model/index.ts";
 import { isRunning, type LoopView, loopOf, type Trial, TUNING } from "../../model/index.ts";
-import type { AgentState } from "../../../agents/agent-state.ts";
-import { canComputeNow, roleOf } from "../../../agents/role.ts";
 import { measureChanges } from "../compare.ts";
 import { loopView, tellCoordinator } from "../node/view.ts";
 import { type Contribution, flopsIn, lastGoodOf, measureFor, memberOf, withMember } from "./state.ts";

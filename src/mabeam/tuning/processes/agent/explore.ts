@@ -3,19 +3,17 @@
  * ask for a trial of the most promising. It counts intervals, so that it goes on while a role keeps the agent from training.
  */
 
-import { createPrng } from "../../../../beam/base/index.ts";
-import type { Context, Term } from "../../../../beam/kernel/index.ts";
-import { momentsOf, varianceOf } from "../../../../beam/numeric/index.ts";
+import { createPrng } from "#beam/base/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import { momentsOf, varianceOf } from "#beam/numeric/index.ts";
+import type { AgentState, TrialResult } from "../../../agents/agent-state.ts";
+import { roleOf } from "../../../agents/role.ts";
+import { reportTrial } from "../../../agents/search.ts";
+import { trialPauseTasks } from "../../../agents/settings.ts";
 import { localView } from "../../../coordination/index.ts";
 import { behaviourOf } from "../../../protocols/index.ts";
 import { changeOf, checkValue, isUndecidedOrPending, variableOf } from "../../../variables/index.ts";
-import {
-  compareLosses,
-  type Losses,
-  sampleLosses,
-  withFewValues,
-  Z_95,
-} from "../../measure/index.ts";
+import { compareLosses, type Losses, sampleLosses, withFewValues, Z_95 } from "../../measure/index.ts";
 import type { Exploration, FeatureVariable, Measurement } from "../../model/index.ts";
 import {
   agreedValues,
@@ -45,10 +43,6 @@ import {
   isNumeric,
   type SearchPosition,
 } from "../../search/index.ts";
-import type { AgentState, TrialResult } from "../../../agents/agent-state.ts";
-import { roleOf } from "../../../agents/role.ts";
-import { reportTrial } from "../../../agents/search.ts";
-import { trialPauseTasks } from "../../../agents/settings.ts";
 import { scored } from "../compare.ts";
 import { levelLog } from "../evidence-log.ts";
 import { loopView, tellCoordinator } from "../node/view.ts";

@@ -3,14 +3,14 @@
  * is on probation, and takes it back when the log has rolled that change back.
  */
 
-import type { Context } from "../../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import type { AgentState } from "../../../agents/agent-state.ts";
 import { saveAgent } from "../../../agents/core/index.ts";
+import { roleOf } from "../../../agents/role.ts";
 import { localView } from "../../../coordination/index.ts";
+import { publishAsAgent } from "../../../platform/model/publish.ts";
 import { findProposal, variableOf } from "../../../variables/index.ts";
 import { loopOf, sourceOf, TRAINING_VARIABLES, TUNING_BUGS } from "../../model/index.ts";
-import type { AgentState } from "../../../agents/agent-state.ts";
-import { publishAsAgent } from "../../../platform/model/publish.ts";
-import { roleOf } from "../../../agents/role.ts";
 import { type LastGood, lastGoodOf, withLastGood } from "./state.ts";
 
 /** After the agent has switched to new versions. */

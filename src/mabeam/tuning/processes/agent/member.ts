@@ -1,6 +1,8 @@
 /** How an agent tunes as a member of the loop: it explores, measures for the team's trials, votes on their results, and takes turns to plan. */
 
-import { type Context, isTagged, type Term } from "../../../../beam/kernel/index.ts";
+import { type Context, isTagged, type Term } from "#beam/kernel/index.ts";
+import type { AgentState } from "../../../agents/agent-state.ts";
+import { canComputeNow } from "../../../agents/role.ts";
 import { localView, proposeAsync } from "../../../coordination/index.ts";
 import { behaviourOf } from "../../../protocols/index.ts";
 import { agentsUp, isUndecidedOrPending } from "../../../variables/index.ts";
@@ -15,8 +17,6 @@ import {
   TUNING,
   winnersOf,
 } from "../../model/index.ts";
-import type { AgentState } from "../../../agents/agent-state.ts";
-import { canComputeNow } from "../../../agents/role.ts";
 import { loopView, NUDGE, tellCoordinator } from "../node/view.ts";
 import { isSearchOn } from "../search-switch.ts";
 import { voteOnResults } from "./ballot.ts";

@@ -3,14 +3,8 @@
  * process over everything that the team has measured does.
  */
 
-import {
-  median,
-  mergeMoments,
-  nextOpenUnit,
-  sumBy,
-  type UniformSource,
-} from "../../../../beam/numeric/index.ts";
-import { expectAt, processOf } from "../../../../ml/samplers/index.ts";
+import { median, mergeMoments, nextOpenUnit, sumBy, type UniformSource } from "#beam/numeric/index.ts";
+import { expectAt, processOf } from "#ml/samplers/index.ts";
 import type { VariableSpec } from "../../../variables/index.ts";
 import { includesValues, type Observation, type Sample, type Values } from "../../model/index.ts";
 import { isNumeric, placeOf, valuesAt } from "../../search/index.ts";

@@ -1,13 +1,13 @@
 /** What an agent keeps for the tuning loop. */
 
-import type { Context, Term } from "../../../../beam/kernel/index.ts";
-import type { Plain } from "../../../agents/core/index.ts";
-import type { PackedModel } from "../../../../ml/learning/index.ts";
-import type { Proposal } from "../../../variables/index.ts";
-import type { Report, Sample } from "../../model/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
+import type { PackedModel } from "#ml/learning/index.ts";
 import type { AgentState } from "../../../agents/agent-state.ts";
+import type { Plain } from "../../../agents/core/index.ts";
 import { queueJob } from "../../../agents/jobs.ts";
 import { roleState } from "../../../agents/role.ts";
+import type { Proposal } from "../../../variables/index.ts";
+import type { Report, Sample } from "../../model/index.ts";
 
 /** The agent's latest measurement for a running trial. */
 export type Contribution = {

@@ -1,6 +1,6 @@
 /** Which agent plans the next live trial and proposes a candidate that has won. One that lets its turn pass loses it. */
 
-import type { Context } from "../../../../beam/kernel/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
 import { localView } from "../../../coordination/index.ts";
 import { agentsUp } from "../../../variables/index.ts";
 import { interestOf, interestStateOf } from "../../interests/index.ts";

@@ -1,14 +1,7 @@
 /** Values that are known to repair a missed service-level objective (SLO) go to the vote without delay. */
 
 import { isAllowed, isSameLoad } from "../../memory/index.ts";
-import {
-  includesValues,
-  isCurrent,
-  studyOf,
-  type Trial,
-  TUNING,
-  winnersOf,
-} from "../../model/index.ts";
+import { includesValues, isCurrent, studyOf, type Trial, TUNING, winnersOf } from "../../model/index.ts";
 import { changeText } from "../node/narrate.ts";
 import { areClocksClose, openedIn, SKEW_MAX_US, type Step, stepChecker } from "./observers.ts";
 

@@ -1,6 +1,6 @@
 /** What a pooled verdict owes to the measurements of the honest agents, and how long evidence holds. */
 
-import { sumBy } from "../../../../beam/numeric/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { agentsUp, type Proposal, variableOf } from "../../../variables/index.ts";
 import { isVoid } from "../../log/index.ts";
 import {

@@ -1,6 +1,6 @@
 /** What live tuning owes to the service-level objectives (SLOs), judged by the outcomes that the nodes have counted. */
 
-import { sumBy } from "../../../../beam/numeric/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { awaitsRecovery, isAllowed } from "../../memory/index.ts";
 import {
   holdsLease,

@@ -1,6 +1,6 @@
 /** The invariants of the tuning loop. */
 
-import type { Checker } from "../../../../beam/world/checkers/checker.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
 import { keepsCure, recallsCure } from "./cures.ts";
 import { evidenceIsCurrent, harmCounts, liarsCannotSwing, oldEvidenceIsDropped } from "./evidence.ts";
 import {

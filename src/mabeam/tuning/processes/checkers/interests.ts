@@ -1,24 +1,17 @@
 /** The order of priority between interests: service-level objectives (SLOs), then limits, then the protocol. */
 
-import { readObservations } from "../../../../beam/kernel/index.ts";
-import { sumBy } from "../../../../beam/numeric/index.ts";
-import type { Checker } from "../../../../beam/world/checkers/checker.ts";
+import { readObservations } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { roleOf } from "../../../agents/role.ts";
+import { CAST_VOTES, type CastVote } from "../../../agents/vote-record.ts";
+import { VOTING_POLICY } from "../../../agents/voting-policy.ts";
 import { firstProblem } from "../../../checkers/index.ts";
 import { quorumSize } from "../../../pbft/index.ts";
 import { type ProtocolResult, resultOf } from "../../../protocols/index.ts";
 import { type Proposal, type Stance, type Vote, variableOf } from "../../../variables/index.ts";
 import { interestStateOf } from "../../interests/index.ts";
-import {
-  type Effect,
-  includesValues,
-  studyOf,
-  type Trial,
-  TUNING,
-  valuesOf,
-} from "../../model/index.ts";
-import { roleOf } from "../../../agents/role.ts";
-import { CAST_VOTES, type CastVote } from "../../../agents/vote-record.ts";
-import { VOTING_POLICY } from "../../../agents/voting-policy.ts";
+import { type Effect, includesValues, studyOf, type Trial, TUNING, valuesOf } from "../../model/index.ts";
 import { changeText } from "../node/narrate.ts";
 import { changedProposals, openedIn, type Step, stepChecker } from "./observers.ts";
 

@@ -1,6 +1,6 @@
 /** A candidate is measured by its own requests, and after its warm-up. */
 
-import { ln, momentsOf, varianceOf } from "../../../../beam/numeric/index.ts";
+import { ln, momentsOf, varianceOf } from "#beam/numeric/index.ts";
 import { logGain, readingsIn, sampleIn } from "../../measure/index.ts";
 import { settleUsOf } from "../../memory/index.ts";
 import {

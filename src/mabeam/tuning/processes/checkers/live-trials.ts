@@ -1,9 +1,11 @@
 /** What a trial may do to the running system, judged by the settings that config servers publish and by what nodes and agents do. */
 
-import type { Node } from "../../../../beam/kernel/index.ts";
-import { momentsOf } from "../../../../beam/numeric/index.ts";
-import { type ConfigState, configStateOf } from "../../../../foundation/config/index.ts";
-import { CONFIG_SERVER } from "../../../../foundation/service/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { momentsOf } from "#beam/numeric/index.ts";
+import { type ConfigState, configStateOf } from "#foundation/config/index.ts";
+import { CONFIG_SERVER } from "#foundation/service/index.ts";
+import { readAgentStates, readTeam } from "../../../platform/readings/team.ts";
+import { readTuning } from "../../../platform/readings/trials.ts";
 import { variableOf } from "../../../variables/index.ts";
 import { LEASE_US } from "../../log/index.ts";
 import {
@@ -20,8 +22,6 @@ import {
   TUNER,
   TUNING,
 } from "../../model/index.ts";
-import { readAgentStates, readTeam } from "../../../platform/readings/team.ts";
-import { readTuning } from "../../../platform/readings/trials.ts";
 import { changeText } from "../node/narrate.ts";
 import { VIEW_ROW } from "../node/view.ts";
 import { SEARCH_OFF } from "../search-switch.ts";

@@ -1,10 +1,10 @@
 /** Two ways to watch the loop: at each change of a replica's state, and a few times a second from outside. */
 
-import type { Node } from "../../../../beam/kernel/index.ts";
-import type { Checker } from "../../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../../beam/world/checkers/memory/memory.ts";
-import { turnsOf } from "../../../../beam/world/checkers/turns.ts";
-import { watch } from "../../../../beam/world/checkers/watch.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { turnsOf } from "#beam/world/checkers/turns.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
 import { firstProblem, joinMachineChanges } from "../../../checkers/index.ts";
 import type { Proposal, VariablesState } from "../../../variables/index.ts";
 import { type Loop, type LoopView, loopOf, type Trial, TUNER, TUNING } from "../../model/index.ts";

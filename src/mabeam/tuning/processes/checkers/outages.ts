@@ -1,12 +1,12 @@
 /** The liveness of the search, judged by the requests that each node serves and by the values that it really runs on. */
 
-import type { Node } from "../../../../beam/kernel/index.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { readAgentStates, readServerState } from "../../../platform/readings/team.ts";
 import { readBehaviour } from "../../../protocols/index.ts";
 import { eventsIn, excessOverBudgets, outcomesIn, readingOf } from "../../measure/index.ts";
 import { isFree } from "../../memory/index.ts";
 import { type Heard, type Loop, type LoopView, loopOf, TUNER } from "../../model/index.ts";
 import { isNumeric } from "../../search/index.ts";
-import { readAgentStates, readServerState } from "../../../platform/readings/team.ts";
 import type { Coordinating } from "../node/coordinator.ts";
 import { SEARCH_OFF } from "../search-switch.ts";
 import { lastingChecker } from "./observers.ts";

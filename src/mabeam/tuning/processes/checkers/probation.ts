@@ -1,11 +1,13 @@
 /** What follows an accepted change: it is watched, blamed only for its own harm, undone whole, and not tried again. */
 
-import type { Node } from "../../../../beam/kernel/index.ts";
-import type { Checker } from "../../../../beam/world/checkers/checker.ts";
-import { Cell } from "../../../../beam/world/checkers/memory/memory.ts";
-import { watch } from "../../../../beam/world/checkers/watch.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import type { Checker } from "#beam/world/checkers/checker.ts";
+import { Cell } from "#beam/world/checkers/memory/memory.ts";
+import { watch } from "#beam/world/checkers/watch.ts";
+import type { AgentState } from "../../../agents/agent-state.ts";
 import { type AgentVersions, joinAgentChanges } from "../../../checkers/index.ts";
 import { readLocalView } from "../../../coordination/index.ts";
+import { readServerState } from "../../../platform/readings/team.ts";
 import { agentOf, type Proposal, variableOf, variablesOf } from "../../../variables/index.ts";
 import {
   includesValues,
@@ -20,8 +22,6 @@ import {
   TUNING,
   valuesOf,
 } from "../../model/index.ts";
-import type { AgentState } from "../../../agents/agent-state.ts";
-import { readServerState } from "../../../platform/readings/team.ts";
 import { changeText } from "../node/narrate.ts";
 import { changedProposals, changedTrials, SOURCE, stepChecker } from "./observers.ts";
 

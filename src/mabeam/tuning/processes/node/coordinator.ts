@@ -3,10 +3,10 @@
  * to the log in rounds. Whoever waits for something sends it again, so a new coordinator starts empty and loses nothing.
  */
 
-import { type Context, isTagged, type Term } from "../../../../beam/kernel/index.ts";
-import { sumBy } from "../../../../beam/numeric/index.ts";
-import { isNewer, overridesHere } from "../../../../foundation/config/index.ts";
-import { isQueued, type LogClient, submitOnce } from "../../../../foundation/consensus/index.ts";
+import { type Context, isTagged, type Term } from "#beam/kernel/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { isNewer, overridesHere } from "#foundation/config/index.ts";
+import { isQueued, type LogClient, submitOnce } from "#foundation/consensus/index.ts";
 import { localView } from "../../../coordination/index.ts";
 import { agentsUp, awaitsLateVotes } from "../../../variables/index.ts";
 import { outliersAmong } from "../../judge/index.ts";

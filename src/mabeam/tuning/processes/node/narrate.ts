@@ -1,8 +1,8 @@
 /** Turns a step of the loop's state into domain events. Only the leader's node calls it, so that each is emitted once. */
 
-import { nodeName } from "../../../../beam/base/index.ts";
-import type { Context } from "../../../../beam/kernel/index.ts";
-import { record } from "../../../../foundation/telemetry/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { record } from "#foundation/telemetry/index.ts";
 import { isVeto, servesLimit } from "../../../variables/index.ts";
 import {
   effectText,

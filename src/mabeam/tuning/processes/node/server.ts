@@ -3,11 +3,11 @@
  * settings, measures the node's live metrics, and nudges the agents. On the leader's node it is also the coordinator.
  */
 
-import { type Context, isTagged, type Module, type Term } from "../../../../beam/kernel/index.ts";
-import { defineServer, noreply, started } from "../../../../beam/otp/index.ts";
-import { type Lease, pinsHere, setPins } from "../../../../foundation/config/index.ts";
-import { handleLogMessage, type LogStep, openLog, tickLog } from "../../../../foundation/consensus/index.ts";
-import { asService, HEALTHY, type HealthCheck } from "../../../../foundation/service/index.ts";
+import { type Context, isTagged, type Module, type Term } from "#beam/kernel/index.ts";
+import { defineServer, noreply, started } from "#beam/otp/index.ts";
+import { type Lease, pinsHere, setPins } from "#foundation/config/index.ts";
+import { handleLogMessage, type LogStep, openLog, tickLog } from "#foundation/consensus/index.ts";
+import { asService, HEALTHY, type HealthCheck } from "#foundation/service/index.ts";
 import { localView } from "../../../coordination/index.ts";
 import { agentsUp, variableOf } from "../../../variables/index.ts";
 import { LEASE_US } from "../../log/index.ts";

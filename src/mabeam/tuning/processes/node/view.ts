@@ -1,6 +1,6 @@
 /** A node's copy of the loop's replicated state, and the way to its coordinator. */
 
-import type { Context, Term } from "../../../../beam/kernel/index.ts";
+import type { Context, Term } from "#beam/kernel/index.ts";
 import type { AwaitedTrial } from "../../../coordination/index.ts";
 import { isProbation, type LoopView, NO_TUNING, TUNER, TUNING } from "../../model/index.ts";
 import type { ToCoordinator } from "./coordinator.ts";

@@ -1,22 +1,15 @@
 /** A node's measurements for live trials: what its own telemetry has recorded in each window, and under which values. */
 
-import type { Context } from "../../../../beam/kernel/index.ts";
-import { EMPTY_HISTOGRAM, mergeHistograms } from "../../../../beam/numeric/index.ts";
-import { leasedValues, SETTINGS_ROW } from "../../../../foundation/config/index.ts";
-import { CONFIG_SERVER, type Settings } from "../../../../foundation/service/index.ts";
-import { METRICS_TABLE, seriesHere } from "../../../../foundation/telemetry/index.ts";
+import type { Context } from "#beam/kernel/index.ts";
+import { EMPTY_HISTOGRAM, mergeHistograms } from "#beam/numeric/index.ts";
+import { leasedValues, SETTINGS_ROW } from "#foundation/config/index.ts";
+import { CONFIG_SERVER, type Settings } from "#foundation/service/index.ts";
+import { METRICS_TABLE, seriesHere } from "#foundation/telemetry/index.ts";
+import { outcomesHere } from "../../../platform/slo/node-outcomes.ts";
 import { variableOf } from "../../../variables/index.ts";
-import {
-  histogramsIn,
-  NO_TOTAL,
-  type Total,
-  type Totals,
-  tailIn,
-  valueIn,
-} from "../../measure/index.ts";
+import { histogramsIn, NO_TOTAL, type Total, type Totals, tailIn, valueIn } from "../../measure/index.ts";
 import type { LoopView, Values, Window } from "../../model/index.ts";
 import { type Goal, type Loop, nameOf, type Reading } from "../../model/index.ts";
-import { outcomesHere } from "../../../platform/slo/node-outcomes.ts";
 
 /** Long enough to hold the values from before a trial, its vote and the start of its probation. */
 const WINDOWS_KEPT = 24;

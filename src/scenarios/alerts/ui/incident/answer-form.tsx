@@ -1,6 +1,6 @@
 /** The answer: a server and what is wrong with it, or that nothing is. It can be given once. */
 import { useId, useState } from "react";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { filled, WORDS } from "./messages.ts";
 
 const TROUBLES = ["slow_node", "suspend_process", "flood_process", "cut_link", "loss"] as const;

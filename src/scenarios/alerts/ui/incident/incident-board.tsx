@@ -6,15 +6,15 @@
  */
 
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
-import { SECOND_US } from "../../../../beam/base/index.ts";
-import { useSession } from "../../../../dashboard/shell/session-context.tsx";
-import { runStore, uiStore, useRun } from "../../../../dashboard/shell/state/hooks.ts";
-import { type IncidentPlace, keepIncident } from "../../../../dashboard/shell/state/incident-place.ts";
-import { exactNowUs } from "../../../../dashboard/shell/state/scrubbing.ts";
-import { select } from "../../../../dashboard/shell/state/ui-store.ts";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
-import { formatTime } from "../../../../dashboard/parts/widgets/format.ts";
-import { IncidentLink } from "../../../../dashboard/parts/widgets/incident-link.tsx";
+import { SECOND_US } from "#beam/base/index.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { formatTime } from "#dashboard/parts/widgets/format.ts";
+import { IncidentLink } from "#dashboard/parts/widgets/incident-link.tsx";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { runStore, uiStore, useRun } from "#dashboard/shell/state/hooks.ts";
+import { type IncidentPlace, keepIncident } from "#dashboard/shell/state/incident-place.ts";
+import { exactNowUs } from "#dashboard/shell/state/scrubbing.ts";
+import { select } from "#dashboard/shell/state/ui-store.ts";
 import type { IncidentAssigns } from "../../view/incident-assigns.ts";
 import { AnswerForm, GIVEN_UP, suspectText } from "./answer-form.tsx";
 import { goOnIn, IncidentContext, leaveIncident, useIncident } from "./incident-context.ts";

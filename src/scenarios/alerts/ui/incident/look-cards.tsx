@@ -1,6 +1,6 @@
 /** The available inspections, by server. One that has been made stays open and shows current values. */
 import { useEffect, useRef, useState } from "react";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import type { IncidentAssigns } from "../../view/incident-assigns.ts";
 import { goOnIn, useIncident } from "./incident-context.ts";
 import { filled, WORDS } from "./messages.ts";

@@ -8,7 +8,7 @@
  *   nothing (the exposure problem).
  */
 
-import { sum } from "../../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import type { Award } from "../mechanism.ts";
 import { HOURS, type Hours, type PackageBid } from "../package.ts";
 import type { PackageRule } from "../rule-names.ts";

@@ -3,8 +3,8 @@
  * The criterion is the variance of the targets, which for one-hot classes is the Gini impurity.
  */
 
-import { nextIndex, nextOpenUnit, type UniformSource } from "../../../../beam/numeric/index.ts";
-import type { Dataset, DecisionTree } from "../../../../ml/learning/index.ts";
+import { nextIndex, nextOpenUnit, type UniformSource } from "#beam/numeric/index.ts";
+import type { Dataset, DecisionTree } from "#ml/learning/index.ts";
 import { decide, type Family, predictRows } from "./family.ts";
 
 type Cut = { readonly column: number; readonly threshold: number };

@@ -1,7 +1,7 @@
 /** The contract of a model family. */
 
-import type { UniformSource } from "../../../../beam/numeric/index.ts";
-import type { ClassScores, Dataset, Layer } from "../../../../ml/learning/index.ts";
+import type { UniformSource } from "#beam/numeric/index.ts";
+import type { ClassScores, Dataset, Layer } from "#ml/learning/index.ts";
 
 export interface Prediction {
   /** A class or a standardised value for each row. */

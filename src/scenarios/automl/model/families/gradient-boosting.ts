@@ -6,8 +6,8 @@ import {
   fitBoosting,
   outputsOf,
   predictBoostedBatch,
-} from "../../../../ml/boosting/index.ts";
-import { frameOfDataset } from "../../../../ml/learning/index.ts";
+} from "#ml/boosting/index.ts";
+import { frameOfDataset } from "#ml/learning/index.ts";
 import { decide, type Family } from "./family.ts";
 
 /** Like the other families, it learns the standardised value of a regression. */

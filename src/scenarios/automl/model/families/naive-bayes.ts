@@ -1,7 +1,7 @@
 /** Gaussian naive Bayes. `smoothing` adds that share of the largest variance to every variance. */
 
-import { dot, ln } from "../../../../beam/numeric/index.ts";
-import { type Layer, linearLayer, takeRows } from "../../../../ml/learning/index.ts";
+import { dot, ln } from "#beam/numeric/index.ts";
+import { type Layer, linearLayer, takeRows } from "#ml/learning/index.ts";
 import { columnMeans, columnVariances } from "../matrix.ts";
 import { decide, type Family, predictRows } from "./family.ts";
 

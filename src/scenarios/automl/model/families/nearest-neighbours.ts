@@ -1,6 +1,6 @@
 /** k-nearest neighbours by Euclidean distance; of equally distant rows the earlier wins. */
 
-import type { Dataset, Layer } from "../../../../ml/learning/index.ts";
+import type { Dataset, Layer } from "#ml/learning/index.ts";
 import { decide, type Family, predictRows } from "./family.ts";
 
 export const nearestNeighbours: Family<"k"> = {

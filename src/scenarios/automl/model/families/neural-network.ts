@@ -8,7 +8,7 @@ import {
   layersOf,
   startBatches,
   trainSteps,
-} from "../../../../ml/learning/index.ts";
+} from "#ml/learning/index.ts";
 import type { Family } from "./family.ts";
 
 const BATCH_SIZE = 16;

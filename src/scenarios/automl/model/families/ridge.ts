@@ -1,13 +1,8 @@
 /** Ridge regression in closed form; for classes, on one-hot targets. */
 
-import { mistake } from "../../../../beam/base/index.ts";
-import {
-  choleskyFactor,
-  dot,
-  solveLowerInPlace,
-  solveUpperInPlace,
-} from "../../../../beam/numeric/index.ts";
-import { linearLayer } from "../../../../ml/learning/index.ts";
+import { mistake } from "#beam/base/index.ts";
+import { choleskyFactor, dot, solveLowerInPlace, solveUpperInPlace } from "#beam/numeric/index.ts";
+import { linearLayer } from "#ml/learning/index.ts";
 import { columnMeans, crossProducts, scatterMatrix } from "../matrix.ts";
 import { decide, type Family, predictRows } from "./family.ts";
 

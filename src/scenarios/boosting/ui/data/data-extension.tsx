@@ -1,8 +1,8 @@
 /** Gives the data dialog its Model and Predict tabs. */
 
 import type { ReactNode } from "react";
-import type { ExtensionProps } from "../../../../dashboard/page.ts";
-import { type ModelTools, ModelToolsSlot } from "../../../../dashboard/parts/slots/model-tools.ts";
+import type { ExtensionProps } from "#dashboard/page.ts";
+import { type ModelTools, ModelToolsSlot } from "#dashboard/parts/slots/model-tools.ts";
 import { ModelTab } from "./model-tab.tsx";
 import { PredictTab } from "./predict-tab.tsx";
 import { takeFiles } from "./prediction-store.ts";

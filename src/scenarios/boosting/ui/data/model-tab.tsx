@@ -1,17 +1,17 @@
 /** The Model tab of the data dialog: the training's progress, and then its report and the model file. */
 
 import type { ComponentProps, ReactNode } from "react";
-import { referencesIn } from "../../../../beam/world/attachments.ts";
-import { storedBytes } from "../../../../worker/attachments/store.ts";
-import { METRIC_TITLES, metricText, otherSplitsText } from "../../../../ml/scoring/index.ts";
-import { ModelReportView } from "../../../../dashboard/parts/report/model-report.tsx";
-import { saveFile } from "../../../../dashboard/shell/save-file.ts";
-import { useSession } from "../../../../dashboard/shell/session-context.tsx";
-import type { ModelTools } from "../../../../dashboard/parts/slots/model-tools.ts";
-import { uiStore } from "../../../../dashboard/shell/state/hooks.ts";
-import { setPage } from "../../../../dashboard/shell/state/ui-store.ts";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
-import { EmptyState } from "../../../../dashboard/parts/widgets/empty-state.tsx";
+import { referencesIn } from "#beam/world/attachments.ts";
+import { ModelReportView } from "#dashboard/parts/report/model-report.tsx";
+import type { ModelTools } from "#dashboard/parts/slots/model-tools.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { EmptyState } from "#dashboard/parts/widgets/empty-state.tsx";
+import { saveFile } from "#dashboard/shell/save-file.ts";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { setPage } from "#dashboard/shell/state/ui-store.ts";
+import { METRIC_TITLES, metricText, otherSplitsText } from "#ml/scoring/index.ts";
+import { storedBytes } from "#worker/attachments/store.ts";
 import { manifest } from "../../manifest.ts";
 import { Problem, Progress } from "./progress.tsx";
 import { cancelTraining, type TrainedModel, train, useTraining } from "./training-store.ts";

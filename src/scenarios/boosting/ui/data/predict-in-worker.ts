@@ -1,9 +1,9 @@
 /** The page's side of reading a model file and of predicting. Each request has a worker of its own, so that it can be cancelled. */
 
-import type { Result } from "../../../../beam/base/index.ts";
-import type { WorkbookFacts } from "../../../../worker/attachments/table-file.ts";
-import type { ReadingChoice } from "../../../../worker/attachments/table-name.ts";
-import { connectWorker, READER } from "../../../../worker/connect-worker.ts";
+import type { Result } from "#beam/base/index.ts";
+import type { WorkbookFacts } from "#worker/attachments/table-file.ts";
+import type { ReadingChoice } from "#worker/attachments/table-name.ts";
+import { connectWorker, READER } from "#worker/connect-worker.ts";
 import type { ModelFile } from "../../model-file/model-file.ts";
 import type { PredictionSummary } from "../../model-file/predict-csv.ts";
 

@@ -1,15 +1,15 @@
 /** The Predict tab of the data dialog: a model, a new table, and its rows with the predictions. */
 
 import type { ReactNode } from "react";
-import { Choice } from "../../../../dashboard/parts/choice.tsx";
-import { DropZone } from "../../../../dashboard/parts/drop-zone.tsx";
-import { Card } from "../../../../dashboard/parts/page.tsx";
-import { PlainTable } from "../../../../dashboard/parts/plain-table.tsx";
-import { TableLinesForm } from "../../../../dashboard/parts/table-lines.tsx";
-import { scoreText } from "../../../../dashboard/parts/picture/score.ts";
-import { saveFile } from "../../../../dashboard/shell/save-file.ts";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
-import { counted } from "../../../../dashboard/parts/widgets/words.ts";
+import { Choice } from "#dashboard/parts/choice.tsx";
+import { DropZone } from "#dashboard/parts/drop-zone.tsx";
+import { Card } from "#dashboard/parts/page.tsx";
+import { scoreText } from "#dashboard/parts/picture/score.ts";
+import { PlainTable } from "#dashboard/parts/plain-table.tsx";
+import { TableLinesForm } from "#dashboard/parts/table-lines.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
+import { saveFile } from "#dashboard/shell/save-file.ts";
 import type { Predictions } from "./predict-in-worker.ts";
 import { cancelPrediction, type Model, openModel, openTable, usePrediction } from "./prediction-store.ts";
 import { Problem, Progress } from "./progress.tsx";

@@ -1,15 +1,15 @@
 /** Reads a model file and scores a table with it, off the main thread. The table is streamed, so it may be of any size. */
 
 import { expose } from "comlink";
-import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "../../../../beam/base/index.ts";
+import { ATTACHMENT_BYTES_MAX, err, ok, type Result } from "#beam/base/index.ts";
+import type { NewFileOptions, TableLines } from "#ml/tables/index.ts";
 import {
   fileTextOf,
   isWorkbook,
   SIGNATURE_BYTES,
   skippedSheetNotes,
-} from "../../../../worker/attachments/table-file.ts";
-import { progressReporter } from "../../../../worker/remote-worker.ts";
-import type { NewFileOptions, TableLines } from "../../../../ml/tables/index.ts";
+} from "#worker/attachments/table-file.ts";
+import { progressReporter } from "#worker/remote-worker.ts";
 import { MODEL_BYTES_MAX, type ModelFile } from "../../model-file/model-file.ts";
 import { forWorkbook, predictCsv, sheetRequestOf } from "../../model-file/predict-csv.ts";
 import { readModelFile } from "../../model-file/read-model.ts";

@@ -1,7 +1,7 @@
 import { expose } from "comlink";
 import { afterEach, expect, test, vi } from "vitest";
-import { err, ok } from "../../../../beam/base/index.ts";
-import { progressReporter } from "../../../../worker/remote-worker.ts";
+import { err, ok } from "#beam/base/index.ts";
+import { progressReporter } from "#worker/remote-worker.ts";
 import type { WorkerRequest } from "./predict-in-worker.ts";
 import { openModel, openTable, usePrediction } from "./prediction-store.ts";
 

@@ -7,7 +7,7 @@
  */
 
 import { create } from "zustand";
-import type { ReadingChoice } from "../../../../worker/attachments/table-name.ts";
+import type { ReadingChoice } from "#worker/attachments/table-name.ts";
 import { checkModel, type ModelFacts, type Predictions, predictTable } from "./predict-in-worker.ts";
 
 export interface Model {

@@ -1,7 +1,7 @@
 /** The state of work in a background worker: its progress with a button that cancels it, or why it failed. */
 
 import type { ReactNode } from "react";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 
 interface ProgressProps {
   readonly label: string;

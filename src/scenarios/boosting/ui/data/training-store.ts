@@ -5,15 +5,15 @@
  */
 
 import { create } from "zustand";
-import type { JobOutcome, RunOrder } from "../../../../analysis/experiments/order.ts";
-import type { Result } from "../../../../beam/base/index.ts";
-import { givenNameOf } from "../../../../beam/world/attachments.ts";
-import type { Parameters } from "../../../../beam/world/scenario.ts";
-import { createExperimentPool } from "../../../../worker/experiment-pool.ts";
-import { startExperimentWorker } from "../../../../worker/start-experiment-worker.ts";
-import { CANCELLED } from "../../../../worker/worker-pool.ts";
-import type { PlatformParameters } from "../../../../mabeam/platform/index.ts";
-import { DEFAULT_SEED } from "../../../../dashboard/shell/state/session-address.ts";
+import type { JobOutcome, RunOrder } from "#analysis/experiments/order.ts";
+import type { Result } from "#beam/base/index.ts";
+import { givenNameOf } from "#beam/world/attachments.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import { DEFAULT_SEED } from "#dashboard/shell/state/session-address.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import { createExperimentPool } from "#worker/experiment-pool.ts";
+import { startExperimentWorker } from "#worker/start-experiment-worker.ts";
+import { CANCELLED } from "#worker/worker-pool.ts";
 import type { Trained } from "../../jobs.ts";
 import type { TrainingResult } from "../../model-file/of-run.ts";
 import { TRAIN_SETTINGS } from "../../train-settings.ts";

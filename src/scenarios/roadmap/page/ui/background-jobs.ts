@@ -1,7 +1,7 @@
 /** The one job queue of a visit. Its results outlast the page. */
 
 import { useEffect } from "react";
-import { startExperimentWorker } from "../../../../worker/start-experiment-worker.ts";
+import { startExperimentWorker } from "#worker/start-experiment-worker.ts";
 import { createJobQueue, type WantedJob } from "./job-queue.ts";
 
 const queue = createJobQueue(startExperimentWorker, globalThis.navigator?.hardwareConcurrency ?? 1);

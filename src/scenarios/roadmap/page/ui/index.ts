@@ -1,6 +1,6 @@
 /** The Roadmap page, loaded on demand. */
 
-import type { FeaturePages } from "../../../../dashboard/page.ts";
+import type { FeaturePages } from "#dashboard/page.ts";
 
 const load = () => import("./roadmap-page.tsx");
 

@@ -1,8 +1,8 @@
 // The order in which the page's jobs reach the workers, and when the workers stop.
 
 import { expect, test, vi } from "vitest";
-import { fakeWorker } from "../../../../testing/testkit/fake-worker.ts";
-import type { ExperimentWorker } from "../../../../worker/experiment-pool.ts";
+import { fakeWorker } from "#testing/testkit/fake-worker.ts";
+import type { ExperimentWorker } from "#worker/experiment-pool.ts";
 import { createJobQueue, type WantedJob } from "./job-queue.ts";
 
 /** The jobs that workers are computing, each with the function that answers it. */

@@ -8,9 +8,9 @@
  */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { JobOrder, JobOutcome } from "../../../../analysis/experiments/order.ts";
+import type { JobOrder, JobOutcome } from "#analysis/experiments/order.ts";
+import { createExperimentPool, type StartExperimentWorker } from "#worker/experiment-pool.ts";
 import type { Readings } from "../../index.ts";
-import { createExperimentPool, type StartExperimentWorker } from "../../../../worker/experiment-pool.ts";
 
 /** All by job key. */
 interface Results {

@@ -2,25 +2,19 @@
 
 import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
-import {
-  type FaultStep,
-  type MetricId,
-  orderOf,
-  type Story,
-  type StoryJob,
-} from "../../index.ts";
-import { EXAMPLE_PROJECTS } from "../../../../worker/user-code.ts";
-import type { PageProps } from "../../../../dashboard/page.ts";
-import { Card, Page } from "../../../../dashboard/parts/page.tsx";
-import { PageIntro } from "../../../../dashboard/parts/story-cards.tsx";
-import type { TopicInput, TopicParts } from "../../../../dashboard/parts/picture/contract.ts";
-import { showDetails } from "../../../../dashboard/parts/picture/page-topic.tsx";
-import { Details } from "../../../../dashboard/parts/picture/topic.tsx";
-import { DEBT_PROGRAMS, ROADMAP_SNIPPETS, runSnippet } from "../../../../dashboard/tools/playground/roadmap-code.ts";
-import { useSession } from "../../../../dashboard/shell/session-context.tsx";
-import { useCompare } from "../../../../dashboard/shell/state/compare-store.ts";
-import { Button } from "../../../../dashboard/parts/widgets/button.tsx";
-import { Icon } from "../../../../dashboard/parts/widgets/icon.tsx";
+import type { PageProps } from "#dashboard/page.ts";
+import { Card, Page } from "#dashboard/parts/page.tsx";
+import type { TopicInput, TopicParts } from "#dashboard/parts/picture/contract.ts";
+import { showDetails } from "#dashboard/parts/picture/page-topic.tsx";
+import { Details } from "#dashboard/parts/picture/topic.tsx";
+import { PageIntro } from "#dashboard/parts/story-cards.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { Icon } from "#dashboard/parts/widgets/icon.tsx";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { useCompare } from "#dashboard/shell/state/compare-store.ts";
+import { DEBT_PROGRAMS, ROADMAP_SNIPPETS, runSnippet } from "#dashboard/tools/playground/roadmap-code.ts";
+import { EXAMPLE_PROJECTS } from "#worker/user-code.ts";
+import { type FaultStep, type MetricId, orderOf, type Story, type StoryJob } from "../../index.ts";
 import { findStep, type RoadmapPageId, STEP_IDS, type StepId } from "../view/steps.ts";
 import { jobStore, retryJobs, useJobs } from "./background-jobs.ts";
 import { choices } from "./choices.ts";

@@ -1,6 +1,7 @@
 /** The page's sentences. Each number and each verdict in them is computed from a story's facts. */
 
-import { lowerFirst } from "../../../../analysis/experiments/sweep-text.ts";
+import { lowerFirst } from "#analysis/experiments/sweep-text.ts";
+import { counted, secondsText } from "#dashboard/parts/widgets/words.ts";
 import {
   type CallsFacts,
   type FailoverFacts,
@@ -13,7 +14,6 @@ import {
   type Story,
   type SupervisionFacts,
 } from "../../index.ts";
-import { counted, secondsText } from "../../../../dashboard/parts/widgets/words.ts";
 import type { StepId } from "../view/steps.ts";
 
 export interface Verdict {

@@ -1,8 +1,8 @@
 /** The assigns of the Roadmap page. The worker evaluates the criteria, so that the page loads no simulation code. */
 
+import type { RegistryStatus } from "#foundation/registry/switching/index.ts";
+import type { CallsReading, Flag, StageReading, Suite, TestResult } from "#mabeam/platform/index.ts";
 import type { CriterionKind, Job, Phase, Readings, ShownRun } from "../../index.ts";
-import type { CallsReading, Flag, StageReading, Suite, TestResult } from "../../../../mabeam/platform/index.ts";
-import type { RegistryStatus } from "../../../../foundation/registry/switching/index.ts";
 import type { RoadmapPageId } from "./steps.ts";
 
 /** The parameters of the view: two stages to compare, and the readings so far by job key. */
@@ -79,7 +79,7 @@ export interface TestsData {
   readonly results: readonly (TestResult & { readonly node: string })[];
 }
 
-declare module "../../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     readonly roadmap: RoadmapAssigns;
     readonly registry: RoadmapAssigns;

@@ -1,6 +1,6 @@
 /** The worker's side of the Roadmap page, loaded on demand. */
 
-import type { FeatureViews } from "../../../../worker/live-view.ts";
+import type { FeatureViews } from "#worker/live-view.ts";
 import type { RoadmapPageId } from "./steps.ts";
 
 const load =

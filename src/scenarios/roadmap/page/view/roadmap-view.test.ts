@@ -1,9 +1,9 @@
 // The view's report and benches, and the step that each kind of link opens.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../../analysis/run/run.ts";
-import { optionsFor } from "../../../../testing/testkit/sim/open-run.ts";
-import { resolveParameters } from "../../../../beam/world/scenario.ts";
+import { Run } from "#analysis/run/run.ts";
+import { resolveParameters } from "#beam/world/scenario.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { CRITERIA } from "../../index.ts";
 import { METRIC_TITLES } from "../ui/wording.ts";
 import { createRoadmapView } from "./roadmap-view.ts";

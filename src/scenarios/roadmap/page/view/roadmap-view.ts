@@ -1,20 +1,7 @@
 /** The Roadmap page: the running stage, a test bench, and the criteria evaluated on the readings that the page has collected. */
 
-import type { Node } from "../../../../beam/kernel/index.ts";
-import {
-  type Configuration,
-  CRITERIA,
-  type Criterion,
-  describeRun,
-  evaluate,
-  formatResult,
-  formatTarget,
-  formatValue,
-  jobKey,
-  planJobs,
-  type Results,
-} from "../../index.ts";
-import { type LiveView, numberParam, type ViewParams } from "../../../../worker/live-view.ts";
+import type { Node } from "#beam/kernel/index.ts";
+import { readRegistryStatus } from "#foundation/registry/switching/index.ts";
 import {
   type BenchState,
   DRILL_RESULTS,
@@ -28,8 +15,21 @@ import {
   readTests,
   SUITES,
   TEST_RUNNER,
-} from "../../../../mabeam/platform/index.ts";
-import { readRegistryStatus } from "../../../../foundation/registry/switching/index.ts";
+} from "#mabeam/platform/index.ts";
+import { type LiveView, numberParam, type ViewParams } from "#worker/live-view.ts";
+import {
+  type Configuration,
+  CRITERIA,
+  type Criterion,
+  describeRun,
+  evaluate,
+  formatResult,
+  formatTarget,
+  formatValue,
+  jobKey,
+  planJobs,
+  type Results,
+} from "../../index.ts";
 import type { Bench, Cell, Measurement, RegistryData, Report, TestsData } from "./assigns.ts";
 import { findStep, type RoadmapPageId, type StepId } from "./steps.ts";
 

@@ -1,8 +1,8 @@
 // The tuned model against its control, which keeps the initial hyperparameters: in a federation, and after a drift of the data.
-import { openPlan, planOf } from "../../../../cli/run-plan.ts";
+import { openPlan, planOf } from "#cli/run-plan.ts";
+import { readAccuracy, readProposals } from "#mabeam/platform/index.ts";
+import { loadSimd } from "#worker/load-simd.ts";
 import { printTable } from "../../../commands/measuring/table.ts";
-import { loadSimd } from "../../../../worker/load-simd.ts";
-import { readAccuracy, readProposals } from "../../../../mabeam/platform/index.ts";
 import { act } from "../landing-run.mjs";
 
 const TRAINING_S = 30;

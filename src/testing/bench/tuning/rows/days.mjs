@@ -1,9 +1,10 @@
 // The requests that are late or fail in a whole day: the agents beside the batch size that was best in hindsight.
+
+import { startAimd } from "#scenarios/serving/aimd.ts";
+import { SETTINGS } from "#scenarios/serving/model/settings.ts";
+import { countsBetween } from "#scenarios/serving/read-clients.ts";
 import { quantileOf } from "../../../commands/measuring/statistics.ts";
 import { printTable } from "../../../commands/measuring/table.ts";
-import { startAimd } from "../../../../scenarios/serving/aimd.ts";
-import { SETTINGS } from "../../../../scenarios/serving/model/settings.ts";
-import { countsBetween } from "../../../../scenarios/serving/read-clients.ts";
 import { drawDay, GIVEN_DAY } from "../days.mjs";
 import { advance, openLanding, schedule } from "../landing-run.mjs";
 import { STEP_S } from "../phases.mjs";

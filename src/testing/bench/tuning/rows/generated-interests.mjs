@@ -1,10 +1,10 @@
 // Generated problems in which two or three interests conflict.
-import { rounded } from "../../../../api/testkit/tuning-problems/draws.ts";
-import { scoreInterestProblem } from "../../../../api/testkit/tuning-problems/score-interests.ts";
-import { valuesText } from "../../../../api/testkit/tuning-problems/settings.ts";
+import { rounded } from "#api/testkit/tuning-problems/draws.ts";
+import { scoreInterestProblem } from "#api/testkit/tuning-problems/score-interests.ts";
+import { valuesText } from "#api/testkit/tuning-problems/settings.ts";
 import { OBJECTIVE_MISSED, reportProblems, VIOLATION } from "../problem-report.mjs";
 
-/** @typedef {import("../../../../api/testkit/tuning-problems/score-interests.ts").InterestScore} Score */
+/** @typedef {import("#api/testkit/tuning-problems/score-interests.ts").InterestScore} Score */
 
 /** @type {readonly import("../problem-report.mjs").Failure<Score>[]} */
 const FAILURES = [

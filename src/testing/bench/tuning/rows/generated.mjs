@@ -1,11 +1,11 @@
 // Generated live tuning problems, each a user's feature whose best values are known.
-import { rounded } from "../../../../api/testkit/tuning-problems/draws.ts";
-import { scoreProblem } from "../../../../api/testkit/tuning-problems/score.ts";
-import { sumBy } from "../../../../beam/numeric/index.ts";
+import { rounded } from "#api/testkit/tuning-problems/draws.ts";
+import { scoreProblem } from "#api/testkit/tuning-problems/score.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { OBJECTIVE_MISSED, reportProblems, VIOLATION } from "../problem-report.mjs";
 import { percent } from "../problems.mjs";
 
-/** @typedef {import("../../../../api/testkit/tuning-problems/score.ts").Score} Score */
+/** @typedef {import("#api/testkit/tuning-problems/score.ts").Score} Score */
 
 /** @type {readonly import("../problem-report.mjs").Failure<Score>[]} */
 const FAILURES = [

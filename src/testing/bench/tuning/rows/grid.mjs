@@ -1,7 +1,7 @@
 // The clients' p95 at each fixed batch size. Its best values are what the other serving rows must come close to.
 
+import { countsBetween, latencyQuantileMs } from "#scenarios/serving/read-clients.ts";
 import { printTable } from "../../../commands/measuring/table.ts";
-import { countsBetween, latencyQuantileMs } from "../../../../scenarios/serving/read-clients.ts";
 import { advance, enter, openLanding, showMs } from "../landing-run.mjs";
 
 /** @typedef {Record<import("../landing-run.mjs").Condition, number>} ByCondition */

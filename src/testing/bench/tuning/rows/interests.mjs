@@ -1,10 +1,7 @@
 // The landing page's conflict between fast answers and headroom, under different teams, protocols and limits.
+
+import { readProposals, readVariableValues, summarizePlatform } from "#mabeam/platform/index.ts";
 import { printTable } from "../../../commands/measuring/table.ts";
-import {
-  readProposals,
-  readVariableValues,
-  summarizePlatform,
-} from "../../../../mabeam/platform/index.ts";
 import { advance, enter, openLanding, schedule } from "../landing-run.mjs";
 
 /** @typedef {Awaited<ReturnType<typeof playConflict>>} Played */

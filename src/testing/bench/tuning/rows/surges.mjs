@@ -1,7 +1,8 @@
 // The requests that are late or fail under surges, spikes and a ramp: the agents beside the simple baselines.
+
+import { startAimd } from "#scenarios/serving/aimd.ts";
+import { countsBetween, latencyQuantileMs } from "#scenarios/serving/read-clients.ts";
 import { printTable } from "../../../commands/measuring/table.ts";
-import { startAimd } from "../../../../scenarios/serving/aimd.ts";
-import { countsBetween, latencyQuantileMs } from "../../../../scenarios/serving/read-clients.ts";
 import { advance, openLanding, schedule, showMs } from "../landing-run.mjs";
 import { STEP_S } from "../phases.mjs";
 import { SURGE_PLANS } from "../surge-plans.mjs";

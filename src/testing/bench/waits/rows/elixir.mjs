@@ -1,8 +1,8 @@
 // The start of the installed `mabeam elixir` and `mabeam iex`, against that of the real programs.
 import { delimiter } from "node:path";
+import { referenceElixirFolder } from "../../../../../tools/programs/elixir.mjs";
 import { measurePairs } from "../../../commands/measuring/pairs.ts";
 import { medianOf } from "../../../commands/measuring/statistics.ts";
-import { referenceElixirFolder } from "../../../../../tools/programs/elixir.mjs";
 import { timeCommand } from "../processor-time.mjs";
 
 const PAIRS = 9;

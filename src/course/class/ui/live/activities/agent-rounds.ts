@@ -23,9 +23,9 @@
  * @reference plans Votes of a class
  */
 
-import type { BallotAssigns, ClassroomAssigns } from "../../../../../worker/assigns/classroom.ts";
-import type { Action } from "../../../../../worker/protocol.ts";
-import { runStore } from "../../../../../dashboard/shell/state/hooks.ts";
+import { runStore } from "#dashboard/shell/state/hooks.ts";
+import type { BallotAssigns, ClassroomAssigns } from "#worker/assigns/classroom.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { Choice } from "../../../model/activities/agent.ts";
 import type { ActivityContext } from "../activity.ts";
 import { type AgentsState, agentOf, type Round, seatOf } from "./agent-state.ts";

@@ -1,6 +1,6 @@
 /** Be an agent: who plays which agent, the open ballot's votes, and what each phone is told. */
 
-import type { BallotAssigns, SeatAssigns } from "../../../../../worker/assigns/classroom.ts";
+import type { BallotAssigns, SeatAssigns } from "#worker/assigns/classroom.ts";
 import {
   type AgentMessage,
   type AgentOwn,

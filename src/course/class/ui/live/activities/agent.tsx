@@ -1,10 +1,10 @@
 /** Be an agent: students cast the votes of the platform's agents. */
 
 import type { ReactNode } from "react";
-import type { BallotAssigns, SeatAssigns } from "../../../../../worker/assigns/classroom.ts";
-import { PlainTable } from "../../../../../dashboard/parts/plain-table.tsx";
-import { runStore, useAssigns } from "../../../../../dashboard/shell/state/hooks.ts";
-import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
+import { PlainTable } from "#dashboard/parts/plain-table.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { runStore, useAssigns } from "#dashboard/shell/state/hooks.ts";
+import type { BallotAssigns, SeatAssigns } from "#worker/assigns/classroom.ts";
 import { type Choice, changesText } from "../../../model/activities/agent.ts";
 import { type ActivityContext, defineActivity } from "../activity.ts";
 import { endCountdown, runRounds, stopRounds } from "./agent-rounds.ts";

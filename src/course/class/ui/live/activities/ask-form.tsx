@@ -2,13 +2,13 @@
 
 import { type FormEvent, useState } from "react";
 import { useStore } from "zustand";
-import type { Part } from "../../../../../dashboard/shell/state/display.ts";
-import { runStore, uiStore, useRun, useUi } from "../../../../../dashboard/shell/state/hooks.ts";
-import { addressOfHash } from "../../../../../dashboard/shell/state/run-spec.ts";
-import { exactNowUs } from "../../../../../dashboard/shell/state/scrubbing.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { formatTime } from "#dashboard/parts/widgets/format.ts";
+import type { Part } from "#dashboard/shell/state/display.ts";
+import { runStore, uiStore, useRun, useUi } from "#dashboard/shell/state/hooks.ts";
+import { addressOfHash } from "#dashboard/shell/state/run-spec.ts";
+import { exactNowUs } from "#dashboard/shell/state/scrubbing.ts";
 import type { SheetQuestion } from "../../../results/sheet.ts";
-import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
-import { formatTime } from "../../../../../dashboard/parts/widgets/format.ts";
 import { type Bench, benchStore } from "../../teach/bench-store.ts";
 import { NEW_QUESTION, questionOf } from "../../teach/draft.ts";
 import { FromChapter } from "../../teach/questions-tab.tsx";

@@ -1,8 +1,8 @@
 /** Draw a digit: the agents classify the students' drawings, and a wall shows the recent ones. */
 
 import { memo, type ReactNode } from "react";
-import { SIDE } from "../../../../../ml/drawing.ts";
-import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { SIDE } from "#ml/drawing.ts";
 import { answerText, inksOf } from "../../../model/activities/digit.ts";
 import { type ActivityContext, defineActivity } from "../activity.ts";
 import {

@@ -1,7 +1,7 @@
 /** Inject a fault: students break nodes while the presenter allows it. */
 
 import type { ReactNode } from "react";
-import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { FAULT_SECONDS, FAULT_TITLES } from "../../../model/activities/fault.ts";
 import { type ActivityContext, defineActivity } from "../activity.ts";
 import {

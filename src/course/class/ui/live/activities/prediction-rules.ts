@@ -4,8 +4,7 @@
  * Invariant: until the reveal, nothing that a phone gets depends on the right answer.
  */
 
-import type { Part } from "../../../../../dashboard/shell/state/display.ts";
-import { OPTIONS_MAX, type SheetQuestion, valuesOf } from "../../../results/sheet.ts";
+import type { Part } from "#dashboard/shell/state/display.ts";
 import { isRightAnswer } from "../../../../questions/model/grade.ts";
 import {
   type Asked,
@@ -17,6 +16,7 @@ import {
 } from "../../../model/activities/prediction.ts";
 import { fieldsOf } from "../../../model/protocol.ts";
 import type { ActivityRules } from "../../../model/rules.ts";
+import { OPTIONS_MAX, type SheetQuestion, valuesOf } from "../../../results/sheet.ts";
 import { type Tally, tallyOf } from "../tally.ts";
 
 export interface PredictionState {

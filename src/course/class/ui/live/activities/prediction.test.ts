@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { packInputs, unpackInputs } from "../../../../../dashboard/shell/state/packed-inputs.ts";
-import type { SheetQuestion } from "../../../results/sheet.ts";
+import { packInputs, unpackInputs } from "#dashboard/shell/state/packed-inputs.ts";
 import { describeAnswer } from "../../../../questions/model/question.ts";
 import { guessText } from "../../../model/activities/prediction.ts";
+import type { SheetQuestion } from "../../../results/sheet.ts";
 import { joinAddresses } from "../join-dialog.tsx";
 import { barsOfTally, type Tally } from "../tally.ts";
 import { asked, PREDICTION_RULES, type PredictionState, revealed } from "./prediction-rules.ts";

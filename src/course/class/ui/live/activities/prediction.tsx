@@ -1,9 +1,9 @@
 /** Predictions: the presenter asks, the run pauses, the tally grows, and after the reveal the run goes on. */
 
-import { isSameAction } from "../../../../../beam/world/faults/action.ts";
-import { runStore, uiStore } from "../../../../../dashboard/shell/state/hooks.ts";
+import { isSameAction } from "#beam/world/faults/action.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { runStore, uiStore } from "#dashboard/shell/state/hooks.ts";
 import type { SheetQuestion } from "../../../results/sheet.ts";
-import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
 import { HistogramBars } from "../../teach/histogram.tsx";
 import { runKey } from "../../teach/quiz-run.tsx";
 import { type ActivityContext, defineActivity } from "../activity.ts";

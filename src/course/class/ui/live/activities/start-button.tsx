@@ -1,12 +1,12 @@
 /** The button that opens an activity which needs the feature `classroom`, and gets the run ready for it. */
 
 import type { ReactNode } from "react";
-import { DEFAULT_SCENARIO } from "../../../../../catalog/provided.ts";
-import type { PlatformParameters } from "../../../../../mabeam/platform/index.ts";
-import { addedFeatures } from "../../../../../dashboard/shell/state/feature-choices.ts";
-import { runStore, useAssigns, useRun } from "../../../../../dashboard/shell/state/hooks.ts";
-import type { Session } from "../../../../../dashboard/shell/state/session.ts";
-import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
+import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { addedFeatures } from "#dashboard/shell/state/feature-choices.ts";
+import { runStore, useAssigns, useRun } from "#dashboard/shell/state/hooks.ts";
+import type { Session } from "#dashboard/shell/state/session.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
 
 const FEATURE = "classroom";
 

@@ -1,7 +1,7 @@
 /** The chosen field of a user's agents over time, and their model's results, with the faults marked. */
 
 import { memo, type ReactNode } from "react";
-import { labelAgent, SECOND_US } from "../../../../../beam/base/index.ts";
+import { labelAgent, SECOND_US } from "#beam/base/index.ts";
 import { pathOf, type Scales } from "../../../../parts/charts/light-plot.tsx";
 import { fitted, textWidth } from "../../../../parts/picture/search/scales.ts";
 import { Label } from "../../../../parts/picture/shapes.tsx";

@@ -1,7 +1,7 @@
 /** The colours of a field's values, shared by the three pictures and the chart. */
 
 import type { CSSProperties } from "react";
-import type { Fields } from "../../../../../mabeam/platform/index.ts";
+import type { Fields } from "#mabeam/platform/index.ts";
 import type { ChosenField } from "../../view/own-team/assigns.ts";
 
 const [BLUE, GREEN, VIOLET, RED] = ["var(--series-1)", "var(--good)", "var(--series-4)", "var(--danger)"];

@@ -1,6 +1,6 @@
 /** Places the texts of a sequence diagram's messages beside their arrows, so that no text covers another. */
 
-import { listedUpTo } from "../../../../../beam/base/index.ts";
+import { listedUpTo } from "#beam/base/index.ts";
 import type { Path, Point } from "../../../../parts/picture/geometry.ts";
 import { segmentsCross } from "../../../../parts/picture/segments.ts";
 import { shortened } from "../../../../parts/widgets/words.ts";

@@ -1,7 +1,7 @@
 /** The Map: a user's agents at their positions or as a network, coloured by a field, with their newest messages. */
 
 import { memo, type ReactNode, useMemo } from "react";
-import { listedUpTo, pluralize } from "../../../../../beam/base/index.ts";
+import { listedUpTo, pluralize } from "#beam/base/index.ts";
 import { listTicks } from "../../../../parts/charts/ticks.ts";
 import { type Path, type Point, pathData, pointOn } from "../../../../parts/picture/geometry.ts";
 import { type Canvas, type LegendEntry, Picture } from "../../../../parts/picture/picture.tsx";

@@ -1,17 +1,13 @@
 /** The Messages picture: a sequence diagram with a lane for each of a user's agents, coloured by a field of its state. */
 
 import type { ReactNode } from "react";
-import {
-  formatCount,
-  formatExactSeconds,
-  formatRoundedDuration,
-} from "../../../../../analysis/figures/numbers.ts";
-import { pluralize } from "../../../../../beam/base/index.ts";
-import { drawLegendArrow, type Fate, MessageArrow } from "../../../../parts/sequence-arrow.tsx";
+import { formatCount, formatExactSeconds, formatRoundedDuration } from "#analysis/figures/numbers.ts";
+import { pluralize } from "#beam/base/index.ts";
 import type { Path } from "../../../../parts/picture/geometry.ts";
 import { type Canvas, type LegendEntry, Picture } from "../../../../parts/picture/picture.tsx";
 import { fitted, textWidth } from "../../../../parts/picture/search/scales.ts";
 import { Badge, Label } from "../../../../parts/picture/shapes.tsx";
+import { drawLegendArrow, type Fate, MessageArrow } from "../../../../parts/sequence-arrow.tsx";
 import {
   type LaneMessage,
   OTHERS,

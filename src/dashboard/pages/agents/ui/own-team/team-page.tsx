@@ -1,24 +1,24 @@
 /** The Agents page of a user's own team: a picture of the agents, their results and one field over time, and the selected agent's messages. */
 
 import { type CSSProperties, type KeyboardEvent, memo, type ReactNode, use } from "react";
-import { formatExactSeconds } from "../../../../../analysis/figures/numbers.ts";
-import { isLabRun } from "../../../../../worker/user-code.ts";
-import { useThrottled } from "../../../../parts/charts/use-throttled.ts";
-import { NextMessageButton } from "../../../../parts/figures/next-message-button.tsx";
-import { openTemplate } from "../../../../shell/menus/templates.ts";
+import { formatExactSeconds } from "#analysis/figures/numbers.ts";
+import { isLabRun } from "#worker/user-code.ts";
 import type { PageProps } from "../../../../page.ts";
+import { useThrottled } from "../../../../parts/charts/use-throttled.ts";
 import { Choice } from "../../../../parts/choice.tsx";
+import { NextMessageButton } from "../../../../parts/figures/next-message-button.tsx";
 import { Card, Page } from "../../../../parts/page.tsx";
-import { PageIntro } from "../../../../parts/story-cards.tsx";
 import type { Stepping, TopicInput, TopicParts } from "../../../../parts/picture/contract.ts";
 import { ReadOnlyRun } from "../../../../parts/picture/page-topic.tsx";
 import { IsEnlarged } from "../../../../parts/picture/picture.tsx";
-import { useRun, useUi } from "../../../../shell/state/hooks.ts";
+import { PageIntro } from "../../../../parts/story-cards.tsx";
 import { Button, IconButton } from "../../../../parts/widgets/button.tsx";
 import { EmptyState } from "../../../../parts/widgets/empty-state.tsx";
 import { Icon } from "../../../../parts/widgets/icon.tsx";
 import { usePush } from "../../../../parts/widgets/use-push.ts";
 import { secondsText } from "../../../../parts/widgets/words.ts";
+import { openTemplate } from "../../../../shell/menus/templates.ts";
+import { useRun, useUi } from "../../../../shell/state/hooks.ts";
 import { FaultButtons } from "../../../shared/ui/fault-buttons.tsx";
 import {
   type FieldLine,

@@ -1,7 +1,7 @@
 /** What the Messages picture and the Map share: the list box of agents, an agent's mark, and the legend of the colours. */
 
 import { createContext, type KeyboardEvent, memo, type ReactNode, use, useId } from "react";
-import { labelAgent } from "../../../../../beam/base/index.ts";
+import { labelAgent } from "#beam/base/index.ts";
 import { rowAfterKey } from "../../../../parts/picture/agents/agent-rows.tsx";
 import type { LegendEntry } from "../../../../parts/picture/picture.tsx";
 import { Badge } from "../../../../parts/picture/shapes.tsx";

@@ -1,8 +1,8 @@
 /** The sentence at the top of the page of a user's own agents: what their model shows at this moment. */
 
-import { formatExactSeconds, formatRoundedDuration } from "../../../../../analysis/figures/numbers.ts";
-import { labelAgent, listed, listedUpTo, pluralize } from "../../../../../beam/base/index.ts";
-import type { Fields } from "../../../../../mabeam/platform/index.ts";
+import { formatExactSeconds, formatRoundedDuration } from "#analysis/figures/numbers.ts";
+import { labelAgent, listed, listedUpTo, pluralize } from "#beam/base/index.ts";
+import type { Fields } from "#mabeam/platform/index.ts";
 import type {
   ChosenField,
   FieldLine,

@@ -1,7 +1,7 @@
 /** A user's agents as rows: the chosen field as a bar or a colour, the other fields as text, and arrows for their messages. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../../../beam/base/index.ts";
+import { labelAgent } from "#beam/base/index.ts";
 import { type AgentRow, AgentRows, type BodySize } from "../../../../parts/picture/agents/agent-rows.tsx";
 import { fitted, textWidth } from "../../../../parts/picture/search/scales.ts";
 import { Label } from "../../../../parts/picture/shapes.tsx";

@@ -1,9 +1,9 @@
 /** What the page of a user's own agents says about the team, its messages and its mistakes. */
 
-import { formatCount } from "../../../../../analysis/figures/numbers.ts";
-import { listed, pluralize } from "../../../../../beam/base/index.ts";
-import type { RunAssigns } from "../../../../../worker/assigns/views.ts";
-import type { Fields, MessageCounts, Mistake } from "../../../../../mabeam/platform/index.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
+import { listed, pluralize } from "#beam/base/index.ts";
+import type { Fields, MessageCounts, Mistake } from "#mabeam/platform/index.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 import { counted, secondsText } from "../../../../parts/widgets/words.ts";
 import type { InvariantError, OwnRow, OwnTeamData } from "../../view/own-team/assigns.ts";
 

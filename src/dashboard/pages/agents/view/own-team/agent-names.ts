@@ -1,7 +1,7 @@
 /** Agents' names in the values of a state: the page writes "School 6" for `:agent_06`, as its lanes and sentences do. */
 
-import { labelAgent } from "../../../../../beam/base/index.ts";
-import type { Fields } from "../../../../../mabeam/platform/index.ts";
+import { labelAgent } from "#beam/base/index.ts";
+import type { Fields } from "#mabeam/platform/index.ts";
 import type { ChosenField, OwnRow, OwnTeamData } from "./assigns.ts";
 
 /** The agent that a value names; undefined for any other value. */

@@ -4,9 +4,9 @@
  * Invariant: a message of the sample appears when it is sent, and stays for about a second, so the picture does not flicker.
  */
 
-import { nodeName } from "../../../../../beam/base/index.ts";
-import type { World } from "../../../../../beam/world/world.ts";
-import { type AgentMessage, messageText, readRecentMessages } from "../../../../../mabeam/platform/index.ts";
+import { nodeName } from "#beam/base/index.ts";
+import type { World } from "#beam/world/world.ts";
+import { type AgentMessage, messageText, readRecentMessages } from "#mabeam/platform/index.ts";
 import type { OwnArrow, OwnRow } from "./assigns.ts";
 
 /** Time is divided into periods of this length, and the sample has the first message of each. */

@@ -1,11 +1,11 @@
 /** What the Agents page draws of a user's own agents. */
 
-import type { RowNote } from "../../../../../worker/assigns/agents.ts";
-import type { FaultSpan } from "../../../../../worker/assigns/views.ts";
-import type { CurvePoint, Fields, MessageCounts, Mistake } from "../../../../../mabeam/platform/index.ts";
+import type { CurvePoint, Fields, MessageCounts, Mistake } from "#mabeam/platform/index.ts";
+import type { RowNote } from "#worker/assigns/agents.ts";
+import type { FaultSpan } from "#worker/assigns/views.ts";
 import type { Offers } from "../../../shared/view/offers.ts";
 
-declare module "../../../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** The page's data; null in a run with the built-in learning agents. */
     readonly team: { readonly data: OwnTeamData | null };

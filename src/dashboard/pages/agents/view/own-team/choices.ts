@@ -4,8 +4,8 @@
  * The choice rests on what the first seconds show, so that it seldom changes during a run.
  */
 
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { memoizeByObject } from "../../../../../beam/base/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
 import {
   CATEGORIES_MAX,
   CATEGORY_LENGTH_MAX,
@@ -14,7 +14,7 @@ import {
   hasReplied,
   ownAgentsIn,
   ownTeamOf,
-} from "../../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import { findNamedAgent } from "./agent-names.ts";
 import type { OwnRow, PictureName, TeamMap } from "./assigns.ts";
 import { isBlank, isNumeric, valueIn } from "./field-history.ts";

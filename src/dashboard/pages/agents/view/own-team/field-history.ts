@@ -1,10 +1,9 @@
 /** One field of a user's agents: whether it is a number, a category or a text, and its values at each whole second. */
 
-import type { Run } from "../../../../../analysis/run/run.ts";
-import type { Sample } from "../../../../../analysis/run/samples.ts";
-import { SECOND_US } from "../../../../../beam/base/index.ts";
-import { sum } from "../../../../../beam/numeric/index.ts";
-import { shownSamples } from "../../../../../worker/views/scenario-series.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { Sample } from "#analysis/run/samples.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import {
   CATEGORIES_MAX,
   CATEGORY_LENGTH_MAX,
@@ -12,7 +11,8 @@ import {
   type Fields,
   indexOfAgent,
   ownAgentsIn,
-} from "../../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import { shownSamples } from "#worker/views/scenario-series.ts";
 import type { ChosenField, FieldLine, OwnRow, Statistic } from "./assigns.ts";
 import type { TeamPast } from "./team-past.ts";
 

@@ -1,8 +1,8 @@
 /** The Map of a user's agents: the links between neighbours, and the space of their fields `x` and `y`. */
 
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { memoizeByObject, SECOND_US } from "../../../../../beam/base/index.ts";
-import type { Term } from "../../../../../beam/kernel/index.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { memoizeByObject, SECOND_US } from "#beam/base/index.ts";
+import type { Term } from "#beam/kernel/index.ts";
 import {
   agentName,
   type Fields,
@@ -11,7 +11,7 @@ import {
   readCurrentState,
   readFirstState,
   readTeamNetwork,
-} from "../../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import { findNamedAgent } from "./agent-names.ts";
 import type { MapLink, MapSpace, TeamMap } from "./assigns.ts";
 import { extentOf } from "./field-history.ts";

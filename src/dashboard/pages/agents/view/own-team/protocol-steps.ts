@@ -1,6 +1,6 @@
 /** Tells the messages of a user's agents in sentences: those of one instant, and those of each step of the protocol. */
 
-import { listed, listedUpTo, pluralize } from "../../../../../beam/base/index.ts";
+import { listed, listedUpTo, pluralize } from "#beam/base/index.ts";
 import type { LaneMessage, TeamSequence } from "./assigns.ts";
 
 /** A message whose `from` and `to` are the agents' names for a sentence. */

@@ -1,10 +1,9 @@
 /** The Messages picture of a user's agents: a lane for each, the newest messages between them, and the faults of that time. */
 
-import { listRecent } from "../../../../../analysis/faults/fault.ts";
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { memoizeByObject, nodeName } from "../../../../../beam/base/index.ts";
-import { World } from "../../../../../beam/world/world.ts";
-import { faultsNow } from "../../../../../worker/views/instant.ts";
+import { listRecent } from "#analysis/faults/fault.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { memoizeByObject, nodeName } from "#beam/base/index.ts";
+import { World } from "#beam/world/world.ts";
 import {
   countMessageEvents,
   type Envelope,
@@ -13,7 +12,8 @@ import {
   readFirstMessages,
   readMessageHistory,
   readStarts,
-} from "../../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import { faultsNow } from "#worker/views/instant.ts";
 import { createNamer } from "./agent-names.ts";
 import { copyId, createEndFinder, shortText } from "./arrows.ts";
 import {

@@ -1,7 +1,7 @@
 /** The states that a user's agents have had between the samples, as fields. */
 
-import { memoizeByObject } from "../../../../../beam/base/index.ts";
-import type { Node, Term } from "../../../../../beam/kernel/index.ts";
+import { memoizeByObject } from "#beam/base/index.ts";
+import type { Node, Term } from "#beam/kernel/index.ts";
 import {
   type Fields,
   formatState,
@@ -10,7 +10,7 @@ import {
   readFirstChanges,
   readFirstState,
   readStateChanges,
-} from "../../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import type { OwnRow } from "./assigns.ts";
 
 interface FieldChange {

@@ -3,14 +3,14 @@
 import { readFileSync } from "node:fs";
 import Papa from "papaparse";
 import { beforeAll, describe, expect, test } from "vitest";
-import { EXPORT_FORMATS } from "../../../../../analysis/exports/formats.ts";
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { ensure } from "../../../../../beam/base/index.ts";
-import type { ViewName } from "../../../../../worker/assigns/views.ts";
-import type { ViewParams } from "../../../../../worker/live-view.ts";
-import { loadExporter } from "../../../../../worker/run-export.ts";
-import { createView, loadView, loadViewExtensions } from "../../../../../worker/views/index.ts";
-import { playTeam } from "../../../../../api/user-code/elixir/testkit/play-team.ts";
+import { EXPORT_FORMATS } from "#analysis/exports/formats.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { playTeam } from "#api/user-code/elixir/testkit/play-team.ts";
+import { ensure } from "#beam/base/index.ts";
+import type { ViewName } from "#worker/assigns/views.ts";
+import type { ViewParams } from "#worker/live-view.ts";
+import { loadExporter } from "#worker/run-export.ts";
+import { createView, loadView, loadViewExtensions } from "#worker/views/index.ts";
 import type { OwnTeamData } from "./assigns.ts";
 import { createTeamView } from "./team-view.ts";
 

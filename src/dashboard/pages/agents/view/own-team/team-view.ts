@@ -3,14 +3,11 @@
  * agent, which still runs on a partitioned node after the agent was restarted elsewhere, has a row of its own.
  */
 
-import type { ClusterPictureData } from "../../../../../analysis/cluster/picture-data.ts";
-import { readClusterPicture } from "../../../../../analysis/cluster/read-picture.ts";
-import { joinFaults, listRecent } from "../../../../../analysis/faults/fault.ts";
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { nodeName, SECOND_US } from "../../../../../beam/base/index.ts";
-import type { RowNote } from "../../../../../worker/assigns/agents.ts";
-import { type Driving, type LiveView, textParam, type ViewParams } from "../../../../../worker/live-view.ts";
-import { shownSamples } from "../../../../../worker/views/scenario-series.ts";
+import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
+import { readClusterPicture } from "#analysis/cluster/read-picture.ts";
+import { joinFaults, listRecent } from "#analysis/faults/fault.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { nodeName, SECOND_US } from "#beam/base/index.ts";
 import {
   type OwnAgentReading,
   ownTeamOf,
@@ -25,7 +22,10 @@ import {
   readStatus,
   readTeamNotes,
   spellResultName,
-} from "../../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { RowNote } from "#worker/assigns/agents.ts";
+import { type Driving, type LiveView, textParam, type ViewParams } from "#worker/live-view.ts";
+import { shownSamples } from "#worker/views/scenario-series.ts";
 import { teamOffers } from "../../../shared/view/team-offers.ts";
 import { TROUBLE } from "../agent-notes.ts";
 import { createNamer, spellAgentNames } from "./agent-names.ts";

@@ -1,10 +1,16 @@
 /** The nodes of a cluster with their connections, and where each of them finds the chosen name. */
 
 import type { ReactNode } from "react";
-import type { NameLink, NameNode } from "../../../../../worker/assigns/distribution.ts";
+import type { NameLink, NameNode } from "#worker/assigns/distribution.ts";
 import type { TopicInput } from "../../../../parts/picture/contract.ts";
 import { Control } from "../../../../parts/picture/control.tsx";
-import { betweenRims, onEllipse, type Path, type Point, pathData } from "../../../../parts/picture/geometry.ts";
+import {
+  betweenRims,
+  onEllipse,
+  type Path,
+  type Point,
+  pathData,
+} from "../../../../parts/picture/geometry.ts";
 import { Link } from "../../../../parts/picture/links.tsx";
 import { Badge, Label, NodeShape } from "../../../../parts/picture/shapes.tsx";
 import { shortened } from "../../../../parts/widgets/words.ts";

@@ -2,10 +2,10 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { openFigure } from "../../../../../testing/testkit/figure-run.ts";
-import { attach } from "../../../../../worker/attachments/attach.ts";
-import { exampleRun } from "../../../../../worker/diagnosis/examples.ts";
-import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "../../../../../worker/user-code.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { attach } from "#worker/attachments/attach.ts";
+import { exampleRun } from "#worker/diagnosis/examples.ts";
+import { ELIXIR_APPLICATION, TESTS_SCENARIO } from "#worker/user-code.ts";
 import { PictureWidth } from "../../../../parts/picture/picture.tsx";
 
 const START = { page: "distribution", seed: 1, startUs: 1_000_000 } as const;

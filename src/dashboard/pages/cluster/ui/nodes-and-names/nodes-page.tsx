@@ -1,12 +1,17 @@
 /** The Nodes and names page: an Elixir cluster's connections, and the owner of one cluster-wide name. */
 
 import type { ReactNode } from "react";
-import { listedUpTo } from "../../../../../beam/base/index.ts";
-import type { DistributionAssigns } from "../../../../../worker/assigns/distribution.ts";
-import { isProjectScenario, TESTS_SCENARIO } from "../../../../../worker/user-code.ts";
+import { listedUpTo } from "#beam/base/index.ts";
+import type { DistributionAssigns } from "#worker/assigns/distribution.ts";
+import { isProjectScenario, TESTS_SCENARIO } from "#worker/user-code.ts";
 import type { PageProps } from "../../../../page.ts";
 import { Page } from "../../../../parts/page.tsx";
-import type { TopicAction, TopicInput, TopicOutcome, TopicParts } from "../../../../parts/picture/contract.ts";
+import type {
+  TopicAction,
+  TopicInput,
+  TopicOutcome,
+  TopicParts,
+} from "../../../../parts/picture/contract.ts";
 import { translate } from "../../../../parts/picture/geometry.ts";
 import { Link } from "../../../../parts/picture/links.tsx";
 import { PageTopic } from "../../../../parts/picture/page-topic.tsx";

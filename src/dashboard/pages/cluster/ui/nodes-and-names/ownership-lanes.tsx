@@ -1,7 +1,7 @@
 /** Faults, splits and the owners of a name on one time axis, so that each effect stands below its cause. */
 
 import type { ComponentProps, ReactNode } from "react";
-import type { DistributionAssigns, NodeRole, Period } from "../../../../../worker/assigns/distribution.ts";
+import type { DistributionAssigns, NodeRole, Period } from "#worker/assigns/distribution.ts";
 import { TimeAxis } from "../../../../parts/picture/axes.tsx";
 import { Label } from "../../../../parts/picture/shapes.tsx";
 import { Lane, Span, timeScale } from "../../../../parts/picture/time-lanes.tsx";

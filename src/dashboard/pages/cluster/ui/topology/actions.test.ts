@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { stageFixture } from "../../../../../testing/testkit/assigns/stage.ts";
-import type { StageNode } from "../../../../../worker/assigns/views.ts";
+import { stageFixture } from "#testing/testkit/assigns/stage.ts";
+import type { StageNode } from "#worker/assigns/views.ts";
 import { actionsFor, nodeOf } from "./actions.ts";
 
 const stage = stageFixture();

@@ -5,8 +5,8 @@
  * Invariant: within one menu no two entries share a key; every entry is one Action, hence one journal entry.
  */
 
-import type { StageAssigns, StageLink, StageNode, StageProcess } from "../../../../../worker/assigns/views.ts";
-import type { Action } from "../../../../../worker/protocol.ts";
+import type { StageAssigns, StageLink, StageNode, StageProcess } from "#worker/assigns/views.ts";
+import type { Action } from "#worker/protocol.ts";
 
 export interface StageAction {
   readonly label: string;

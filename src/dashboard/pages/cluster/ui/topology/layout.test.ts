@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { stageProcesses } from "../../../../../testing/testkit/assigns/stage.ts";
+import { stageProcesses } from "#testing/testkit/assigns/stage.ts";
 import type { Point } from "../../../../parts/picture/geometry.ts";
 import { layoutNodes, type Size } from "./layout.ts";
 import { layoutProcesses } from "./process-layout.ts";

@@ -6,7 +6,7 @@ import {
   type StageAssigns,
   type StageLink,
   type StageNode,
-} from "../../../../../worker/assigns/views.ts";
+} from "#worker/assigns/views.ts";
 import { type Path, type Point, pathData, pointOn } from "../../../../parts/picture/geometry.ts";
 import { Link } from "../../../../parts/picture/links.tsx";
 import { useMotion } from "../../../../parts/picture/motion.ts";

@@ -4,7 +4,7 @@
  *
  * Invariants: no two cells overlap, none is smaller than a pointer's target, and drawn + counted = all.
  */
-import type { StageNode, StageProcess } from "../../../../../worker/assigns/views.ts";
+import type { StageNode, StageProcess } from "#worker/assigns/views.ts";
 import type { Point } from "../../../../parts/picture/geometry.ts";
 import type { Size } from "./layout.ts";
 import type { ProcessPlace } from "./neighbourhood.ts";

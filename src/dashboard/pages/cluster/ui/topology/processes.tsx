@@ -1,6 +1,6 @@
 /** The processes inside a node's box. The outline is the kind, the fill the state, and the bar beside it the mailbox. */
 import { memo, type ReactNode } from "react";
-import type { StageNode, StageProcess } from "../../../../../worker/assigns/views.ts";
+import type { StageNode, StageProcess } from "#worker/assigns/views.ts";
 import type { Point } from "../../../../parts/picture/geometry.ts";
 import { AgentShape, Box, type Fill, Label, NodeShape } from "../../../../parts/picture/shapes.tsx";
 import type { Tone } from "../../../../parts/picture/tone.ts";

@@ -1,6 +1,6 @@
 /** The topology as tables, for exact reading and for small screens. A row opens the inspector, which has its actions. */
 import type { ReactNode } from "react";
-import type { StageLink, StageNode, StageProcess } from "../../../../../worker/assigns/views.ts";
+import type { StageLink, StageNode, StageProcess } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../../page.ts";
 import { Card } from "../../../../parts/page.tsx";
 import { type Column, Table } from "../../../../parts/table.tsx";

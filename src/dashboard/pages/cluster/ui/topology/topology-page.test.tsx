@@ -1,16 +1,11 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, act as inAct, render, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { runFixture } from "../../../../../testing/testkit/assigns/run.ts";
-import { stageFixture } from "../../../../../testing/testkit/assigns/stage.ts";
-import { openFigure } from "../../../../../testing/testkit/figure-run.ts";
-import { textsOf } from "../../../../../testing/testkit/picture-texts.tsx";
-import {
-  FLIGHT_CLASS,
-  type StageAssigns,
-  type StageLink,
-  type StageNode,
-} from "../../../../../worker/assigns/views.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { stageFixture } from "#testing/testkit/assigns/stage.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { textsOf } from "#testing/testkit/picture-texts.tsx";
+import { FLIGHT_CLASS, type StageAssigns, type StageLink, type StageNode } from "#worker/assigns/views.ts";
 import "../../../../parts/aria/context-menu.tsx";
 import type { TopicInput } from "../../../../parts/picture/contract.ts";
 import { layoutNodes } from "./layout.ts";

@@ -1,18 +1,18 @@
 /** The Topology page. It applies to every run, and is the first page of one that has no picture of its own. Its id in links is `stage`. */
 import type { ReactNode } from "react";
-import { listCures } from "../../../../../analysis/faults/fault.ts";
-import { listed } from "../../../../../beam/base/index.ts";
-import type { RunAssigns, StageAssigns, StageNode, StageProcess } from "../../../../../worker/assigns/views.ts";
-import type { Action } from "../../../../../worker/protocol.ts";
+import { listCures } from "#analysis/faults/fault.ts";
+import { listed } from "#beam/base/index.ts";
+import type { RunAssigns, StageAssigns, StageNode, StageProcess } from "#worker/assigns/views.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { PageProps } from "../../../../page.ts";
 import { Page } from "../../../../parts/page.tsx";
 import type { TopicInput, TopicOutcome, TopicParts } from "../../../../parts/picture/contract.ts";
 import { PageTopic } from "../../../../parts/picture/page-topic.tsx";
 import { Details } from "../../../../parts/picture/topic.tsx";
-import { ReplayButton } from "../../../../shell/replay-button.tsx";
-import { useRun } from "../../../../shell/state/hooks.ts";
 import { formatCount } from "../../../../parts/widgets/format.ts";
 import { counted } from "../../../../parts/widgets/words.ts";
+import { ReplayButton } from "../../../../shell/replay-button.tsx";
+import { useRun } from "../../../../shell/state/hooks.ts";
 import { TopologyTables } from "./tables.tsx";
 import { TopologyPicture } from "./topology-picture.tsx";
 import { MAILBOX_LONG, nodesOf, sidesOf } from "./words.ts";

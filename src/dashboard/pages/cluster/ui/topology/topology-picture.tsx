@@ -1,9 +1,8 @@
 /** The picture that every run has: its nodes with their processes, the links, and the messages on them. */
 import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { createPortal } from "react-dom";
-import type { StageAssigns, StageNode } from "../../../../../worker/assigns/views.ts";
-import type { Action } from "../../../../../worker/protocol.ts";
-import { lazyComponent } from "../../../../shell/loading/lazy-component.tsx";
+import type { StageAssigns, StageNode } from "#worker/assigns/views.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { PageProps } from "../../../../page.ts";
 import { actionOf, crossedBy } from "../../../../parts/picture/cluster/cuts.ts";
 import { Ring } from "../../../../parts/picture/gauges.tsx";
@@ -13,6 +12,7 @@ import { type LegendEntry, Picture } from "../../../../parts/picture/picture.tsx
 import type { Segment } from "../../../../parts/picture/segments.ts";
 import { Badge, Box, type Fill, Label } from "../../../../parts/picture/shapes.tsx";
 import type { Tone } from "../../../../parts/picture/tone.ts";
+import { lazyComponent } from "../../../../shell/loading/lazy-component.tsx";
 import { actionsFor, findProcess, nodeOf } from "./actions.ts";
 import { type EntityState, entityProps } from "./entity.ts";
 import { type Layout, layoutNodes, linkPath, type Size } from "./layout.ts";

@@ -1,6 +1,6 @@
 /** Pointer and keyboard input of the topology. The handlers sit on the whole picture, and find their entity by `data-entity`. */
 import { type DOMAttributes, type KeyboardEvent, type RefObject, useState } from "react";
-import type { StageAssigns } from "../../../../../worker/assigns/views.ts";
+import type { StageAssigns } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../../page.ts";
 import type { Point } from "../../../../parts/picture/geometry.ts";
 import type { Segment } from "../../../../parts/picture/segments.ts";

@@ -1,13 +1,7 @@
 /** The topology in words: accessible names, tooltips and captions. Each fact is worded once, so that picture and tables agree. */
 
-import type {
-  NodeStatus,
-  StageAssigns,
-  StageLink,
-  StageNode,
-  StageProcess,
-} from "../../../../../worker/assigns/views.ts";
-import type { Action } from "../../../../../worker/protocol.ts";
+import type { NodeStatus, StageAssigns, StageLink, StageNode, StageProcess } from "#worker/assigns/views.ts";
+import type { Action } from "#worker/protocol.ts";
 import type { Tone } from "../../../../parts/picture/tone.ts";
 import { formatCount, formatNumber } from "../../../../parts/widgets/format.ts";
 import { counted } from "../../../../parts/widgets/words.ts";

@@ -1,8 +1,8 @@
 /** The headline between votes: what is wrong, which values are in force, and what the agents are trying. */
 
-import { sentenceOf } from "../../../../../analysis/narration/vote-wording.ts";
-import { effectText, figureText } from "../../../../../analysis/trials/wording.ts";
-import { listed, nodeName } from "../../../../../beam/base/index.ts";
+import { sentenceOf } from "#analysis/narration/vote-wording.ts";
+import { effectText, figureText } from "#analysis/trials/wording.ts";
+import { listed, nodeName } from "#beam/base/index.ts";
 import type { TopicOutcome } from "../../../../parts/picture/topic.tsx";
 import { valueText } from "../../../../parts/variables/variable-values.ts";
 import type { Activity, Conflict, ConflictInterest, CoordinationData } from "../../view/proposals/assigns.ts";

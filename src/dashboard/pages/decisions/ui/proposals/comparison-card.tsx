@@ -1,12 +1,12 @@
 /** The button that compares all protocols, and its results. */
 import { type ReactNode, useMemo } from "react";
 import { useStore } from "zustand";
-import type { ComparisonRow } from "../../../../../analysis/variants/protocol-comparison.ts";
+import type { ComparisonRow } from "#analysis/variants/protocol-comparison.ts";
 import { Card } from "../../../../parts/page.tsx";
 import { type Column, Table } from "../../../../parts/table.tsx";
-import { useRun, useRunState } from "../../../../shell/state/hooks.ts";
 import { Button } from "../../../../parts/widgets/button.tsx";
 import { formatDuration } from "../../../../parts/widgets/format.ts";
+import { useRun, useRunState } from "../../../../shell/state/hooks.ts";
 import type { CoordinationData } from "../../view/proposals/assigns.ts";
 import { batch, compareProtocols, subjectStore } from "./comparison-store.ts";
 import { setupKey } from "./current-run.ts";

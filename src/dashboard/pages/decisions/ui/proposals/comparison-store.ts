@@ -5,8 +5,8 @@ import {
   COMPARISON_RUNNER,
   type ComparisonJob,
   type ComparisonRow,
-} from "../../../../../analysis/variants/protocol-comparison.ts";
-import { pluralize } from "../../../../../beam/base/index.ts";
+} from "#analysis/variants/protocol-comparison.ts";
+import { pluralize } from "#beam/base/index.ts";
 import { runStore } from "../../../../shell/state/hooks.ts";
 import { createJobBatch } from "../../../../shell/state/job-batch.ts";
 import type { CoordinationData } from "../../view/proposals/assigns.ts";

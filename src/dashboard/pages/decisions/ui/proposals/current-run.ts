@@ -1,9 +1,9 @@
 /** The open run as something to repeat with other settings, or to add an experiment to. */
 
-import type { RunOrder } from "../../../../../analysis/experiments/order.ts";
-import { overridesIn } from "../../../../../beam/world/parameter-defaults.ts";
-import type { Parameters } from "../../../../../beam/world/scenario.ts";
-import type { RunAssigns } from "../../../../../worker/assigns/views.ts";
+import type { RunOrder } from "#analysis/experiments/order.ts";
+import { overridesIn } from "#beam/world/parameter-defaults.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
+import type { RunAssigns } from "#worker/assigns/views.ts";
 import { runStore } from "../../../../shell/state/hooks.ts";
 import type { RunState } from "../../../../shell/state/run-store.ts";
 import { exactNowUs } from "../../../../shell/state/scrubbing.ts";

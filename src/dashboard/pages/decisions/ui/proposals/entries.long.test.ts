@@ -1,8 +1,8 @@
 // The gallery's voting entries as they open: each shows why its protocol matters, and its sentence agrees with the run.
 
 import { expect, test } from "vitest";
-import { openFigure } from "../../../../../testing/testkit/figure-run.ts";
-import { testSeeds } from "../../../../../testing/testkit/seeds.ts";
+import { openFigure } from "#testing/testkit/figure-run.ts";
+import { testSeeds } from "#testing/testkit/seeds.ts";
 import { liarsIn, sharesOf, verdictByShares, verdictOf, weightsOf } from "./tally.ts";
 
 const LONG = { timeout: 120_000 };

@@ -1,7 +1,7 @@
 /** What the primary button and a click on an agent do: a proposal, with faults that last only for its vote. */
 
-import type { Action, InputRecord } from "../../../../../beam/world/input.ts";
-import type { Parameters } from "../../../../../beam/world/scenario.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import type { Parameters } from "#beam/world/scenario.ts";
 import type { CoordinationData, ShownLie } from "../../view/proposals/assigns.ts";
 import { titleOf } from "./activity-text.ts";
 import { namesText } from "./protocol-text.ts";

@@ -1,14 +1,14 @@
 // What the Decisions page, the Overview and Why? say about votes that a count of the cast ballots does not explain.
 
 import { expect, test } from "vitest";
-import { explain } from "../../../../../analysis/explanation/explain.ts";
-import { incidentText } from "../../../../../analysis/incident/cards.ts";
-import { readIncident } from "../../../../../analysis/incident/read-incident.ts";
-import { describeRequest } from "../../../../../analysis/incident/request-outcome.ts";
-import { ballotOf } from "../../../../../analysis/narration/vote-wording.ts";
-import { playFeatures, SMALL_SERVICE } from "../../../../../testing/testkit/sim/run-with-features.ts";
-import { createNews } from "../../../../../worker/views/run-view.ts";
-import { readTeam, readTradeOff, readTuning } from "../../../../../mabeam/platform/index.ts";
+import { explain } from "#analysis/explanation/explain.ts";
+import { incidentText } from "#analysis/incident/cards.ts";
+import { readIncident } from "#analysis/incident/read-incident.ts";
+import { describeRequest } from "#analysis/incident/request-outcome.ts";
+import { ballotOf } from "#analysis/narration/vote-wording.ts";
+import { readTeam, readTradeOff, readTuning } from "#mabeam/platform/index.ts";
+import { playFeatures, SMALL_SERVICE } from "#testing/testkit/sim/run-with-features.ts";
+import { createNews } from "#worker/views/run-view.ts";
 import { readFindings } from "../../view/proposals/findings.ts";
 import { createProposalsView } from "../../view/proposals/proposals-view.ts";
 import { outcomeOf, ruleText } from "./outcome.ts";

@@ -1,8 +1,8 @@
 /** The words for what a lying PBFT coordinator does, and for what comes of it. */
 
-import { pluralize } from "../../../../../beam/base/index.ts";
-import { RAFT_LOG } from "../../../../../mabeam/coordination/index.ts";
-import { PROTOCOL_ENGINE, verdictByQuorum } from "../../../../../mabeam/protocols/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { RAFT_LOG } from "#mabeam/coordination/index.ts";
+import { PROTOCOL_ENGINE, verdictByQuorum } from "#mabeam/protocols/index.ts";
 import type { TopicOutcome } from "../../../../parts/picture/topic.tsx";
 import type { ShownLie, ShownProposal } from "../../view/proposals/assigns.ts";
 import { verdictOf } from "./tally.ts";

@@ -1,16 +1,11 @@
 /** The outcome of the proposal in view, and its cause, in one sentence. */
 
-import { changeText } from "../../../../../analysis/incident/response-text.ts";
-import { settingsText } from "../../../../../analysis/incident/words.ts";
-import {
-  decidingRule,
-  groundsText,
-  reasonText,
-  sentenceOf,
-} from "../../../../../analysis/narration/vote-wording.ts";
-import { figureText } from "../../../../../analysis/trials/wording.ts";
-import { pluralize } from "../../../../../beam/base/index.ts";
-import { quorumSize } from "../../../../../mabeam/pbft/index.ts";
+import { changeText } from "#analysis/incident/response-text.ts";
+import { settingsText } from "#analysis/incident/words.ts";
+import { decidingRule, groundsText, reasonText, sentenceOf } from "#analysis/narration/vote-wording.ts";
+import { figureText } from "#analysis/trials/wording.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { quorumSize } from "#mabeam/pbft/index.ts";
 import { withOutage } from "../../../../parts/picture/outage.ts";
 import type { TopicOutcome } from "../../../../parts/picture/topic.tsx";
 import { formatDuration } from "../../../../parts/widgets/format.ts";

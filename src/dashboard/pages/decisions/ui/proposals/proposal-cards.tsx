@@ -1,7 +1,7 @@
 /** The messages of one proposal, how it was decided, and the choice among the proposals. */
 
 import { type ReactNode, useMemo } from "react";
-import { pluralize } from "../../../../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
 import { Card } from "../../../../parts/page.tsx";
 import { type Column, Table } from "../../../../parts/table.tsx";
 import { TimedSequence } from "../../../../parts/timed-sequence.tsx";

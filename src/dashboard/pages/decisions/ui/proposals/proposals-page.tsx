@@ -1,17 +1,17 @@
 /** The Decisions page: the conflict or one proposal's vote as a picture. Its evidence and the protocol open in its place. */
 
 import { type CSSProperties, type ReactNode, useMemo } from "react";
-import { withFullTitle } from "../../../../../analysis/narration/variable-wording.ts";
+import { withFullTitle } from "#analysis/narration/variable-wording.ts";
 import type { PageProps } from "../../../../page.ts";
 import { Page } from "../../../../parts/page.tsx";
-import { PageIntro } from "../../../../parts/story-cards.tsx";
 import type { TopicInput, TopicParts } from "../../../../parts/picture/contract.ts";
 import { PageTopic } from "../../../../parts/picture/page-topic.tsx";
+import { PageIntro } from "../../../../parts/story-cards.tsx";
+import { EmptyState } from "../../../../parts/widgets/empty-state.tsx";
 import { IncidentLine } from "../../../../shell/incident-line.tsx";
 import { useSession } from "../../../../shell/session-context.tsx";
 import { uiStore } from "../../../../shell/state/hooks.ts";
 import { setPage, setParams as setPageParams } from "../../../../shell/state/ui-store.ts";
-import { EmptyState } from "../../../../parts/widgets/empty-state.tsx";
 import type { Conflict, CoordinationData } from "../../view/proposals/assigns.ts";
 import { ConflictPicture } from "./conflict/conflict-picture.tsx";
 import { InterestsCard } from "./conflict/interests-card.tsx";

@@ -1,6 +1,6 @@
 /** The names and rules of the protocols, and the team's score, as the page words them. */
 
-import { listed, percentText } from "../../../../../beam/base/index.ts";
+import { listed, percentText } from "#beam/base/index.ts";
 import type { CoordinationData } from "../../view/proposals/assigns.ts";
 
 export const PROTOCOL_TEXT: Readonly<

@@ -1,6 +1,6 @@
 /** The search around the proposal in view, as it was at its decision, with the evidence of its trial and its probation. */
 import { memo, type ReactNode } from "react";
-import type { SearchData } from "../../../../../analysis/trials/search-data.ts";
+import type { SearchData } from "#analysis/trials/search-data.ts";
 import { Card } from "../../../../parts/page.tsx";
 import { ForestPlot } from "../../../../parts/picture/search/forest-plot.tsx";
 import { quantityText } from "../../../../parts/picture/search/search-layout.ts";

@@ -1,18 +1,18 @@
 /** The forms of the section Protocol: the protocol with its settings, and Byzantine agents. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../../../beam/base/index.ts";
-import type { PlatformParameters } from "../../../../../mabeam/platform/index.ts";
-import { BALLOT_HANDLINGS } from "../../../../../mabeam/protocols/index.ts";
+import { labelAgent } from "#beam/base/index.ts";
+import type { PlatformParameters } from "#mabeam/platform/index.ts";
+import { BALLOT_HANDLINGS } from "#mabeam/protocols/index.ts";
 import type { PageProps } from "../../../../page.ts";
 import { Form } from "../../../../parts/form.tsx";
 import type { Field } from "../../../../parts/form-fields.ts";
 import { Card, Grid } from "../../../../parts/page.tsx";
 import { type Stat, StatCards } from "../../../../parts/stat-cards.tsx";
-import { useSession } from "../../../../shell/session-context.tsx";
-import { useRun } from "../../../../shell/state/hooks.ts";
 import { Button } from "../../../../parts/widgets/button.tsx";
 import { formatCount, formatDuration } from "../../../../parts/widgets/format.ts";
+import { useSession } from "../../../../shell/session-context.tsx";
+import { useRun } from "../../../../shell/state/hooks.ts";
 import type { CoordinationData } from "../../view/proposals/assigns.ts";
 import { CompareButton, ComparisonCard } from "./comparison-card.tsx";
 import { replayWith } from "./current-run.ts";

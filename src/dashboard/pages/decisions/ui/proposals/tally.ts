@@ -1,7 +1,7 @@
 /** What the pictures and the outcome sentence both derive from a vote. */
 
-import { isAccepted } from "../../../../../analysis/narration/vote-wording.ts";
-import { percentText } from "../../../../../beam/base/index.ts";
+import { isAccepted } from "#analysis/narration/vote-wording.ts";
+import { percentText } from "#beam/base/index.ts";
 import type { ShownProposal, Voter } from "../../view/proposals/assigns.ts";
 
 export type Verdict = "accepted" | "rejected" | "undecided";

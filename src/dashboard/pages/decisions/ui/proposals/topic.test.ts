@@ -1,8 +1,8 @@
 // The top of the Decisions page on real runs: what its experiments do, and what the picture and the sentence then say.
 
 import { expect, test } from "vitest";
-import { Run } from "../../../../../analysis/run/run.ts";
-import { optionsFor } from "../../../../../testing/testkit/sim/open-run.ts";
+import { Run } from "#analysis/run/run.ts";
+import { optionsFor } from "#testing/testkit/sim/open-run.ts";
 import { createProposalsView } from "../../view/proposals/proposals-view.ts";
 import {
   experimentOn,

@@ -1,15 +1,15 @@
 /** What the agents are doing about the live variables, once that matters more than their last vote. */
 
-import { observedSpec } from "../../../../../analysis/run/action-role.ts";
-import type { Run } from "../../../../../analysis/run/run.ts";
+import { observedSpec } from "#analysis/run/action-role.ts";
+import type { Run } from "#analysis/run/run.ts";
 import {
   readLiveStudy,
   readObjectives,
   readTeam,
   readTuning,
   type SessionReading,
-} from "../../../../../mabeam/platform/index.ts";
-import { agreedValues, includesValues, valuesOf } from "../../../../../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import { agreedValues, includesValues, valuesOf } from "#mabeam/tuning/model/index.ts";
 import type { Activity } from "./assigns.ts";
 
 /** A decided vote keeps the headline for this long, unless an objective is missed. */

@@ -1,9 +1,10 @@
 /** What the proposals tab of the Decisions page draws. */
 
-import type { Change } from "../../../../../analysis/incident/incident.ts";
-import type { Place, SearchData } from "../../../../../analysis/trials/search-data.ts";
-import type { TriedRow } from "../../../../../analysis/trials/tried-rows.ts";
-import type { InputRecord } from "../../../../../beam/world/input.ts";
+import type { Change } from "#analysis/incident/incident.ts";
+import type { Place, SearchData } from "#analysis/trials/search-data.ts";
+import type { TriedRow } from "#analysis/trials/tried-rows.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import type { TracedMessage } from "#mabeam/coordination/index.ts";
 import type {
   Evidence,
   InterestRow,
@@ -14,17 +15,11 @@ import type {
   SessionReading,
   TradeOff,
   VoteReading,
-} from "../../../../../mabeam/platform/index.ts";
-import type { TracedMessage } from "../../../../../mabeam/coordination/index.ts";
-import type { Metric } from "../../../../../ml/learning/index.ts";
-import type {
-  Behaviour,
-  ProtocolName,
-  RefinementProgress,
-  TallyFact,
-} from "../../../../../mabeam/protocols/index.ts";
-import type { VariableSpec, VariableValue } from "../../../../../mabeam/variables/index.ts";
-import type { Trial } from "../../../../../mabeam/tuning/model/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { Behaviour, ProtocolName, RefinementProgress, TallyFact } from "#mabeam/protocols/index.ts";
+import type { Trial } from "#mabeam/tuning/model/index.ts";
+import type { VariableSpec, VariableValue } from "#mabeam/variables/index.ts";
+import type { Metric } from "#ml/learning/index.ts";
 
 export interface ProposalRow {
   readonly id: string;
@@ -268,7 +263,7 @@ export interface CoordinationData {
   readonly inputs: readonly InputRecord[];
 }
 
-declare module "../../../../../worker/assigns/views.ts" {
+declare module "#worker/assigns/views.ts" {
   interface AssignsByView {
     /** Null in a scenario that does not run the platform. */
     readonly coordination: { readonly data: CoordinationData | null };

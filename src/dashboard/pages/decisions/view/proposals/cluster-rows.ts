@@ -1,14 +1,8 @@
 /** The clusters of hierarchical consensus, with the representatives that the coordinator has asked. */
 
-import type { PlatformParameters, SessionReading } from "../../../../../mabeam/platform/index.ts";
-import {
-  agentsIn,
-  COORDINATOR,
-  clustersOf,
-  KEEP_ALIVE,
-  verdictIn,
-} from "../../../../../mabeam/protocols/index.ts";
-import type { Elector } from "../../../../../mabeam/variables/index.ts";
+import type { PlatformParameters, SessionReading } from "#mabeam/platform/index.ts";
+import { agentsIn, COORDINATOR, clustersOf, KEEP_ALIVE, verdictIn } from "#mabeam/protocols/index.ts";
+import type { Elector } from "#mabeam/variables/index.ts";
 import type { ClusterRow } from "./assigns.ts";
 
 /** Empty under other protocols, and where one cluster holds everybody. */

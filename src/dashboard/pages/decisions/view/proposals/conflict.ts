@@ -4,7 +4,7 @@
  * Invariant: ballots are drawn only beside the team, the limits and the measurements that they were cast under.
  */
 
-import type { Run } from "../../../../../analysis/run/run.ts";
+import type { Run } from "#analysis/run/run.ts";
 import {
   type InterestRow,
   type Levels,
@@ -17,14 +17,14 @@ import {
   readTrialsOf,
   readTuning,
   type SessionReading,
-} from "../../../../../mabeam/platform/index.ts";
+} from "#mabeam/platform/index.ts";
 import {
   agreedValues,
   includesValues,
   type Trial,
   type Values,
   valuesOf,
-} from "../../../../../mabeam/tuning/model/index.ts";
+} from "#mabeam/tuning/model/index.ts";
 import type { Activity, Conflict, ConflictInterest } from "./assigns.ts";
 
 /** An order that the Raft log has not committed by then is no longer drawn. */

@@ -1,15 +1,15 @@
 /** How a vote came to its verdict, in the terms of its protocol. */
 
-import { groundsText, sentenceOf } from "../../../../../analysis/narration/vote-wording.ts";
-import { labelAgent, percentText } from "../../../../../beam/base/index.ts";
-import type { InterestVote, SessionReading } from "../../../../../mabeam/platform/index.ts";
+import { groundsText, sentenceOf } from "#analysis/narration/vote-wording.ts";
+import { labelAgent, percentText } from "#beam/base/index.ts";
+import type { InterestVote, SessionReading } from "#mabeam/platform/index.ts";
 import {
   agentsIn,
   keyOfValues,
   type ProtocolResult,
   similarityOf,
   verdictIn,
-} from "../../../../../mabeam/protocols/index.ts";
+} from "#mabeam/protocols/index.ts";
 import type { Explanation } from "./assigns.ts";
 
 type Result<P> = Extract<ProtocolResult, { readonly protocol: P }>;

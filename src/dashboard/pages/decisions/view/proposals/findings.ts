@@ -5,11 +5,11 @@
  * Invariant: a vote with opposed or forged ballots has no findings, because the page must then show who voted how.
  */
 
-import { changesOf } from "../../../../../analysis/incident/decisions.ts";
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { listTriedRows } from "../../../../../analysis/trials/tried-rows.ts";
-import { isAccepted, isByInterest } from "../../../../../analysis/narration/vote-wording.ts";
-import { isReturn, readEvidence, readFinding, readTrialsOf } from "../../../../../mabeam/platform/index.ts";
+import { changesOf } from "#analysis/incident/decisions.ts";
+import { isAccepted, isByInterest } from "#analysis/narration/vote-wording.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { listTriedRows } from "#analysis/trials/tried-rows.ts";
+import { isReturn, readEvidence, readFinding, readTrialsOf } from "#mabeam/platform/index.ts";
 import type { CoordinationData, Findings, ShownProposal } from "./assigns.ts";
 
 const ROWS_MAX = 8;

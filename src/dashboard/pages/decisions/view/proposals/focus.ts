@@ -3,15 +3,11 @@
  * the agents' interests. These two draw how the ballots are counted: with their weights, or under each of several protocols.
  */
 
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { decidingRule } from "../../../../../analysis/narration/vote-wording.ts";
-import { hasContestedWeights } from "../../../../../analysis/variants/contested-weights.ts";
-import {
-  type PlatformParameters,
-  readTeam,
-  type SessionReading,
-} from "../../../../../mabeam/platform/index.ts";
-import { COUNTING_RULES } from "../../../../../mabeam/protocols/index.ts";
+import { decidingRule } from "#analysis/narration/vote-wording.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { hasContestedWeights } from "#analysis/variants/contested-weights.ts";
+import { type PlatformParameters, readTeam, type SessionReading } from "#mabeam/platform/index.ts";
+import { COUNTING_RULES } from "#mabeam/protocols/index.ts";
 import type { ComparedVote, Focus } from "./assigns.ts";
 import { recount } from "./recount.ts";
 

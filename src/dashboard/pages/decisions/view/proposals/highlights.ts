@@ -1,7 +1,7 @@
 /** Finds the proposals that followed a join or had a failover. */
 
-import { pluralize } from "../../../../../beam/base/index.ts";
-import type { SessionReading } from "../../../../../mabeam/platform/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import type { SessionReading } from "#mabeam/platform/index.ts";
 import type { Highlight } from "./assigns.ts";
 
 const HIGHLIGHTS_MAX = 4;

@@ -1,8 +1,8 @@
 // What Decisions shows of a vote that a constraint has decided, and of one that the loop has long forgotten.
 
 import { expect, test } from "vitest";
-import { featureWith, openTuned, workFeature } from "../../../../../testing/testkit/sim/tuned-platform.ts";
-import { readTuning } from "../../../../../mabeam/platform/index.ts";
+import { readTuning } from "#mabeam/platform/index.ts";
+import { featureWith, openTuned, workFeature } from "#testing/testkit/sim/tuned-platform.ts";
 import { createProposalsView } from "./proposals-view.ts";
 
 const render = (run, params = {}) => createProposalsView().render(run, { playing: false }, params).data;

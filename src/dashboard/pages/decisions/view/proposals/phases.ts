@@ -1,9 +1,9 @@
 /** The phases of a session: those that the coordinator has reported, and those that only the messages show. */
 
-import { isByInterest } from "../../../../../analysis/narration/vote-wording.ts";
-import type { SessionReading } from "../../../../../mabeam/platform/index.ts";
-import type { Phase, TracedMessage } from "../../../../../mabeam/coordination/index.ts";
-import { quorumSize } from "../../../../../mabeam/pbft/index.ts";
+import { isByInterest } from "#analysis/narration/vote-wording.ts";
+import type { Phase, TracedMessage } from "#mabeam/coordination/index.ts";
+import { quorumSize } from "#mabeam/pbft/index.ts";
+import type { SessionReading } from "#mabeam/platform/index.ts";
 import type { ShownPhase } from "./assigns.ts";
 
 /** Half the view timeout. A view-change message this soon after a new view is a late vote for that view. */

@@ -1,16 +1,16 @@
 /** The newest proposals, one of them in full, and what is needed to repeat the run. */
 
-import { findYourRequest, isYourProposal } from "../../../../../analysis/run/proposers.ts";
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { isBackground, readInPlay } from "../../../../../analysis/trials/in-play.ts";
-import { readSearch } from "../../../../../analysis/trials/read-search.ts";
-import { labelVariable, variableWords } from "../../../../../analysis/narration/variable-wording.ts";
-import { decidingRule } from "../../../../../analysis/narration/vote-wording.ts";
-import { nodeName } from "../../../../../beam/base/index.ts";
-import { type Node, readObservations } from "../../../../../beam/kernel/index.ts";
-import { parsePid } from "../../../../../beam/world/faults/targets.ts";
-import type { InputRecord } from "../../../../../beam/world/input.ts";
-import type { LiveView } from "../../../../../worker/live-view.ts";
+import { labelVariable, variableWords } from "#analysis/narration/variable-wording.ts";
+import { decidingRule } from "#analysis/narration/vote-wording.ts";
+import { findYourRequest, isYourProposal } from "#analysis/run/proposers.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { isBackground, readInPlay } from "#analysis/trials/in-play.ts";
+import { readSearch } from "#analysis/trials/read-search.ts";
+import { nodeName } from "#beam/base/index.ts";
+import { type Node, readObservations } from "#beam/kernel/index.ts";
+import { parsePid } from "#beam/world/faults/targets.ts";
+import type { InputRecord } from "#beam/world/input.ts";
+import { RAFT_LOG, SESSIONS_TRACED, TRACED_MESSAGES_MAX } from "#mabeam/coordination/index.ts";
 import {
   costsOf,
   isReturn,
@@ -26,12 +26,7 @@ import {
   readTeam,
   readVariableTitle,
   type SessionReading,
-} from "../../../../../mabeam/platform/index.ts";
-import {
-  RAFT_LOG,
-  SESSIONS_TRACED,
-  TRACED_MESSAGES_MAX,
-} from "../../../../../mabeam/coordination/index.ts";
+} from "#mabeam/platform/index.ts";
 import {
   AGENT_BEHAVIOURS,
   COORDINATOR,
@@ -40,8 +35,9 @@ import {
   readRefinementProgress,
   TALLY_FACTS,
   type TallyFact,
-} from "../../../../../mabeam/protocols/index.ts";
-import type { Proposal } from "../../../../../mabeam/variables/index.ts";
+} from "#mabeam/protocols/index.ts";
+import type { Proposal } from "#mabeam/variables/index.ts";
+import type { LiveView } from "#worker/live-view.ts";
 import { readActivity, readCure } from "./activity.ts";
 import type { CoordinationData, Lane, ProposalRow, ShownLie, ShownProposal, Voter } from "./assigns.ts";
 import { clusterRowsOf } from "./cluster-rows.ts";

@@ -1,8 +1,8 @@
 /** The ballots of one vote, counted under majority, negotiation and auction by the code that the Raft log counts with. */
 
-import { sumBy } from "../../../../../beam/numeric/index.ts";
-import { COUNTING_RULES } from "../../../../../mabeam/protocols/index.ts";
-import { countedVotes, type Proposal, verdictByStakes } from "../../../../../mabeam/variables/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import { COUNTING_RULES } from "#mabeam/protocols/index.ts";
+import { countedVotes, type Proposal, verdictByStakes } from "#mabeam/variables/index.ts";
 import type { Recount } from "./assigns.ts";
 
 /** Null until the vote is decided, and for one without interests, whose bids and objections the log does not keep. */

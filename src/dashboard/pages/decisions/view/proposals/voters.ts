@@ -1,9 +1,9 @@
 /** The agents of one vote, each with the fault that it had then. */
 
-import { outcomesOf } from "../../../../../analysis/run/input-outcomes.ts";
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { isByInterest } from "../../../../../analysis/narration/vote-wording.ts";
-import type { SessionReading } from "../../../../../mabeam/platform/index.ts";
+import { isByInterest } from "#analysis/narration/vote-wording.ts";
+import { outcomesOf } from "#analysis/run/input-outcomes.ts";
+import type { Run } from "#analysis/run/run.ts";
+import type { SessionReading } from "#mabeam/platform/index.ts";
 import type { Voter } from "./assigns.ts";
 
 /** A request to stop an agent that was made this long before a proposal opened can still follow it in the log. */

@@ -1,7 +1,7 @@
 /** The demo's director on the real session and run host, with a manual clock. */
 
 import { onTestFinished, vi } from "vitest";
-import { openLivePage } from "../../../../../testing/testkit/live-page.tsx";
+import { openLivePage } from "#testing/testkit/live-page.tsx";
 import { runStore, uiStore } from "../../../../shell/state/hooks.ts";
 import { type Bookmark, createDirector } from "../director.ts";
 import { factsOf } from "../facts.ts";

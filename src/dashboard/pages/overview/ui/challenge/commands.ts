@@ -1,8 +1,8 @@
 /** What a player can do: enter a round, move the slider, play, start again, and leave. */
 
-import { SECOND_US } from "../../../../../beam/base/index.ts";
-import type { RunSpec } from "../../../../../worker/compare-protocol.ts";
-import type { VariableValue } from "../../../../../mabeam/variables/index.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
+import type { RunSpec } from "#worker/compare-protocol.ts";
 import { markRunSaved, recall, remember } from "../../../../shell/saved/tab.ts";
 import { untilState } from "../../../../shell/state/arrival.ts";
 import { runStore, uiStore } from "../../../../shell/state/hooks.ts";

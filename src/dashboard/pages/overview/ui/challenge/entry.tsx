@@ -1,12 +1,12 @@
 /** The parts of "Tune it yourself" that the Overview holds. Everything else is fetched on first use. */
 
 import { type ReactNode, useEffect, useEffectEvent } from "react";
-import { tryLoadCode } from "../../../../../worker/load-code.ts";
+import { tryLoadCode } from "#worker/load-code.ts";
+import { Button } from "../../../../parts/widgets/button.tsx";
 import { lazyComponent } from "../../../../shell/loading/lazy-component.tsx";
 import { noticeLoadFailure } from "../../../../shell/loading/retry.ts";
 import { useSession } from "../../../../shell/session-context.tsx";
 import { uiStore } from "../../../../shell/state/hooks.ts";
-import { Button } from "../../../../parts/widgets/button.tsx";
 import type { Rules } from "../../view/challenge/rules.ts";
 
 export const RoundScreen = lazyComponent(async () => (await import("./round-screen.tsx")).RoundScreen, {

@@ -1,25 +1,25 @@
 /** "Tune it yourself": the three scores, the player's cluster, traffic against capacity, and the slider. */
 
 import { type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } from "react";
-import { formatCount, formatLatency } from "../../../../../analysis/figures/numbers.ts";
-import { variableTitle } from "../../../../../analysis/narration/variable-wording.ts";
-import type { VariantSecond } from "../../../../../analysis/variants/recorder.ts";
-import type { RunSpec } from "../../../../../worker/compare-protocol.ts";
-import { reasonOf } from "../../../../../worker/load-code.ts";
-import { loadCompare } from "../../../../../worker/load-compare.ts";
-import { breachText, goalLevelText, shownLevel } from "../../../../../mabeam/platform/index.ts";
-import { startSweepOf } from "../../../../tools/measure/open-sweep.ts";
-import { copyResultLink } from "../../../../shell/menus/copy-link.ts";
+import { formatCount, formatLatency } from "#analysis/figures/numbers.ts";
+import { variableTitle } from "#analysis/narration/variable-wording.ts";
+import type { VariantSecond } from "#analysis/variants/recorder.ts";
+import { breachText, goalLevelText, shownLevel } from "#mabeam/platform/index.ts";
+import type { RunSpec } from "#worker/compare-protocol.ts";
+import { reasonOf } from "#worker/load-code.ts";
+import { loadCompare } from "#worker/load-compare.ts";
 import type { PageProps } from "../../../../page.ts";
 import { ChallengeStatus, type Status } from "../../../../parts/challenge-status.tsx";
 import { Card, Page } from "../../../../parts/page.tsx";
+import { variableAxis } from "../../../../parts/picture/search/scales.ts";
 import { PageIntro, type StoryCard, StoryCards } from "../../../../parts/story-cards.tsx";
 import { TradeOffSlider } from "../../../../parts/trade-off-slider.tsx";
-import { variableAxis } from "../../../../parts/picture/search/scales.ts";
-import { useSession } from "../../../../shell/session-context.tsx";
-import { uiStore, useAssigns, useRun } from "../../../../shell/state/hooks.ts";
 import { Button } from "../../../../parts/widgets/button.tsx";
 import { usePush } from "../../../../parts/widgets/use-push.ts";
+import { copyResultLink } from "../../../../shell/menus/copy-link.ts";
+import { useSession } from "../../../../shell/session-context.tsx";
+import { uiStore, useAssigns, useRun } from "../../../../shell/state/hooks.ts";
+import { startSweepOf } from "../../../../tools/measure/open-sweep.ts";
 import { capitalised, capitalisedName } from "../../../shared/view/messages.ts";
 import type { OverviewData } from "../../view/assigns.ts";
 import { ROUND, type Round, type Rules } from "../../view/challenge/rules.ts";

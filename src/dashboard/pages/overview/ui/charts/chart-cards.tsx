@@ -1,15 +1,15 @@
 /** The Overview's charts. A tall window has room for a second one, and failed requests get it at any height. */
 
 import { memo, type ReactNode } from "react";
-import { FIGURES } from "../../../../../analysis/figures/named-figures.ts";
-import { figureText } from "../../../../../analysis/trials/wording.ts";
-import type { CurvePoint, Quantity } from "../../../../../mabeam/platform/index.ts";
-import type { TableBaselines } from "../../../../../ml/scoring/index.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { figureText } from "#analysis/trials/wording.ts";
+import type { CurvePoint, Quantity } from "#mabeam/platform/index.ts";
+import type { TableBaselines } from "#ml/scoring/index.ts";
 import { roundTicks } from "../../../../parts/charts/ticks.ts";
-import { lazyComponent } from "../../../../shell/loading/lazy-component.tsx";
 import { Card } from "../../../../parts/page.tsx";
 import { useBaselines } from "../../../../parts/report/use-baselines.ts";
 import { useMedia } from "../../../../parts/widgets/use-media.ts";
+import { lazyComponent } from "../../../../shell/loading/lazy-component.tsx";
 import { Digit } from "../../../shared/ui/digit.tsx";
 import { LinePlot, type PlotLimit, type PlotLine, type SpanS } from "../../../shared/ui/line-plot.tsx";
 import { capitalisedName, METRICS } from "../../../shared/view/messages.ts";

@@ -1,8 +1,8 @@
 /** The chart of a service without `requests`: what its counters count in each second. */
 
 import type { ReactNode } from "react";
-import type { CounterSeries } from "../../../../../analysis/cluster/counters.ts";
-import { formatCount } from "../../../../../analysis/figures/numbers.ts";
+import type { CounterSeries } from "#analysis/cluster/counters.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
 import { LinePlot, type SpanS } from "../../../shared/ui/line-plot.tsx";
 
 /** One for each counter that is drawn. The others are on the Telemetry page. */

@@ -1,11 +1,11 @@
 /** Traffic against capacity, with overload and failures. A run that measures no capacity shows what was sent and answered. */
 
 import { memo, type ReactNode } from "react";
-import { listCapacities, type TrafficSecond } from "../../../../../analysis/cluster/traffic.ts";
-import { formatCount } from "../../../../../analysis/figures/numbers.ts";
-import { figureText } from "../../../../../analysis/trials/wording.ts";
-import { sumBy } from "../../../../../beam/numeric/index.ts";
-import type { CurvePoint } from "../../../../../mabeam/platform/index.ts";
+import { listCapacities, type TrafficSecond } from "#analysis/cluster/traffic.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
+import { figureText } from "#analysis/trials/wording.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { CurvePoint } from "#mabeam/platform/index.ts";
 import { pathOf, type Scales } from "../../../../parts/charts/light-plot.tsx";
 import { CHAR_WIDTH_PX, roundBelow } from "../../../../parts/charts/ticks.ts";
 import { Label } from "../../../../parts/picture/shapes.tsx";

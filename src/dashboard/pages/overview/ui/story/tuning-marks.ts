@@ -4,9 +4,9 @@
  * Invariant: while the cards tell of a vote, a trial or a change, the picture has no ballots of another vote.
  */
 
-import type { ClusterPictureData } from "../../../../../analysis/cluster/picture-data.ts";
-import { variableTitle } from "../../../../../analysis/narration/variable-wording.ts";
-import { ballotOf } from "../../../../../analysis/narration/vote-wording.ts";
+import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
+import { variableTitle } from "#analysis/narration/variable-wording.ts";
+import { ballotOf } from "#analysis/narration/vote-wording.ts";
 import type { TuningMarks } from "../../../../parts/picture/cluster/marks.ts";
 import type { Note } from "../../../../parts/picture/cluster/wording.ts";
 import { shortened } from "../../../../parts/widgets/words.ts";

@@ -1,9 +1,9 @@
 // When slow motion begins, follows the incident, and ends.
 import { expect, test } from "vitest";
-import { runFixture } from "../../../../../testing/testkit/assigns/run.ts";
-import { recordingSession } from "../../../../../testing/testkit/session-fixture.ts";
-import type { RunAssigns, TimelineAssigns } from "../../../../../worker/assigns/views.ts";
-import type { Action, InputRecord } from "../../../../../worker/protocol.ts";
+import { runFixture } from "#testing/testkit/assigns/run.ts";
+import { recordingSession } from "#testing/testkit/session-fixture.ts";
+import type { RunAssigns, TimelineAssigns } from "#worker/assigns/views.ts";
+import type { Action, InputRecord } from "#worker/protocol.ts";
 import { createRunStore } from "../../../../shell/state/run-store.ts";
 import { createSlowMotion } from "./use-slow-motion.ts";
 

@@ -1,14 +1,9 @@
 /** Slows the open run after the user's actions, for as long as the calling page is shown. */
 
 import { useCallback, useEffect, useRef, useState } from "react";
-import {
-  findNewestUs,
-  findResponse,
-  type Incident,
-  type Phase,
-} from "../../../../../analysis/incident/incident.ts";
-import type { EventPattern } from "../../../../../beam/world/domain-log.ts";
-import type { InputRecord } from "../../../../../worker/protocol.ts";
+import { findNewestUs, findResponse, type Incident, type Phase } from "#analysis/incident/incident.ts";
+import type { EventPattern } from "#beam/world/domain-log.ts";
+import type { InputRecord } from "#worker/protocol.ts";
 import { useSession } from "../../../../shell/session-context.tsx";
 import { runStore, uiStore } from "../../../../shell/state/hooks.ts";
 import type { RunState, RunStore } from "../../../../shell/state/run-store.ts";

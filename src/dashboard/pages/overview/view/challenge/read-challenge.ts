@@ -1,11 +1,11 @@
 /** Reads the rules of "Tune it yourself" from what the run's service declares, and the state of a round. */
 
-import { readSurge } from "../../../../../analysis/cluster/surge.ts";
-import { readTrafficSeconds } from "../../../../../analysis/cluster/traffic.ts";
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { variableWords } from "../../../../../analysis/narration/variable-wording.ts";
-import { SECOND_US } from "../../../../../beam/base/index.ts";
-import type { World } from "../../../../../beam/world/world.ts";
+import { readSurge } from "#analysis/cluster/surge.ts";
+import { readTrafficSeconds } from "#analysis/cluster/traffic.ts";
+import { variableWords } from "#analysis/narration/variable-wording.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { World } from "#beam/world/world.ts";
 import {
   type PlatformParameters,
   readClientFigures,
@@ -14,8 +14,8 @@ import {
   readGoalsUntil,
   readLiveStudy,
   readTeam,
-} from "../../../../../mabeam/platform/index.ts";
-import type { VariableValue } from "../../../../../mabeam/variables/index.ts";
+} from "#mabeam/platform/index.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
 import { type Challenge, hasInput, movedValue, ROUND, type Round, type Rules } from "./rules.ts";
 
 /** A move has reached a config server by then. */

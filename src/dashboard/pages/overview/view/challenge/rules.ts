@@ -3,12 +3,12 @@
  * Nothing else marks it, so its link, its journal and its entry in the browser's history all reopen it.
  */
 
-import type { TrafficSecond } from "../../../../../analysis/cluster/traffic.ts";
-import type { VariableWords } from "../../../../../analysis/narration/variable-wording.ts";
-import type { Action, InputRecord } from "../../../../../beam/world/input.ts";
-import type { GoalLevel } from "../../../../../mabeam/platform/index.ts";
-import type { VariableSpec, VariableValue } from "../../../../../mabeam/variables/index.ts";
-import type { VariableRange } from "../../../../../mabeam/tuning/model/index.ts";
+import type { TrafficSecond } from "#analysis/cluster/traffic.ts";
+import type { VariableWords } from "#analysis/narration/variable-wording.ts";
+import type { Action, InputRecord } from "#beam/world/input.ts";
+import type { GoalLevel } from "#mabeam/platform/index.ts";
+import type { VariableRange } from "#mabeam/tuning/model/index.ts";
+import type { VariableSpec, VariableValue } from "#mabeam/variables/index.ts";
 
 /** In seconds of the run. A round starts once the cluster is serving. */
 export const ROUND = { startS: 2, surgeS: 12, surgeEndS: 24, endS: 32 } as const;

@@ -1,11 +1,11 @@
 /** The rivals of a round, and how all three runs are scored. */
 
-import { findMeanMs } from "../../../../../analysis/cluster/mean-latency.ts";
-import type { TrafficSecond } from "../../../../../analysis/cluster/traffic.ts";
-import { SECOND_US } from "../../../../../beam/base/index.ts";
-import { sumBy } from "../../../../../beam/numeric/index.ts";
-import type { RunSpec } from "../../../../../worker/compare-protocol.ts";
-import type { GoalLevel } from "../../../../../mabeam/platform/index.ts";
+import { findMeanMs } from "#analysis/cluster/mean-latency.ts";
+import type { TrafficSecond } from "#analysis/cluster/traffic.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { GoalLevel } from "#mabeam/platform/index.ts";
+import type { RunSpec } from "#worker/compare-protocol.ts";
 import { hasInput, movedValue, ROUND, type Rules } from "./rules.ts";
 
 export interface Score {

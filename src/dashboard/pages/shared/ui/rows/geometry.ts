@@ -1,7 +1,7 @@
 /** Where times, values and labels go in the rows. Places are shares of the plot, so that all rows agree at any size. */
 
 import type { CSSProperties } from "react";
-import type { Happening, Row, Span } from "../../../../../worker/assigns/board.ts";
+import type { Happening, Row, Span } from "#worker/assigns/board.ts";
 import { CHAR_WIDTH_PX, roundTicks } from "../../../../parts/charts/ticks.ts";
 
 export function shareOf([fromS, toS]: Span, atS: number): number {

@@ -1,9 +1,9 @@
 /** The pictures of the rows. None depends on the cursor, so pointing draws none of them again. */
 
 import { type CSSProperties, memo, type ReactNode, useCallback, useMemo, useRef } from "react";
-import { SECOND_US } from "../../../../../beam/base/index.ts";
-import type { Board, Line, Row, Span } from "../../../../../worker/assigns/board.ts";
-import type { RunCurves } from "../../../../../worker/compare-protocol.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Board, Line, Row, Span } from "#worker/assigns/board.ts";
+import type { RunCurves } from "#worker/compare-protocol.ts";
 import { useGhost } from "../../../../parts/charts/ghost.ts";
 import { LazyPlot } from "../../../../parts/charts/lazy-plot.tsx";
 import { fillTo, pathOf } from "../../../../parts/charts/light-plot.tsx";

@@ -1,10 +1,10 @@
 /** What the rows say of one moment: its figures, and a sentence. */
 
-import { csvTable } from "../../../../../analysis/exports/csv.ts";
-import { FIGURES } from "../../../../../analysis/figures/named-figures.ts";
-import { formatSeconds, formatVariableValue } from "../../../../../analysis/figures/numbers.ts";
-import { listed, listedUpTo, percentText } from "../../../../../beam/base/index.ts";
-import type { Board, NodeLane, NodeRole, Row, Span } from "../../../../../worker/assigns/board.ts";
+import { csvTable } from "#analysis/exports/csv.ts";
+import { FIGURES } from "#analysis/figures/named-figures.ts";
+import { formatSeconds, formatVariableValue } from "#analysis/figures/numbers.ts";
+import { listed, listedUpTo, percentText } from "#beam/base/index.ts";
+import type { Board, NodeLane, NodeRole, Row, Span } from "#worker/assigns/board.ts";
 import { formatCount, formatNumber, unbroken } from "../../../../parts/widgets/format.ts";
 import { counted } from "../../../../parts/widgets/words.ts";
 

@@ -1,8 +1,8 @@
 /** What lies across all rows: the time axis, the marks and the cursor. It takes the pointer and the keys. */
 
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useState } from "react";
-import type { Board, Span } from "../../../../../worker/assigns/board.ts";
-import { rangeAround } from "../../../../../worker/board/params.ts";
+import type { Board, Span } from "#worker/assigns/board.ts";
+import { rangeAround } from "#worker/board/params.ts";
 import { timeTicks } from "../../../../parts/charts/ticks.ts";
 import { useTextScale, useWidth } from "../../../../parts/charts/use-width.ts";
 import { boxOf, cssPercent, placeLabels, shareOf } from "./geometry.ts";

@@ -2,7 +2,7 @@
  * The columns of the process table. Numbers are right-aligned with their unit; a state is a glyph and a word; a
  * mailbox is a number with a bar, because the eye finds the long one faster than the large one.
  */
-import type { ProcessColumn, ProcessRow, ProcessStatus } from "../../../../../worker/assigns/views.ts";
+import type { ProcessColumn, ProcessRow, ProcessStatus } from "#worker/assigns/views.ts";
 import type { GridColumn } from "../../../../parts/widgets/data-grid.tsx";
 import { formatCount, formatDuration } from "../../../../parts/widgets/format.ts";
 import type { GlyphState } from "../../../../parts/widgets/glyph-shapes.ts";

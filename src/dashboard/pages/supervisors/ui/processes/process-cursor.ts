@@ -2,7 +2,7 @@
  * The keyboard cursor of the process table. It tracks a process, not a row index, so that a kill key never hits a
  * process that has just moved into the row.
  */
-import type { ProcessRow } from "../../../../../worker/assigns/views.ts";
+import type { ProcessRow } from "#worker/assigns/views.ts";
 
 export interface ProcessCursor {
   readonly pid: string | null;

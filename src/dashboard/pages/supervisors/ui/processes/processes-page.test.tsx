@@ -2,8 +2,8 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { useState } from "react";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { processesFixture } from "../../../../../testing/testkit/assigns/processes.ts";
-import type { ProcessesAssigns } from "../../../../../worker/assigns/views.ts";
+import { processesFixture } from "#testing/testkit/assigns/processes.ts";
+import type { ProcessesAssigns } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../../page.ts";
 import { PageComponent } from "./processes-page.tsx";
 

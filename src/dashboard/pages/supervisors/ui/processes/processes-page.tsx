@@ -6,9 +6,9 @@
  * process under the keyboard.
  */
 import { type KeyboardEvent, useCallback, useEffect, useId, useRef, useState } from "react";
-import type { ProcessesAssigns, ProcessRow } from "../../../../../worker/assigns/views.ts";
-import { useWidth } from "../../../../parts/charts/use-width.ts";
+import type { ProcessesAssigns, ProcessRow } from "#worker/assigns/views.ts";
 import type { PageProps } from "../../../../page.ts";
+import { useWidth } from "../../../../parts/charts/use-width.ts";
 import { Button } from "../../../../parts/widgets/button.tsx";
 import { DataGrid } from "../../../../parts/widgets/data-grid.tsx";
 import { EmptyState } from "../../../../parts/widgets/empty-state.tsx";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { ProcessRow } from "../../../../../worker/assigns/views.ts";
+import type { ProcessRow } from "#worker/assigns/views.ts";
 import { moveRow } from "../../../../parts/widgets/data-grid.tsx";
 import { ageLevel, isDescendingFirst, mailboxShare } from "./process-columns.tsx";
 import { followProcess, rowUnder } from "./process-cursor.ts";

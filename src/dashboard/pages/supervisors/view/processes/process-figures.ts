@@ -1,6 +1,6 @@
 /** Per-process metrics, for pages that compare processes. */
 
-import type { Process } from "../../../../../beam/kernel/index.ts";
+import type { Process } from "#beam/kernel/index.ts";
 
 /** When the oldest message of a mailbox arrived; undefined when none waits there. */
 export function oldestMailUs(process: Process): number | undefined {

@@ -7,13 +7,13 @@
  * - `gather` takes a snapshot; windows and positions are consistent with each other until the next one.
  */
 
-import { labelNode } from "../../../../../beam/base/index.ts";
-import type { Node, Pid, Process } from "../../../../../beam/kernel/index.ts";
-import { processName } from "../../../../../beam/world/process-name.ts";
-import type { World } from "../../../../../beam/world/world.ts";
-import type { ProcessColumn } from "../../../../../worker/assigns/views.ts";
-import { type FactsInTree, factsInTree, kindOf, statusOf } from "../../../../../worker/views/process-facts.ts";
-import { readRegistry } from "../../../../../foundation/registry/index.ts";
+import { labelNode } from "#beam/base/index.ts";
+import type { Node, Pid, Process } from "#beam/kernel/index.ts";
+import { processName } from "#beam/world/process-name.ts";
+import type { World } from "#beam/world/world.ts";
+import { readRegistry } from "#foundation/registry/index.ts";
+import type { ProcessColumn } from "#worker/assigns/views.ts";
+import { type FactsInTree, factsInTree, kindOf, statusOf } from "#worker/views/process-facts.ts";
 import { busyPercentOf, heldBy, oldestMailUs } from "./process-figures.ts";
 import { selectRange } from "./select-range.ts";
 

@@ -1,10 +1,10 @@
 // The process table returns the requested rows at every size, also while the run changes.
 
 import { beforeAll, describe, expect, test } from "vitest";
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { openRun, optionsFor } from "../../../../../testing/testkit/sim/open-run.ts";
-import { giveInput } from "../../../../../beam/world/give-input.ts";
-import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "../../../../../worker/assigns/views.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { giveInput } from "#beam/world/give-input.ts";
+import { openRun, optionsFor } from "#testing/testkit/sim/open-run.ts";
+import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "#worker/assigns/views.ts";
 import { createProcessesView } from "./processes-view.ts";
 
 const DRIVING = { playing: true, speed: 1, untilUs: null, seekPercent: null, eventsPerSecond: 0 };

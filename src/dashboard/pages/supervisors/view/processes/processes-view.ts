@@ -1,14 +1,14 @@
 /** Processes: a window of a sorted, filtered table over all nodes, and the place of the process that is followed. */
 
-import type { Run } from "../../../../../analysis/run/run.ts";
-import { labelNode } from "../../../../../beam/base/index.ts";
-import type { Process } from "../../../../../beam/kernel/index.ts";
-import { parsePid } from "../../../../../beam/world/input.ts";
-import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "../../../../../worker/assigns/views.ts";
-import { type LiveView, numberParam, textParam, type ViewParams } from "../../../../../worker/live-view.ts";
-import { findBySerial } from "../../../../../worker/views/find-by-serial.ts";
-import { momentOf } from "../../../../../worker/views/moment.ts";
-import { factsOf, statusOf } from "../../../../../worker/views/process-facts.ts";
+import type { Run } from "#analysis/run/run.ts";
+import { labelNode } from "#beam/base/index.ts";
+import type { Process } from "#beam/kernel/index.ts";
+import { parsePid } from "#beam/world/input.ts";
+import type { ProcessColumn, ProcessesAssigns, ProcessRow } from "#worker/assigns/views.ts";
+import { type LiveView, numberParam, textParam, type ViewParams } from "#worker/live-view.ts";
+import { findBySerial } from "#worker/views/find-by-serial.ts";
+import { momentOf } from "#worker/views/moment.ts";
+import { factsOf, statusOf } from "#worker/views/process-facts.ts";
 import { busyPercentOf, heldBy, oldestMailUs } from "./process-figures.ts";
 import { ProcessTable, registryKeys, type TableQuery } from "./process-table.ts";
 

@@ -1,9 +1,9 @@
 /** Rows on one time axis, which a cursor reads and a click rewinds. */
 
 import { type ComponentType, memo, type ReactNode, useState } from "react";
-import { SECOND_US } from "../../../../../beam/base/index.ts";
-import type { Board } from "../../../../../worker/assigns/board.ts";
-import { idsIn, RANGE_S } from "../../../../../worker/board/params.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Board } from "#worker/assigns/board.ts";
+import { idsIn, RANGE_S } from "#worker/board/params.ts";
 import type { PageProps } from "../../../../page.ts";
 import { PageIntro } from "../../../../parts/story-cards.tsx";
 import { useSession } from "../../../../shell/session-context.tsx";

@@ -1,10 +1,10 @@
 /** Chooses the reading that the Telemetry page draws: a throttled one while the run plays, and a recorded one during a seek. */
 
 import { useEffect, useMemo, useRef } from "react";
-import { SECOND_US } from "../../../../../beam/base/index.ts";
-import type { Board } from "../../../../../worker/assigns/board.ts";
-import { spanOf } from "../../../../../worker/board/params.ts";
-import type { ViewParams } from "../../../../../worker/live-view.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import type { Board } from "#worker/assigns/board.ts";
+import { spanOf } from "#worker/board/params.ts";
+import type { ViewParams } from "#worker/live-view.ts";
 import { useThrottled } from "../../../../parts/charts/use-throttled.ts";
 import { useRun, useRunState } from "../../../../shell/state/hooks.ts";
 

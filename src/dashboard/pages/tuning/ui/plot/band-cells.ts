@@ -1,8 +1,8 @@
 /** The band as rectangles, with labels for its largest areas. A value that was not run has no rectangle. */
 
-import type { Band } from "../../../../../analysis/variants/band.ts";
-import { listed } from "../../../../../beam/base/index.ts";
-import type { VariableValue } from "../../../../../mabeam/variables/index.ts";
+import type { Band } from "#analysis/variants/band.ts";
+import { listed } from "#beam/base/index.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
 import { placeText } from "../../../../parts/picture/search/scales.ts";
 import type { Layout, Scene } from "./layout.ts";
 import { type Rectangle, spreadOver, type WantedLabel } from "./place-labels.ts";

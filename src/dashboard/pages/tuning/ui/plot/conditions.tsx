@@ -1,7 +1,7 @@
 /** The top of the plot: the traffic, with names for its steady periods, and the faults. */
 
 import type { ReactNode } from "react";
-import { formatCount } from "../../../../../analysis/figures/numbers.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
 import { Label } from "../../../../parts/picture/shapes.tsx";
 import type { RunSecond } from "../../view/assigns.ts";
 import { Labels } from "./labels.tsx";

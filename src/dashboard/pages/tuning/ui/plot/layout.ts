@@ -1,7 +1,7 @@
 /** Where the parts of the Tuning plot stand: the conditions above, the values in the middle, and the losses below. */
 
-import type { Band } from "../../../../../analysis/variants/band.ts";
-import type { VariableValue } from "../../../../../mabeam/variables/index.ts";
+import type { Band } from "#analysis/variants/band.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
 import { decadeTicks, listMultiples, listTicks } from "../../../../parts/charts/ticks.ts";
 import type { Canvas } from "../../../../parts/picture/picture.tsx";
 import { placeText, textWidth, type VariableAxis } from "../../../../parts/picture/search/scales.ts";

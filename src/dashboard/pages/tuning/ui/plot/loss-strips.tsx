@@ -1,7 +1,7 @@
 /** The bottom of the plot: a strip for each run, which is red as far as it lost a second's requests, and one for trials if tuning lost more. */
 
 import type { ReactNode } from "react";
-import { formatCount } from "../../../../../analysis/figures/numbers.ts";
+import { formatCount } from "#analysis/figures/numbers.ts";
 import { fitted, placeText } from "../../../../parts/picture/search/scales.ts";
 import { Label } from "../../../../parts/picture/shapes.tsx";
 import type { Tone } from "../../../../parts/picture/tone.ts";

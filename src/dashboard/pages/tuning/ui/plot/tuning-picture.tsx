@@ -1,17 +1,17 @@
 /** A variable against time: the values that work, the agents' trials and path, the best fixed value and the visitor's line. */
 
 import type { PointerEvent, ReactNode } from "react";
-import { formatCount, formatSeconds } from "../../../../../analysis/figures/numbers.ts";
-import { labelVariable } from "../../../../../analysis/narration/variable-wording.ts";
-import type { VariableValue } from "../../../../../mabeam/variables/index.ts";
-import { describeRange } from "../../../../parts/range-shade.tsx";
-import { preventScrolling, sliderProps } from "../../../../parts/slider-props.ts";
+import { formatCount, formatSeconds } from "#analysis/figures/numbers.ts";
+import { labelVariable } from "#analysis/narration/variable-wording.ts";
+import type { VariableValue } from "#mabeam/variables/index.ts";
 import { TimeAxis } from "../../../../parts/picture/axes.tsx";
 import { Control } from "../../../../parts/picture/control.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../parts/picture/picture.tsx";
 import { fitted, placeText } from "../../../../parts/picture/search/scales.ts";
 import { NO_MOTION } from "../../../../parts/picture/search/search-layout.ts";
 import { Badge, Box, Label } from "../../../../parts/picture/shapes.tsx";
+import { describeRange } from "../../../../parts/range-shade.tsx";
+import { preventScrolling, sliderProps } from "../../../../parts/slider-props.ts";
 import { describeStep, nameValue } from "../words.ts";
 import { type Cell, labelBand, listCells } from "./band-cells.ts";
 import { Conditions, findPlateaus } from "./conditions.tsx";

@@ -1,12 +1,12 @@
 /** Every criterion as a table, with the progress of the measurement. */
 import { type ReactNode, useEffect, useMemo } from "react";
 import { useStore } from "zustand";
-import { pluralize } from "../../../../../beam/base/index.ts";
+import { pluralize } from "#beam/base/index.ts";
+import { Card } from "#dashboard/parts/page.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { useSession } from "#dashboard/shell/session-context.tsx";
+import { useComparison } from "#dashboard/tools/compare/use-comparison.ts";
 import { orderOf, STAGE_TITLES, type Tally, tally } from "../../../index.ts";
-import { useComparison } from "../../../../../dashboard/tools/compare/use-comparison.ts";
-import { Card } from "../../../../../dashboard/parts/page.tsx";
-import { useSession } from "../../../../../dashboard/shell/session-context.tsx";
-import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
 import type { Report } from "../../view/assigns.ts";
 import { jobStore, retryJobs, useJobs } from "../background-jobs.ts";
 import { choices } from "../choices.ts";

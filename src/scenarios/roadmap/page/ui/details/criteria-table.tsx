@@ -1,7 +1,7 @@
 /** The criteria of one phase. A title unfolds its method, flags, seeded bugs and further figures. */
 import { type ReactNode, useState } from "react";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { CRITERION_BUGS } from "../../../index.ts";
-import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
 import type { Cell, CriterionRow, Measurement } from "../../view/assigns.ts";
 import { chooseBug } from "../choices.ts";
 

@@ -1,15 +1,15 @@
 /** The hot calls, the outside service that agents load their examples from, and the requests through Comms. */
 
 import type { ReactNode } from "react";
-import type { Action } from "../../../../../worker/protocol.ts";
-import type { CallsReading, HotCallReading } from "../../../../../mabeam/platform/index.ts";
-import { Form } from "../../../../../dashboard/parts/form.tsx";
-import type { Field } from "../../../../../dashboard/parts/form-fields.ts";
-import { Card, Grid } from "../../../../../dashboard/parts/page.tsx";
-import { type Stat, StatCards } from "../../../../../dashboard/parts/stat-cards.tsx";
-import { type Column, Table } from "../../../../../dashboard/parts/table.tsx";
-import { formatCount, formatDuration } from "../../../../../dashboard/parts/widgets/format.ts";
-import { counted, spelled } from "../../../../../dashboard/parts/widgets/words.ts";
+import { Form } from "#dashboard/parts/form.tsx";
+import type { Field } from "#dashboard/parts/form-fields.ts";
+import { Card, Grid } from "#dashboard/parts/page.tsx";
+import { type Stat, StatCards } from "#dashboard/parts/stat-cards.tsx";
+import { type Column, Table } from "#dashboard/parts/table.tsx";
+import { formatCount, formatDuration } from "#dashboard/parts/widgets/format.ts";
+import { counted, spelled } from "#dashboard/parts/widgets/words.ts";
+import type { CallsReading, HotCallReading } from "#mabeam/platform/index.ts";
+import type { Action } from "#worker/protocol.ts";
 
 const formatMs = (ms: number | null): string => formatDuration(ms === null ? null : Math.round(1_000 * ms));
 

@@ -1,18 +1,18 @@
 /** The registry's backend on each node, the controls to switch it, and the test bench. */
 
 import type { ReactNode } from "react";
-import { percentText } from "../../../../../beam/base/index.ts";
-import { sumBy } from "../../../../../beam/numeric/index.ts";
-import { DRILL_TITLES, type LegacyFault, SWITCHABLE_BACKENDS } from "../../../../../mabeam/platform/index.ts";
-import type { RegistryStatus } from "../../../../../foundation/registry/switching/index.ts";
-import type { PageProps } from "../../../../../dashboard/page.ts";
-import { Form } from "../../../../../dashboard/parts/form.tsx";
-import { Card, Grid } from "../../../../../dashboard/parts/page.tsx";
-import { type Stat, StatCards } from "../../../../../dashboard/parts/stat-cards.tsx";
-import { type Column, Table } from "../../../../../dashboard/parts/table.tsx";
-import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
-import { formatTime } from "../../../../../dashboard/parts/widgets/format.ts";
-import { counted } from "../../../../../dashboard/parts/widgets/words.ts";
+import { percentText } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
+import type { PageProps } from "#dashboard/page.ts";
+import { Form } from "#dashboard/parts/form.tsx";
+import { Card, Grid } from "#dashboard/parts/page.tsx";
+import { type Stat, StatCards } from "#dashboard/parts/stat-cards.tsx";
+import { type Column, Table } from "#dashboard/parts/table.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import { formatTime } from "#dashboard/parts/widgets/format.ts";
+import { counted } from "#dashboard/parts/widgets/words.ts";
+import type { RegistryStatus } from "#foundation/registry/switching/index.ts";
+import { DRILL_TITLES, type LegacyFault, SWITCHABLE_BACKENDS } from "#mabeam/platform/index.ts";
 import type { RegistryData } from "../../view/assigns.ts";
 
 type Row = RegistryData["backends"][number];

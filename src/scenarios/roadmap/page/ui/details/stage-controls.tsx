@@ -1,8 +1,8 @@
 /** The controls of the running system: a stepper of stages, and a switch for each flag. */
 import type { ReactNode } from "react";
+import type { Flag, StageReading } from "#mabeam/platform/index.ts";
+import type { Action } from "#worker/protocol.ts";
 import { STAGE_TITLES } from "../../../index.ts";
-import type { Action } from "../../../../../worker/protocol.ts";
-import type { Flag, StageReading } from "../../../../../mabeam/platform/index.ts";
 
 interface ControlProps {
   readonly running: StageReading;

@@ -1,11 +1,11 @@
 /** Runs the platform's test suites on a node, and lists their results. */
 import { type ReactNode, useState } from "react";
+import { Card } from "#dashboard/parts/page.tsx";
+import { type Column, Table } from "#dashboard/parts/table.tsx";
+import { Button } from "#dashboard/parts/widgets/button.tsx";
+import type { Suite } from "#mabeam/platform/index.ts";
+import type { Action } from "#worker/protocol.ts";
 import { formatValue } from "../../../index.ts";
-import type { Action } from "../../../../../worker/protocol.ts";
-import type { Suite } from "../../../../../mabeam/platform/index.ts";
-import { Card } from "../../../../../dashboard/parts/page.tsx";
-import { type Column, Table } from "../../../../../dashboard/parts/table.tsx";
-import { Button } from "../../../../../dashboard/parts/widgets/button.tsx";
 import type { TestsData } from "../../view/assigns.ts";
 import { Choice } from "./choice.tsx";
 

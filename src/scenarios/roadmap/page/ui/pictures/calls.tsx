@@ -1,11 +1,11 @@
 /** A lane for the server that hangs, and one for each agent with its tasks, its messages and the time that it is blocked. */
 
 import type { ReactNode } from "react";
+import { Lifeline } from "#dashboard/parts/picture/lifeline.tsx";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { AgentShape, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
+import { timeScale } from "#dashboard/parts/picture/time-lanes.tsx";
 import type { CallsFacts } from "../../../index.ts";
-import { Lifeline } from "../../../../../dashboard/parts/picture/lifeline.tsx";
-import { Link } from "../../../../../dashboard/parts/picture/links.tsx";
-import { AgentShape, Box, Label } from "../../../../../dashboard/parts/picture/shapes.tsx";
-import { timeScale } from "../../../../../dashboard/parts/picture/time-lanes.tsx";
 import { isBlockedByHang } from "../wording.ts";
 import { Axis, type DrawingProps, Hang, Life, NARROW_WIDTH, Note, numberAgent, Tag } from "./parts.tsx";
 

@@ -1,12 +1,12 @@
 /** The nodes after one has crashed, each with its supervisor and agents, and above them the supervisor that spans the cluster. */
 
 import type { ReactNode } from "react";
-import { listed } from "../../../../../beam/base/index.ts";
-import { sum } from "../../../../../beam/numeric/index.ts";
+import { listed } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
+import { Branches } from "#dashboard/parts/picture/lifeline.tsx";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { AgentShape, Badge, Box, Label } from "#dashboard/parts/picture/shapes.tsx";
 import type { FailoverFacts } from "../../../index.ts";
-import { Branches } from "../../../../../dashboard/parts/picture/lifeline.tsx";
-import { Link } from "../../../../../dashboard/parts/picture/links.tsx";
-import { AgentShape, Badge, Box, Label } from "../../../../../dashboard/parts/picture/shapes.tsx";
 import { type DrawingProps, NARROW_WIDTH, Note, numberAgent, Tag } from "./parts.tsx";
 
 const GAP = 10;

@@ -1,12 +1,12 @@
 /** What the pictures of the steps share. */
 
 import type { ReactNode } from "react";
-import { SECOND_US } from "../../../../../beam/base/index.ts";
-import { TimeAxis } from "../../../../../dashboard/parts/picture/axes.tsx";
-import type { Point } from "../../../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../../../dashboard/parts/picture/links.tsx";
-import { Box, type Fill, Label } from "../../../../../dashboard/parts/picture/shapes.tsx";
-import type { Tone } from "../../../../../dashboard/parts/picture/tone.ts";
+import { SECOND_US } from "#beam/base/index.ts";
+import { TimeAxis } from "#dashboard/parts/picture/axes.tsx";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Box, type Fill, Label } from "#dashboard/parts/picture/shapes.tsx";
+import type { Tone } from "#dashboard/parts/picture/tone.ts";
 
 export interface Size {
   readonly width: number;

@@ -1,11 +1,11 @@
 /** Where the registry keeps its names, and what two processes get that ask for the same one. */
 
 import type { ReactNode } from "react";
+import type { Point } from "#dashboard/parts/picture/geometry.ts";
+import { Link } from "#dashboard/parts/picture/links.tsx";
+import { Badge, Box, Label, NodeShape } from "#dashboard/parts/picture/shapes.tsx";
+import { counted } from "#dashboard/parts/widgets/words.ts";
 import type { RegistryFacts } from "../../../index.ts";
-import type { Point } from "../../../../../dashboard/parts/picture/geometry.ts";
-import { Link } from "../../../../../dashboard/parts/picture/links.tsx";
-import { Badge, Box, Label, NodeShape } from "../../../../../dashboard/parts/picture/shapes.tsx";
-import { counted } from "../../../../../dashboard/parts/widgets/words.ts";
 import { type DrawingProps, NARROW_WIDTH, Note, type Size, Tag } from "./parts.tsx";
 
 const CELLS_PER_ROW = 12;

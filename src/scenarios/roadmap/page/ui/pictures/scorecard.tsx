@@ -1,8 +1,8 @@
 /** Each metric after each phase, beside its target. The phase that first meets a target has the solid cell. */
 
 import type { ReactNode } from "react";
+import { Label } from "#dashboard/parts/picture/shapes.tsx";
 import type { MetricId, Story } from "../../../index.ts";
-import { Label } from "../../../../../dashboard/parts/picture/shapes.tsx";
 import { countMet, describeTarget, formatMetric, METRIC_TITLES, SCORECARD } from "../wording.ts";
 import type { Size } from "./parts.tsx";
 

@@ -1,10 +1,10 @@
 /** The picture of a step: the same fault before and after its phase, or the scorecard. It is one SVG, so that it can be exported whole. */
 
 import type { ReactNode } from "react";
+import { Control } from "#dashboard/parts/picture/control.tsx";
+import { Picture } from "#dashboard/parts/picture/picture.tsx";
+import { Badge, Label } from "#dashboard/parts/picture/shapes.tsx";
 import type { FaultStep, Story } from "../../../index.ts";
-import { Control } from "../../../../../dashboard/parts/picture/control.tsx";
-import { Picture } from "../../../../../dashboard/parts/picture/picture.tsx";
-import { Badge, Label } from "../../../../../dashboard/parts/picture/shapes.tsx";
 import type { StepId } from "../../view/steps.ts";
 import { describeSide, judgeStep, STEP_TITLES, type Verdict } from "../wording.ts";
 import { CallsDrawing } from "./calls.tsx";

@@ -1,12 +1,12 @@
 /** The lives of the health monitor and of the server that it should watch, beside the supervisor that has them as children. */
 
 import type { ReactNode } from "react";
+import { Lifeline } from "#dashboard/parts/picture/lifeline.tsx";
+import { Link, Polyline } from "#dashboard/parts/picture/links.tsx";
+import { Badge } from "#dashboard/parts/picture/shapes.tsx";
+import { timeScale } from "#dashboard/parts/picture/time-lanes.tsx";
+import { formatDuration } from "#dashboard/parts/widgets/format.ts";
 import type { SupervisionFacts } from "../../../index.ts";
-import { Lifeline } from "../../../../../dashboard/parts/picture/lifeline.tsx";
-import { Link, Polyline } from "../../../../../dashboard/parts/picture/links.tsx";
-import { Badge } from "../../../../../dashboard/parts/picture/shapes.tsx";
-import { timeScale } from "../../../../../dashboard/parts/picture/time-lanes.tsx";
-import { formatDuration } from "../../../../../dashboard/parts/widgets/format.ts";
 import { Axis, type DrawingProps, Hang, Life, NARROW_WIDTH, Note, Tag } from "./parts.tsx";
 
 export function SupervisionDrawing({ facts, width, height }: DrawingProps<SupervisionFacts>): ReactNode {

@@ -1,8 +1,8 @@
 /** The conflict between the agents' interests: the trade-off beside the vote. Its limits and agents are controls. */
 
 import { type ReactNode, use } from "react";
-import { figureText } from "../../../../../../analysis/trials/wording.ts";
-import { pluralize } from "../../../../../../beam/base/index.ts";
+import { figureText } from "#analysis/trials/wording.ts";
+import { pluralize } from "#beam/base/index.ts";
 import type { TopicInput } from "../../../../../parts/picture/contract.ts";
 import {
   type LegendEntry,

@@ -1,10 +1,10 @@
 /** The interests that the agents speak for, with the forms that move an agent and change a limit. */
 
 import { type FormEvent, type ReactNode, useState } from "react";
-import { metricDescription } from "../../../../../../analysis/trials/wording.ts";
-import { labelAgent } from "../../../../../../beam/base/index.ts";
-import type { InterestRow } from "../../../../../../mabeam/platform/index.ts";
-import { readableUnit } from "../../../../../../mabeam/tuning/model/index.ts";
+import { metricDescription } from "#analysis/trials/wording.ts";
+import { labelAgent } from "#beam/base/index.ts";
+import type { InterestRow } from "#mabeam/platform/index.ts";
+import { readableUnit } from "#mabeam/tuning/model/index.ts";
 import type { PageProps } from "../../../../../page.ts";
 import { Card } from "../../../../../parts/page.tsx";
 import { Button } from "../../../../../parts/widgets/button.tsx";

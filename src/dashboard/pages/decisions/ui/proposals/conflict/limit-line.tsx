@@ -1,10 +1,10 @@
 /** An interest's limit in the trade-off plot: a line with a handle for pointer and keys. */
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useEffect, useState } from "react";
-import { figureText } from "../../../../../../analysis/trials/wording.ts";
-import { preventScrolling } from "../../../../../parts/slider-props.ts";
+import { figureText } from "#analysis/trials/wording.ts";
 import { Link } from "../../../../../parts/picture/links.tsx";
 import { textWidth } from "../../../../../parts/picture/search/scales.ts";
 import { Box, Label } from "../../../../../parts/picture/shapes.tsx";
+import { preventScrolling } from "../../../../../parts/slider-props.ts";
 import type { ConflictInterest } from "../../../view/proposals/assigns.ts";
 import type { Area, Axis } from "./layout.ts";
 

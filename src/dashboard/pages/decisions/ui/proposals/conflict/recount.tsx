@@ -1,8 +1,8 @@
 /** What majority, negotiation and auction make of the vote in view, each with a button that replays the run under it. */
 import type { ReactNode } from "react";
-import { pluralize } from "../../../../../../beam/base/index.ts";
-import { useSession } from "../../../../../shell/session-context.tsx";
+import { pluralize } from "#beam/base/index.ts";
 import { Button } from "../../../../../parts/widgets/button.tsx";
+import { useSession } from "../../../../../shell/session-context.tsx";
 import type { CoordinationData, Recount } from "../../../view/proposals/assigns.ts";
 import { replayWith } from "../current-run.ts";
 import { PROTOCOL_TEXT } from "../protocol-text.ts";

@@ -1,11 +1,11 @@
 /** Each interest's agents, with their ballots and their reason. */
 
 import type { ReactNode } from "react";
-import { formatSeconds } from "../../../../../../analysis/figures/numbers.ts";
-import { ballotOf, ballotsText, sentenceOf } from "../../../../../../analysis/narration/vote-wording.ts";
-import { figureText } from "../../../../../../analysis/trials/wording.ts";
-import { labelAgent } from "../../../../../../beam/base/index.ts";
-import type { InterestSide } from "../../../../../../mabeam/platform/index.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { ballotOf, ballotsText, sentenceOf } from "#analysis/narration/vote-wording.ts";
+import { figureText } from "#analysis/trials/wording.ts";
+import { labelAgent } from "#beam/base/index.ts";
+import type { InterestSide } from "#mabeam/platform/index.ts";
 import { interestFill } from "../../../../../parts/picture/cluster/agents.tsx";
 import { Control } from "../../../../../parts/picture/control.tsx";
 import { translate } from "../../../../../parts/picture/geometry.ts";

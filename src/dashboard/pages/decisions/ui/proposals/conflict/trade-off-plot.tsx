@@ -1,7 +1,7 @@
 /** The tried values between two interests' metrics, with both limits. */
 import type { ReactNode } from "react";
-import { figureText, metricDescription } from "../../../../../../analysis/trials/wording.ts";
-import { listed } from "../../../../../../beam/base/index.ts";
+import { figureText, metricDescription } from "#analysis/trials/wording.ts";
+import { listed } from "#beam/base/index.ts";
 import { Control } from "../../../../../parts/picture/control.tsx";
 import type { Point } from "../../../../../parts/picture/geometry.ts";
 import { InterestColour } from "../../../../../parts/picture/interest.tsx";

@@ -1,13 +1,13 @@
 /** The values that were tried before an uncontested vote, each with a bar for what it gave, beside the ballots. */
 
 import type { ReactNode } from "react";
-import { formatSeconds } from "../../../../../../analysis/figures/numbers.ts";
-import type { SearchData } from "../../../../../../analysis/trials/search-data.ts";
-import type { TriedRow } from "../../../../../../analysis/trials/tried-rows.ts";
-import { ballotOf } from "../../../../../../analysis/narration/vote-wording.ts";
-import { figureText } from "../../../../../../analysis/trials/wording.ts";
-import { labelAgent, listed, SECOND_US } from "../../../../../../beam/base/index.ts";
-import { sumBy } from "../../../../../../beam/numeric/index.ts";
+import { formatSeconds } from "#analysis/figures/numbers.ts";
+import { ballotOf } from "#analysis/narration/vote-wording.ts";
+import type { SearchData } from "#analysis/trials/search-data.ts";
+import type { TriedRow } from "#analysis/trials/tried-rows.ts";
+import { figureText } from "#analysis/trials/wording.ts";
+import { labelAgent, listed, SECOND_US } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { interestFill } from "../../../../../parts/picture/cluster/agents.tsx";
 import { type Point, translate } from "../../../../../parts/picture/geometry.ts";
 import { BALLOT_MARKS, InterestColour } from "../../../../../parts/picture/interest.tsx";

@@ -1,7 +1,7 @@
 /** What the pictures of a vote share: the heading, an agent with its ballot, and a bar of shares with its threshold. */
 
 import type { ReactNode } from "react";
-import { labelAgent } from "../../../../../../beam/base/index.ts";
+import { labelAgent } from "#beam/base/index.ts";
 import { Control } from "../../../../../parts/picture/control.tsx";
 import type { Point } from "../../../../../parts/picture/geometry.ts";
 import type { Canvas } from "../../../../../parts/picture/picture.tsx";

@@ -1,8 +1,8 @@
 /** A vote of a user's own agents, which measure nothing: who voted how, with the reason that its code gave. */
 
 import type { ReactNode } from "react";
-import { labelAgent, pluralize } from "../../../../../../beam/base/index.ts";
-import { sum } from "../../../../../../beam/numeric/index.ts";
+import { labelAgent, pluralize } from "#beam/base/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { type Canvas, Picture } from "../../../../../parts/picture/picture.tsx";
 import { fitted } from "../../../../../parts/picture/search/scales.ts";
 import { NO_MOTION } from "../../../../../parts/picture/search/search-layout.ts";

@@ -1,8 +1,8 @@
 /** A vote as agents above a bar that fills towards its threshold. An auction's bar has the widths of the bids. */
 
 import type { ReactNode } from "react";
-import { isByInterest, tallyText } from "../../../../../../analysis/narration/vote-wording.ts";
-import type { InterestSide } from "../../../../../../mabeam/platform/index.ts";
+import { isByInterest, tallyText } from "#analysis/narration/vote-wording.ts";
+import type { InterestSide } from "#mabeam/platform/index.ts";
 import { Link } from "../../../../../parts/picture/links.tsx";
 import { Box, type Fill, Label } from "../../../../../parts/picture/shapes.tsx";
 import { formatDuration } from "../../../../../parts/widgets/format.ts";

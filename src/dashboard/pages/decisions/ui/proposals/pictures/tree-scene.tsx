@@ -1,7 +1,7 @@
 /** Hierarchical consensus: the coordinator above its clusters, with failed representatives and their successors. */
 
 import type { ReactNode } from "react";
-import { sum } from "../../../../../../beam/numeric/index.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { betweenRims, type Point } from "../../../../../parts/picture/geometry.ts";
 import { Link } from "../../../../../parts/picture/links.tsx";
 import { Box, Label } from "../../../../../parts/picture/shapes.tsx";

@@ -1,8 +1,8 @@
 /** The picture of the proposal in view, by protocol. */
 
 import type { ReactNode } from "react";
-import { verdictLabel } from "../../../../../../analysis/trials/wording.ts";
-import { listed, nodeName } from "../../../../../../beam/base/index.ts";
+import { verdictLabel } from "#analysis/trials/wording.ts";
+import { listed, nodeName } from "#beam/base/index.ts";
 import type { PageProps } from "../../../../../page.ts";
 import { Link } from "../../../../../parts/picture/links.tsx";
 import { type Canvas, type LegendEntry, Picture } from "../../../../../parts/picture/picture.tsx";

@@ -1,6 +1,6 @@
 /** Weighted voting: the same ballots as two stacked bars, without and with the cap, against the 50% line. */
 import type { ReactNode } from "react";
-import { labelAgent, pluralize } from "../../../../../../beam/base/index.ts";
+import { labelAgent, pluralize } from "#beam/base/index.ts";
 import { Control } from "../../../../../parts/picture/control.tsx";
 import { Label } from "../../../../../parts/picture/shapes.tsx";
 import type { ShownProposal, Voter } from "../../../view/proposals/assigns.ts";
