@@ -76,6 +76,12 @@ test("a record that an editor has saved with a byte order mark still counts", ()
   expect([publish({ "index.html": "2" }), read("index.html")]).toEqual([[], "2"]);
 });
 
+test("a damaged record is named as the cause", () => {
+  publish({ "index.html": "1" });
+  put("published.json", "{");
+  expect(publish({ "index.html": "2" })).toContain("published.json, which is damaged");
+});
+
 test("neither a record nor a symbolic link makes it touch a file outside the folder", () => {
   put("../outside/a.md", "mine");
   put(

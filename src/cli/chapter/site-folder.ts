@@ -47,8 +47,12 @@ export function planFolderChange(folder: string, site: Site): Result<FolderChang
   const hasRecord = entries.get(SITE_RECORD_FILE) === "file";
   const text = hasRecord ? decodeText(readFileSync(join(folder, SITE_RECORD_FILE))) : undefined;
   const record = v.safeParse(RECORD, text?.ok && text.value);
-  if (!record.success)
-    return err(`it holds other files, such as ${[...entries.keys()][0]}; name a new or empty folder`);
+  if (!record.success) {
+    const example = hasRecord
+      ? `${SITE_RECORD_FILE}, which is damaged or not from this program`
+      : [...entries.keys()][0];
+    return err(`it holds other files, such as ${example}; name a new or empty folder`);
+  }
   const [replaced, kept] = [[SITE_RECORD_FILE], [] as string[]];
   // Some file systems ignore the case of names.
   const targets = [...site.keys()].map((path) => path.toLowerCase());
