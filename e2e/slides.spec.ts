@@ -57,7 +57,11 @@ async function scrollThrough(page: Page): Promise<void> {
         one.scrollHeight - one.clientHeight - one.scrollTop >=
         Number.parseFloat(getComputedStyle(one).fontSize),
     );
-  while (await slide(page).locator(".slide-body, .program-code, details[open]").evaluateAll(hasMore))
+  while (
+    await slide(page)
+      .locator(".slide-body, .program-code, .program-picture, details[open]")
+      .evaluateAll(hasMore)
+  )
     await page.keyboard.press("PageDown");
 }
 

@@ -48,7 +48,11 @@ function listOfflineParts(chapter: Chapter): readonly string[] {
 
 /** Scrolls what is too long for the slide, and returns whether there was more of it. */
 function scrollSlide(by: 1 | -1): boolean {
-  const parts = [...document.querySelectorAll(`${CURRENT} :is(.slide-body, .program-code, details[open])`)];
+  const parts = [
+    ...document.querySelectorAll(
+      `${CURRENT} :is(.slide-body, .program-code, .program-picture, details[open])`,
+    ),
+  ];
   return (by > 0 ? parts : parts.toReversed()).some((part) => {
     const { scrollTop, scrollHeight, clientHeight } = part;
     const hiddenPx = by > 0 ? scrollHeight - clientHeight - scrollTop : scrollTop;
