@@ -167,7 +167,7 @@ describe.each(["tarball", "git"])("installed from %s", (name) => {
     it("prints a built-in chapter, and checks a teacher's", async () => {
       const course = join(root, "src/course/chapters");
       expect(await mabeam("chapter", "show", "raft")).toBe(
-        readFileSync(join(course, "chapters/06-raft.md"), "utf8"),
+        readFileSync(join(course, "content/06-raft.md"), "utf8"),
       );
       expect(await mabeam("chapter", "check", join(course, "testkit/11-limits.md"))).toMatch(
         /1 figure, 1 claim\nno mistakes/,

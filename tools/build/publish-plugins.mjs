@@ -61,6 +61,15 @@ export function pageTemplate(html) {
   return withPolicy(page, relayOfBuild());
 }
 
+/**
+ * Whether a module holds the figures that were drawn for printing a built-in chapter.
+ *
+ * @param {string} id
+ */
+export function isStills(id) {
+  return projectPath(id).startsWith("src/course/chapters/content/stills/");
+}
+
 /** @returns {import("vite").Plugin} */
 export function siteTemplate() {
   return {
@@ -74,10 +83,7 @@ export function siteTemplate() {
         if (dir === undefined || !("index.html" in bundle)) return;
         const built = Object.values(bundle)
           // A published site draws its figures for printing when it is asked to.
-          .filter(
-            (one) =>
-              one.type !== "chunk" || !projectPath(one.facadeModuleId ?? "").includes("/chapters/stills/"),
-          )
+          .filter((one) => one.type !== "chunk" || !isStills(one.facadeModuleId ?? ""))
           .map(({ fileName }) => fileName)
           .filter((file) => /^(assets\/|licenses\/|join\/|relay\.json$)/.test(file))
           .sort();

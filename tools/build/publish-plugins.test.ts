@@ -1,9 +1,10 @@
-// The build of a course in public/.
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+// The build of a course in public/, and of the template of published sites.
+import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { writePublicChapters } from "./publish-plugins.mjs";
+import { root } from "../project.mjs";
+import { isStills, writePublicChapters } from "./publish-plugins.mjs";
 
 const NOTES = "A paragraph. <!-- secret -->\n\n::: notes\nSay hello. %% secret %%\n:::\n";
 
@@ -21,4 +22,10 @@ test.each([
   writePublicChapters(source, dist, withNotes);
   const built = Object.keys(files).map((name) => readFileSync(join(dist, name), "utf8").trim());
   expect(built).toEqual(["a.md", expected, expected]);
+});
+
+test("the template of a site recognises the built-in chapters' still figures", () => {
+  const files = globSync("src/course/**/stills/*.json").map((file) => join(root, file));
+  expect(files).not.toEqual([]);
+  expect(files.filter(isStills)).toEqual(files);
 });

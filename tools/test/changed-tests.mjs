@@ -41,13 +41,25 @@ export function affectedTests(changed, tests) {
 }
 
 /**
- * A topic's id, or a folder at most three levels deep, or four in the dashboard. The guides are tested in the manual's folder.
+ * Subjects whose code and tests lie in several folders.
+ *
+ * @type {readonly (readonly [folder: string, files: RegExp])[]}
+ */
+const SUBJECTS = [
+  ["tools/manual", /^docs\//],
+  ["src/mabeam/platform", /^src\/mabeam\/(agents|tuning)\//],
+  ["src/course/chapters", /^src\/(cli\/chapter|worker\/program)\//],
+  ["src/course/labs", /^src\/(worker|api\/user-code|cli)\/labs\//],
+];
+
+/**
+ * A subject's main folder, a topic's id, or a folder at most three levels deep, or four in the dashboard.
  *
  * @type {(file: string) => string}
  */
 function folderOf(file) {
-  if (file.startsWith("docs/")) return "tools/manual";
   return (
+    SUBJECTS.find(([, files]) => files.test(file))?.[0] ??
     topicOf(file) ??
     posix
       .dirname(file)

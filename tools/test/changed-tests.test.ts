@@ -11,6 +11,10 @@ const TESTS = {
   scenarioSpec: "e2e/tune-digits.spec.ts",
   pageSpec: "e2e/keys.spec.ts",
   course: "src/course/chapters/course.long.test.ts",
+  chapterCommand: "src/cli/chapter/chapter.long.test.ts",
+  labCommand: "src/cli/labs/wrong-solutions.long.test.ts",
+  labLoader: "src/api/user-code/labs/references.long.test.ts",
+  tuning: "src/mabeam/tuning/processes/services.long.test.ts",
   catalog: "src/catalog/seeded-bugs.long.test.ts",
   manual: "tools/manual/manual.long.test.ts",
 };
@@ -18,7 +22,9 @@ const TESTS = {
 it.each([
   ["src/scenarios/edge/ui/page.tsx", [TESTS.edge, TESTS.edgeSpec]],
   ["src/scenarios/studies/manifest.ts", [TESTS.scenarioSpec]],
-  ["src/course/chapters/content/06-raft.md", [TESTS.course]],
+  ["src/course/chapters/content/06-raft.md", [TESTS.course, TESTS.chapterCommand]],
+  ["src/worker/labs/model/lab.ts", [TESTS.labCommand, TESTS.labLoader]],
+  ["src/mabeam/agents/agent.ts", [TESTS.tuning]],
   ["docs/plans.md", [TESTS.manual]],
   [TESTS.pageSpec, [TESTS.pageSpec]],
   ["src/catalog/golden.test.ts", []],

@@ -1,8 +1,9 @@
 // Reads declarations and their doc comments from the syntax trees of src/. The type checker is not needed for that, and
 // would take a minute.
 import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import ts from "@typescript/typescript6";
+import { projectPath, resolveImport, root } from "../../project.mjs";
 import { code, oneLine } from "./markdown.ts";
 
 const parsed = new Map<string, ts.SourceFile>();
@@ -35,8 +36,9 @@ export function commentOf(node: ts.Node): string {
 function fileOf(statement: ts.ImportDeclaration | ts.ExportDeclaration): ts.SourceFile | undefined {
   const from = statement.moduleSpecifier;
   if (from === undefined) return statement.getSourceFile();
-  if (!ts.isStringLiteral(from) || !/^\..*\.tsx?$/.test(from.text)) return undefined;
-  return sourceFile(join(dirname(statement.getSourceFile().fileName), from.text));
+  if (!ts.isStringLiteral(from) || !/\.tsx?$/.test(from.text)) return undefined;
+  const path = resolveImport(projectPath(statement.getSourceFile().fileName), from.text);
+  return path === undefined ? undefined : sourceFile(join(root, path));
 }
 
 function ownDeclarations(statement: ts.Statement): readonly ts.NamedDeclaration[] {

@@ -2,7 +2,7 @@
 import { isTest, isTestkit, type Violation } from "./layers.ts";
 import type { SourceFile } from "./syntax.ts";
 
-/** Labs have only the public API. The phones of a live class load nothing of the engine. */
+/** Labs have only the public API. The phones of a live class load nothing of the simulator. */
 const EXEMPT = /^src\/(scenarios\/[^/]+\/labs|course\/class\/(model|phone)|beam\/base)\//;
 
 const OWN_TABLES = new RegExp(
@@ -19,17 +19,17 @@ const OWN_TABLES = new RegExp(
 );
 
 const REPEATS: readonly { readonly pattern: RegExp; readonly message: string; readonly except?: RegExp }[] = [
-  { pattern: /const (SECOND|SECOND_US|US_PER_S) =/g, message: "import SECOND_US from engine/base" },
-  { pattern: /(?<![\w\\])n\$\{[^{}]* \+ 1\}/g, message: "use nodeName from engine/base" },
+  { pattern: /const (SECOND|SECOND_US|US_PER_S) =/g, message: "import SECOND_US from #beam/base" },
+  { pattern: /(?<![\w\\])n\$\{[^{}]* \+ 1\}/g, message: "use nodeName from #beam/base" },
   {
     pattern: /=== 1 \? ("" : "e?s"|"1 ([a-z ]+)" : `\$\{[\w.]+\} \2e?s`)/g,
-    message: "use pluralize from engine/base",
+    message: "use pluralize from #beam/base",
   },
   {
     pattern: /\.slice\(0, -1\)\.join\(", "\)\} (and|or) |Intl\.ListFormat/g,
-    message: "use listed from engine/base",
+    message: "use listed from #beam/base",
   },
-  { pattern: /<table\b/g, message: "use PlainTable or Table from web/parts", except: OWN_TABLES },
+  { pattern: /<table\b/g, message: "use PlainTable or Table from #dashboard/parts", except: OWN_TABLES },
   {
     pattern: /^import \{[^}]*\bWorker\b[^}]*\} from "node:worker_threads"/gm,
     message: "start a thread with cli/thread.ts",
