@@ -1,6 +1,6 @@
 /**
  * How a feature defines a variable. These types are public, and import nothing, so that the package's declarations do not
- * take in those of the whole platform. `cluster/tuning` checks and runs the definitions.
+ * take in those of the whole platform. `tuning/processes/` checks and runs the definitions.
  */
 
 // biome-ignore lint/suspicious/noExplicitAny: a list of definitions cannot infer a type for each; callbacks annotate their own

@@ -34,9 +34,8 @@ export const conformanceCommand: CommandBody = {
   },
 };
 
-// `conformance`: scenarios in, traces out. A JSON line `{id, suite, scenario}` is answered by a line `{id, trace}`, or
-// `{id, error}` when it could not be run; a blank line by nothing. Every scenario gets a fresh node, so answers depend on
-// their own line only and come in the order of the lines.
+// A JSON line `{id, suite, scenario}` is answered by a line `{id, trace}`, or `{id, error}` when it could not be run; a blank
+// line by nothing. Every scenario gets a fresh node, so answers depend on their own line only and come in the order of the lines.
 
 export interface Answer {
   /** The JSON line to write. */

@@ -2,7 +2,7 @@
  * The timeline's data: each branch's extent, the key events of the open branch, and its checkpoints. The view is always
  * mounted; the overview strip and the branch menu draw it.
  *
- * Conventions as in assigns.ts. A *branch* is one future of the run: the first is `main`; acting on a past moment, or
+ * Conventions as in views.ts. A *branch* is one future of the run: the first is `main`; acting on a past moment, or
  * undoing an intervention, opens another and keeps the old one whole.
  */
 

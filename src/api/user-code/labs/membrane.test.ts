@@ -1,4 +1,4 @@
-/** What a solution can reach. `commands/tampering.long.test.ts` has the cases that need frozen built-in objects. */
+/** What a solution can reach. `cli/labs/tampering.long.test.ts` has the cases that need frozen built-in objects. */
 
 import { describe, expect, it } from "vitest";
 import { runDrawn } from "#worker/labs/model/check.ts";

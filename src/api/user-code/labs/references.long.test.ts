@@ -1,6 +1,6 @@
 /**
  * Every built-in lab passes its right solutions, and fails its starters and idle ones. `LAB=<id>` chooses one lab.
- * The wrong solutions are in `commands/wrong-solutions.long.test.ts`.
+ * The wrong solutions are in `cli/labs/wrong-solutions.long.test.ts`.
  */
 
 import { describe, expect, it } from "vitest";
