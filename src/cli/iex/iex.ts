@@ -54,7 +54,7 @@ const WAIT = `${SCRIPT_WAIT_US / 1e6}s`;
 const USAGE = `usage: mabeam iex [SCENARIO] [options]
        echo 'Process.registered()' | mabeam iex
 
-An Elixir console on one node of a running scenario (docs/console.md). SCENARIO is platform by default, and may be your own code.
+An Elixir console on one node of a running scenario (docs/playground.md). SCENARIO is platform by default, and may be your own code.
 Virtual time passes only while an entry waits, and for 100 ms after each, so the same lines always give the same run.
 An entry may have several lines and ${ENTRY_LENGTH_MAX} characters.
 Elixir source starts as under run. If that finds nothing to start, or its guess of start_link fails, --playground applies.

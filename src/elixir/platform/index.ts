@@ -1,7 +1,7 @@
 /** Entry point of `elixir/platform`: the platform's API under its original Elixir names, for the console and for files, and users' agents. */
 
 /**
- * The [console](docs/console.md#the-platforms-api) has these functions on the platform; in other scenarios they raise. A
+ * The [console](docs/playground.md#the-platforms-api) has these functions on the platform; in other scenarios they raise. A
  * file with `platform_feature/0` or agents has them too, unless it has a module of the same name. They wait, so an agent's callback must `spawn` them. A
  * name is an atom or a string, and a failure is `{:error, {type, "message"}}`.
  *

@@ -32,7 +32,7 @@ export const PLAN_USAGE = `  --seed N          whole number from 0 to 4294967295
   --tree PATH       your supervision tree: JSON, Elixir files or a project folder (docs/your-tree.md); may be repeated,
                     and SCENARIO may be left out
   --flip ID         with --tree: take the opposite of an assumption, by the id that its note gives; may be repeated
-  --data FILE       a CSV or .xlsx file for the agents of platform to learn from (docs/your-data.md); penguins.csv is built in
+  --data FILE       a CSV or .xlsx file for the agents of platform to learn from (docs/train.md); penguins.csv is built in
   --target COLUMN   the column to predict, in any letter case
   --sheet NAME      the sheet of a workbook, by name or number (default: the first table with the target)
   --split HOW       random, time:COLUMN or group:COLUMN: which rows are held out (docs/train.md)

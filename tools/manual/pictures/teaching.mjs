@@ -98,7 +98,6 @@ export const RECIPES = {
     height: 700,
   },
   "elixir.svg": { command: "mabeam elixir examples/counter.exs" },
-  "elixir-projects.svg": { command: "mabeam test examples/shop-repaired --seeds 5" },
   "elixir-applications.svg": {
     command: "mabeam run examples/supervised-app.ex --until 5s",
   },
@@ -108,19 +107,10 @@ export const RECIPES = {
     from: /^ +1\)/,
     lines: 18,
   },
-  "elixir-cluster.svg": {
-    command: "mabeam campaign examples/singleton --seeds 2 --save split.json",
-    exitCode: 1,
-    lines: 5,
-  },
   "elixir-diagnosis.svg": {
     command: "mabeam diagnose examples/shop --journals findings",
     exitCode: 1,
     lines: 18,
-  },
-  "console.svg": {
-    command: "mabeam iex --echo",
-    input: "pid = Process.whereis(:consensus)\nProcess.exit(pid, :kill)\nProcess.whereis(:consensus)\n",
   },
   "teaching.png": { link: "#/course", heightMax: 554 },
   "live-class.png": { link: "#/course", act: askClass, ...CLASS_PANEL },

@@ -85,15 +85,12 @@ export const RECIPES = {
     width: 478,
   },
   "features.png": { scenario: "federated" },
-  "topics-coordination.png": { scenario: "voting-protocols" },
   "learning-together.png": {
     link: SMALL_RUN,
     act: (page) => pressPrimary(page, "learning-together"),
     width: 1_366,
     height: 700,
   },
-  "topics-ml.png": { scenario: "serving" },
-  "topics-operations.png": { scenario: "kubernetes" },
   "roadmap.png": {
     link: "#/run/platform?t=1&lens=roadmap&show=step:calls",
     show: ".roadmap",

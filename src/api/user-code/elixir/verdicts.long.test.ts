@@ -60,7 +60,7 @@ it("finds a missing takeover with an invariant, since the healthy phase brings t
   expect(await finds(text, /^invariant_takeover returned false/)).toBe(true);
 });
 
-// Real nodes lose the exit signal of :global in the same way: see docs/elixir-cluster.md.
+// Real nodes lose the exit signal of :global in the same way: see docs/elixir-applications.md.
 it("finds a singleton that relies on :global to stop the loser of a conflict", async () => {
   const text = fixture("correct/singleton.ex").replace(/if own && .*/, "");
   expect(await finds(text, /^invariant_one returned false/)).toBe(true);
