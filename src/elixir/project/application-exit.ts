@@ -9,7 +9,7 @@
  * The invariant also does not fail after any other fault of a process or a disk, or after a console entry, because those can act at any
  * later time. `campaign --kinds network,node` injects none of these, so every exit fails there.
  *
- * @format Elixir cluster
+ * @format Elixir cluster #2
  */
 
 import { nodeName, SECOND_US } from "#beam/base/index.ts";

@@ -12,7 +12,7 @@
  * | `invariant_NAME/0` | Holds if it returns `:ok`, `true` or `nil`. `{:error, message}`, `false` and an exception break it. |
  * | `invariant_NAME/1` | The same with a memory. It gets `nil` at first, and returns `{:ok, memory}` to change it. |
  *
- * @format Elixir simulation module
+ * @format Elixir simulation module #1
  */
 
 import type { Mfa, Module } from "#beam/kernel/index.ts";

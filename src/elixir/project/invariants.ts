@@ -19,7 +19,7 @@
  * | `up_nodes()`, `now_ms()` | the running nodes of the application, and the virtual time since the run began |
  * | `healthy_for?(ms)` | whether nothing was injected for that long, no connection of Erlang's distribution changed in that time, and no node, link or process is down, slowed or suspended. Use it for liveness: `not healthy_for?(2000) or converged?()`. |
  *
- * @format Elixir simulation module
+ * @format Elixir simulation module #2
  */
 
 import { type Node, type Process, Raise, type Term } from "#beam/kernel/index.ts";

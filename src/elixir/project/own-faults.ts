@@ -14,7 +14,7 @@
  *
  * `healthy_for?` is false while the fault lasts.
  *
- * @format Elixir simulation module
+ * @format Elixir simulation module #3
  */
 
 import { type Node, type Pid, sendFromOutside } from "#beam/kernel/index.ts";

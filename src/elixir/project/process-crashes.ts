@@ -4,7 +4,7 @@
  * A crash is an abnormal exit, other than by a kill or a lost connection. The verdict names those before the first fault, and those
  * while `healthy_for?(2000)` holds, with the process and the reason. A process that only follows another through a link is not counted.
  *
- * @format Elixir simulation module
+ * @format Elixir simulation module #4
  */
 
 import { pluralize } from "#beam/base/index.ts";

@@ -13,7 +13,7 @@
  * A long option wins: an entry of `settings`, `metrics`, `objectives` or `requests` replaces the derived one of that name, and a variable replaces
  * the one of its setting. Beside `interests` or your own agents, a variable of `tune` has no objective of its own.
  *
- * @format Elixir simulation module
+ * @format Elixir simulation module #5
  */
 
 import type { Fields } from "./feature-options.ts";

@@ -5,7 +5,7 @@ export const LEAF = -1;
 
 /**
  * A tree has parallel arrays with one entry for each node, in breadth-first order. Node 0 is the root.
- * @format Model file
+ * @format Model file #2
  */
 export type Tree = {
   /** The index of the input that the node tests, or −1 in a leaf. */
@@ -31,7 +31,7 @@ export type Objective = "regression" | "binary" | "multiclass";
 
 /**
  * A model of the kind `boosted-trees`:
- * @format Model file
+ * @format Model file #3
  */
 export type BoostedModel = {
   /** `regression`, `binary` or `multiclass`. */

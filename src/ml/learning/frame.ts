@@ -51,7 +51,7 @@ export type ColumnRule = {
 
 /**
  * The `schema` has all that is needed to read a new file as the training file was read.
- * @format Model file
+ * @format Model file #4
  */
 export interface FrameSchema {
   /**

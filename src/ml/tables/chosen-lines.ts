@@ -8,7 +8,7 @@
  * `windows-1252`, `windows-1251`, `macintosh`, `shift_jis` or `utf-16le`. The file's name records that too, as in
  * `survey.csv.encoding-windows-1251`. A workbook needs no such option.
  *
- * @format Table files
+ * @format Table files #2
  */
 
 import Papa from "papaparse";

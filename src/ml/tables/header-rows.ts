@@ -12,7 +12,7 @@
  * is joined with the next only if the target's name calls for it. `--header`, `--no-header`, `--header-line` and
  * `--data-line` turn all this off.
  *
- * @format Table files
+ * @format Table files #3
  */
 
 import type { ReaderVersion } from "../learning/index.ts";

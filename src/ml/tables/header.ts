@@ -3,7 +3,7 @@
  * `column_2` and so on, with a note. It is a header after all if `--target` names one of its cells that no row below
  * repeats. Letter case, spaces and punctuation in a column's name do not matter.
  *
- * @format Table files
+ * @format Table files #4
  */
 
 import { CELL, categoryKey, isNumber, readCell } from "./cells.ts";

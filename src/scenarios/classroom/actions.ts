@@ -6,7 +6,7 @@
  * `classroom` has the votes and the answers. An agent that does not classify a drawing within
  * {@value model/classifier.ts#TIMEOUT_US} is left out.
  *
- * @reference plans Votes of a class
+ * @reference plans Votes of a class #1
  */
 
 import { sendFromOutside } from "#beam/kernel/index.ts";

@@ -21,7 +21,7 @@
  * | merged cells | The value in each of them. A merged title or footnote stays one cell. |
  * | a formula | Its stored result. One without a result, and an error such as `#N/A`, is a missing value. |
  *
- * @format Table files
+ * @format Table files #1
  */
 
 import { strToU8, zipSync } from "fflate";

@@ -87,6 +87,15 @@ test("a format lists inherited and nested members with their comments", () => {
   });
 });
 
+test("comments with a position open their section, whatever their paths", () => {
+  const files = {
+    "a.ts": "/** Last. @format File */",
+    "b.ts": "/** Second. @format File #2 */",
+    "c.ts": "/** First. @format File #1 */",
+  };
+  expect(sectionsIn(files, "formats")).toEqual({ File: "First.\n\nSecond.\n\nLast." });
+});
+
 test("Elixir files have tagged comments too", () => {
   const source = "# Other.\ndef a, do: 1\n  # One\n  # two.\n  # @difference Maps\ndef b, do: 2\n";
   expect(sectionsIn({ "a.ex": source }, "elixir-differences")).toEqual({ Maps: "- One\n  two." });

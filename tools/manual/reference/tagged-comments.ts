@@ -16,6 +16,8 @@ export interface TaggedComment {
   /** The page's file name, without `.md`. */
   readonly page: string;
   readonly title: string;
+  /** Its place in the section, if the tag ends with one, such as `#1`. */
+  readonly position: number | undefined;
   readonly text: string;
   readonly file: string;
   /** The offset at which the comment ends. */
@@ -27,7 +29,7 @@ const PAGE_OF_TAG: Readonly<Record<string, string>> = {
   format: "formats",
   difference: "elixir-differences",
 };
-const TAG = /(?:^|\s)@(?:(limit|format|difference)|reference ([\w-]+)) (.+)$/;
+const TAG = /(?:^|\s)@(?:(limit|format|difference)|reference ([\w-]+)) (.+?)(?: #(\d+))?$/;
 const ANY_TAG = /@(limit|format|difference|reference) /;
 const VALUE = /\{@value (?:(\S+)#)?(\w+)(?:\.(\w+))?\}/g;
 const DOC_COMMENT = /(?<=^[ \t]*)\/\*\*.*?\*\//gms;
@@ -48,12 +50,13 @@ function commentsIn(file: string): TaggedComment[] {
   const isElixir = file.endsWith(".ex");
   return [...source.matchAll(isElixir ? ELIXIR_COMMENT : DOC_COMMENT)].flatMap(({ 0: comment, index }) => {
     const whole = isElixir ? comment.replace(/^[ \t]*# ?/gm, "") : commentText(comment);
-    const [found, tag = "", page = PAGE_OF_TAG[tag], title = ""] = TAG.exec(whole) ?? [];
+    const [found, tag = "", page = PAGE_OF_TAG[tag], title = "", place] = TAG.exec(whole) ?? [];
     const text = whole.slice(0, whole.length - (found?.length ?? 0)).trim();
     if (ANY_TAG.test(text)) throw new Error(`${file}: a tag must be the last line of its comment:\n${whole}`);
+    const position = place === undefined ? undefined : Number(place);
     return page === undefined
       ? []
-      : [{ page, title, text: withValues(text, file), file, end: index + comment.length }];
+      : [{ page, title, position, text: withValues(text, file), file, end: index + comment.length }];
   });
 }
 
@@ -67,10 +70,11 @@ function withValues(text: string, file: string): string {
   });
 }
 
-/** A page's comments as one Markdown body for each title. */
+/** A page's comments as one Markdown body for each title. Those with a position come first. */
 export function sectionsOf(comments: readonly TaggedComment[], page: string): Map<string, string> {
+  const rankOf = ({ position }: TaggedComment): number => position ?? Number.MAX_SAFE_INTEGER;
   const groups = groupsOf(
-    comments.filter((comment) => comment.page === page),
+    comments.filter((comment) => comment.page === page).sort((a, b) => rankOf(a) - rankOf(b)),
     ({ title }) => title,
   ).sort(([a], [b]) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1));
   return new Map(groups.map(([title, some]) => [title, bodyOf(page, some)]));

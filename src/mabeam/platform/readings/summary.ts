@@ -27,7 +27,7 @@ import { type RollbackRow, readRollbacks, readTrials, type TrialRow } from "./tr
  * [report](docs/train.md#read-the-report) on the model that `export` writes; null while there is none). With a `protocol` other than `majority`,
  * `coordination` has the costs of its sessions.
  *
- * @format Run summary
+ * @format Run summary #1
  */
 export interface PlatformSummary {
   /** From 0 to 1, and 1 only while nothing is wrong and no alert is firing. */

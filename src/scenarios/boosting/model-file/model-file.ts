@@ -25,7 +25,7 @@ export type Output =
  * thresholds, but no rows. Later releases keep reading version 1; a newer version is refused, and unknown fields are
  * ignored.
  *
- * @format Model file
+ * @format Model file #1
  */
 export interface ModelFile {
   readonly format: typeof MODEL_FORMAT;

@@ -15,7 +15,7 @@
  * Each end of the span ends one request, so emit it once for each. The clients are the last node, which a partition cuts off only if it names it.
  * Under `kubernetes` they call only the pods that are ready.
  *
- * @format Elixir simulation module
+ * @format Elixir simulation module #6
  */
 
 import { SECOND_US } from "#beam/base/index.ts";
