@@ -38,7 +38,7 @@ export type ScenarioEntry = ListedScenario & GalleryPlace;
 export interface ListedScenario extends ScenarioSummary {
   /** Menus are sorted by it, across all features. The lowest is the default scenario. */
   readonly position: number;
-  /** What it has for pages to show, besides what its manifest provides. A preset provides "dashboard". */
+  /** What it has for pages to show, besides what its manifest provides. A preset provides "platform". */
   readonly provides?: readonly string[];
   /** Parameters that it gets from the gallery and from `--preset`. */
   readonly preset?: Parameters;

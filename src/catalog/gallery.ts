@@ -43,7 +43,7 @@ const PROTOCOLS_COMPARED = "voting-protocols";
 /** A chapter begins with its step of the newcomers' path, and has the small worlds before the whole platform. */
 function rankOf(scenario: ScenarioEntry): number {
   if (RECOMMENDED.includes(scenario) || scenario.id === PROTOCOLS_COMPARED) return 0;
-  return scenario.provides?.includes("dashboard") ? 2 : 1;
+  return scenario.provides?.includes("platform") ? 2 : 1;
 }
 
 export const GALLERY: readonly GallerySection[] = Object.entries(GALLERY_SECTIONS).map(

@@ -14,7 +14,7 @@ export function providedBy(run: RunOutline): ReadonlySet<string> {
   // For a feature that a user's file brings, and that is therefore in no manifest.
   const ofFeatures = run.features?.map(({ id }) => `feature:${id}`) ?? [];
   const provided = new Set([...foldersOf(run), ...ofScenario, ...ofFeatures]);
-  if (provided.has("dashboard")) provided.add(hasOwnTeam(run) ? "own-team" : "learning-team");
+  if (provided.has("platform")) provided.add(hasOwnTeam(run) ? "own-team" : "learning-team");
   if (provided.has("learning-team") || run.features?.some((one) => one.isBesideService))
     provided.add("overview");
   if (run.isLab === true) provided.add("lab");

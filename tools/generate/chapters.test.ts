@@ -31,7 +31,7 @@ test("files are listed by their numbers, with any line ends, and an editor's own
 
 test("a mistake or a number that is taken stops the build, with file, line and cause", () => {
   expect(() => listOf({ "3-a.md": TEXT.replace("5", "soon") })).toThrow(
-    /chapters\/3-a\.md:4: “minutes” must be/,
+    /content\/3-a\.md:4: “minutes” must be/,
   );
   expect(() => listOf({ "3-a.md": TEXT, "03-b.md": TEXT })).toThrow(
     /3-a\.md:1: .*03-b\.md has the same number/,

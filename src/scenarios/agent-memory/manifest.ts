@@ -23,7 +23,7 @@ export const manifest = {
       position: 24,
       defaultSpeed: 4,
       opensWith: "agent-memory",
-      provides: ["dashboard"],
+      provides: ["platform"],
       // A large team with good initial values, so that many agents soon try the same changes in vain.
       preset: {
         nodes: 1,

@@ -23,7 +23,7 @@ export const manifest = {
       mainParameters: ["strategy", "poolSize", "jobsPerSecond"],
       defaultSpeed: 1,
       opensWith: "pools",
-      provides: ["dashboard"],
+      provides: ["platform"],
       preset: { jobsPerSecond: 8, swingPercent: 0, firstPoolSize: 1 },
     },
   ],

@@ -19,7 +19,7 @@ export const manifest = {
       mainParameters: ["searchStrategy", "selection", "rounds"],
       defaultSpeed: 2,
       opensWith: "pipelines",
-      provides: ["dashboard"],
+      provides: ["platform"],
       preset: {
         searchStrategy: "evolution",
         randomBaseline: true,

@@ -19,7 +19,7 @@ export const manifest = {
       mainParameters: ["treeDepth", "treeLearningRate", "boostingRounds"],
       defaultSpeed: 1,
       opensWith: "boosting",
-      provides: ["dashboard"],
+      provides: ["platform"],
       preset: { levelMs: 400 },
     },
   ],

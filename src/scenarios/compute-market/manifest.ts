@@ -32,7 +32,7 @@ export const manifest = {
       mainParameters: ["auction", "bidPercent", "slots"],
       defaultSpeed: 1,
       opensWith: "compute-market",
-      provides: ["dashboard"],
+      provides: ["platform"],
     },
   ],
   pages: [

@@ -16,7 +16,7 @@ export const manifest = {
       keywords: ["learning rate", "agent", "proposal", "consensus", "leader election"],
       position: 10,
       defaultSpeed: 0.5,
-      provides: ["dashboard"],
+      provides: ["platform"],
     },
     {
       id: "partition-3-2",
@@ -28,7 +28,7 @@ export const manifest = {
       keywords: ["netsplit", "quorum", "majority", "minority"],
       position: 200,
       defaultSpeed: 0.5,
-      provides: ["dashboard"],
+      provides: ["platform"],
       preset: { scripted: false },
     },
     {
@@ -43,7 +43,7 @@ export const manifest = {
       mainParameters: ["learningRate", "agentsPerNode"],
       defaultSpeed: 0.5,
       opensWith: "coordination",
-      provides: ["dashboard"],
+      provides: ["platform"],
       preset: { scripted: false },
     },
   ],

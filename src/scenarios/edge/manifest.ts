@@ -24,7 +24,7 @@ export const manifest = {
       mainParameters: ["bandwidthKbps", "batteryMillijoules", "outages"],
       defaultSpeed: 1,
       opensWith: "devices",
-      provides: ["dashboard"],
+      provides: ["platform"],
       preset: { outages: 0, chargeMilliwatts: 80 },
     },
   ],

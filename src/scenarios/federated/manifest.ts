@@ -24,7 +24,7 @@ export const manifest = {
       mainParameters: ["aggregator", "poisoned", "stragglers"],
       defaultSpeed: 2,
       opensWith: "federated",
-      provides: ["dashboard"],
+      provides: ["platform"],
       preset: {
         aggregator: "multi_krum",
         meanBaseline: true,

@@ -24,7 +24,7 @@ export const manifest = {
       mainParameters: ["readinessProbe", "disruptionBudget", "maxUnavailable"],
       defaultSpeed: 1,
       opensWith: "pods",
-      provides: ["dashboard"],
+      provides: ["platform"],
       preset: { nodes: 5 },
     },
   ],

@@ -23,7 +23,7 @@ export const manifest = {
       mainParameters: ["nodes", "agentsPerNode"],
       defaultSpeed: 1,
       opensWith: "agents",
-      provides: ["dashboard"],
+      provides: ["platform"],
     },
   ],
 } as const satisfies FeatureManifest;

@@ -22,7 +22,7 @@ export const manifest = {
       position: 17,
       defaultSpeed: 1,
       opensWith: "ml-sessions",
-      provides: ["dashboard"],
+      provides: ["platform"],
       preset: { demoSessions: 0, warmUpMs: 4_000, trialEveryTasks: 0 },
     },
   ],

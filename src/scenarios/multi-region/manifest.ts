@@ -22,7 +22,7 @@ export const manifest = {
       mainParameters: ["placement", "clientRegion", "onDemandAgents"],
       defaultSpeed: 1,
       opensWith: "regions",
-      provides: ["dashboard"],
+      provides: ["platform"],
       preset: { placement: "virginia_a/ohio_a/oregon_a/virginia_b/ohio_b" },
     },
   ],

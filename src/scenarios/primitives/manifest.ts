@@ -23,7 +23,7 @@ export const manifest = {
       position: 18,
       defaultSpeed: 1,
       opensWith: "overview",
-      provides: ["dashboard"],
+      provides: ["platform"],
       preset: { tasksPerMinute: 90 },
     },
   ],

@@ -5,7 +5,7 @@ import type { FeatureManifest } from "#analysis/catalog.ts";
 const shared = {
   defaultSpeed: 1,
   opensWith: "coordination",
-  provides: ["dashboard"],
+  provides: ["platform"],
 } as const;
 
 /** Agents make no proposals of their own, which would push the scenario's vote out of the picture. */
@@ -37,7 +37,7 @@ export const manifest = {
       keywords: ["coordination protocols", "majority vote", "unanimity", "utilitarian", "social choice"],
       position: 11,
       mainParameters: ["protocol", "requestsPerSecond", "latencyObjectiveMs"],
-      provides: ["dashboard", "serving"],
+      provides: ["platform", "serving"],
       defaultSpeed: 2,
       preset: SCRIPT_ONLY,
     },

@@ -17,7 +17,7 @@ export const manifest = {
       mainParameters: ["nodes", "agentsPerNode"],
       defaultSpeed: 1,
       opensWith: "python",
-      provides: ["dashboard"],
+      provides: ["platform"],
     },
     {
       id: "python-objective",

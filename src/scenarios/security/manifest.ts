@@ -31,7 +31,7 @@ export const manifest = {
       position: 96,
       defaultSpeed: 1,
       opensWith: "security",
-      provides: ["dashboard"],
+      provides: ["platform"],
     },
   ],
   pages: [

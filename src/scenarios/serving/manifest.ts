@@ -24,7 +24,7 @@ export const manifest = {
       mainParameters: ["requestsPerSecond", "canaryPercent", "canaryTest"],
       defaultSpeed: 1,
       opensWith: "serving",
-      provides: ["dashboard"],
+      provides: ["platform"],
     },
     {
       id: "tuning-day",
@@ -39,7 +39,7 @@ export const manifest = {
       mainParameters: ["maxBatchSize", "latencyObjectiveMs", "protocol"],
       defaultSpeed: 1,
       opensWith: "tuning",
-      provides: ["dashboard"],
+      provides: ["platform"],
     },
   ],
   pages: [

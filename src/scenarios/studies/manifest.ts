@@ -41,7 +41,7 @@ export const manifest = {
       position: 190,
       defaultSpeed: 0.5,
       opensWith: "coordination",
-      provides: ["dashboard"],
+      provides: ["platform"],
     },
   ],
 } as const satisfies FeatureManifest;

@@ -6,7 +6,7 @@ export const TABS: readonly PageEntry[] = [
   {
     id: "coordination",
     title: "Proposals",
-    needs: ["dashboard"],
+    needs: ["platform"],
     hint: "Each proposal with its vote and its messages, and all protocols compared",
     keywords: ["coordination", "coordinator", "protocol", "vote", "quorum", "Byzantine"],
     page: "Decisions",

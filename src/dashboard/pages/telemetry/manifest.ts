@@ -16,7 +16,7 @@ export const TABS: readonly PageEntry[] = [
   {
     id: "services",
     title: "Services",
-    needs: ["dashboard"],
+    needs: ["platform"],
     hint: "The health of every service on every node",
     keywords: ["health", "ConfigServer", "EventStore", "dependencies", "reset the configuration", "settings"],
     page: "Telemetry",
@@ -25,7 +25,7 @@ export const TABS: readonly PageEntry[] = [
   {
     id: "alerts",
     title: "Alerts",
-    needs: ["dashboard"],
+    needs: ["platform"],
     hint: "Service-level objectives, alerts, and your own Prometheus rules",
     keywords: [
       "objectives",

@@ -27,7 +27,7 @@ const TOOL_PAGES: readonly PageEntry[] = [
     title: "Find good values",
     page: "Good values",
     icon: "M3 10h14M7 6v8M14 6v8",
-    needs: ["dashboard"],
+    needs: ["platform"],
     hint: "A starting value and a tested range for each live variable",
     position: 9,
     isDialog: true,
