@@ -1,5 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { decodeFile, decodeText, FileDecoder, findEncoding, NOT_TEXT } from "./decode-text.ts";
+import {
+  decodeFile,
+  decodeText,
+  FileDecoder,
+  findEncoding,
+  NOT_TABLE_TEXT,
+  NOT_TEXT,
+} from "./decode-text.ts";
 
 const text = "at 5 µs: crash n1\n# Größe\n";
 const utf16 = (value: string) => Buffer.from(value, "utf16le");
@@ -51,6 +58,7 @@ it.each([
 });
 
 it("refuses UTF-16 that is named as another encoding, and knows no made-up name", () => {
-  expect(decodeFile(utf16("a,b"), { encoding: "windows-1252" }).error).toContain(NOT_TEXT);
+  expect(decodeFile(utf16("a,b"), { encoding: "windows-1252" }).error).toContain(NOT_TABLE_TEXT);
+  expect(decodeText(utf16("a")).error).not.toMatch(/Excel|table|--encoding/);
   expect(findEncoding("ansi")).toBeUndefined();
 });

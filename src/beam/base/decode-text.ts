@@ -9,10 +9,12 @@ declare const TextDecoder: new (
 ) => { readonly encoding: string; decode(bytes: Uint8Array, options?: { stream: boolean }): string };
 
 export const NOT_TEXT =
-  'this is not text in UTF-8 or in the encoding that you named, or it has a NUL character. Save the file as UTF-8: Excel calls that "CSV UTF-8", and > in Windows PowerShell writes UTF-16 instead. For a table, you can also name its encoding (--encoding NAME)';
+  "this is not text in UTF-8, or it has a NUL character. Save the file as UTF-8; > in Windows PowerShell writes UTF-16 instead";
+export const NOT_TABLE_TEXT =
+  'this is not text in UTF-8 or in the encoding that you named, or it has a NUL character. Save the file as UTF-8, which Excel calls "CSV UTF-8", or name its encoding (--encoding NAME)';
 
 interface DecodeOptions {
-  /** A name that `findEncoding` knows. The default is UTF-8. */
+  /** A name that `findEncoding` knows. The default is UTF-8. Only the readers of tables give this key, even without a value. */
   readonly encoding?: string | undefined;
   readonly keepsByteOrderMark?: boolean;
 }
@@ -20,9 +22,12 @@ interface DecodeOptions {
 /** Decodes a file chunk by chunk. An error names the first line that is not text, and is final. */
 export class FileDecoder {
   readonly #decoder: InstanceType<typeof TextDecoder>;
+  readonly #refusal: string;
   #line = 1;
 
-  constructor({ encoding = "utf-8", keepsByteOrderMark = false }: DecodeOptions = {}) {
+  constructor(options: DecodeOptions = {}) {
+    const { encoding = "utf-8", keepsByteOrderMark = false } = options;
+    this.#refusal = "encoding" in options ? NOT_TABLE_TEXT : NOT_TEXT;
     this.#decoder = new TextDecoder(encoding, { fatal: true, ignoreBOM: keepsByteOrderMark });
   }
 
@@ -44,7 +49,7 @@ export class FileDecoder {
 
   #refuse(text: string, fault: RegExp): Result<never> {
     const before = text.slice(0, Math.max(0, text.search(fault)));
-    return err(`line ${this.#line + countLineFeeds(normaliseText(before))}: ${NOT_TEXT}`);
+    return err(`line ${this.#line + countLineFeeds(normaliseText(before))}: ${this.#refusal}`);
   }
 }
 

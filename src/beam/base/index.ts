@@ -7,6 +7,7 @@ export {
   decodeText,
   FileDecoder,
   findEncoding,
+  NOT_TABLE_TEXT,
   NOT_TEXT,
   normaliseText,
 } from "./decode-text.ts";

@@ -305,7 +305,7 @@ it("cannot read a hand-in with a source file that is not UTF-8, and gives it no 
     e: "e/echo.ts",
   });
   const { error } = (await found()).handIns[0].solution;
-  expect(error.message).toMatch(/^a\.ts: line 1: .*CSV UTF-8.*--encoding/);
+  expect(error.message).toMatch(/^a\.ts: line 1: .*Save the file as UTF-8/);
   expect(reportOfProblem(LAB, { seed: 1 }, error)).toEqual({ score: null, stages: [], error });
 });
 

@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { createPrng, NOT_TEXT } from "#beam/base/index.ts";
+import { createPrng, NOT_TABLE_TEXT } from "#beam/base/index.ts";
 import { main } from "#cli/main.ts";
 import { captureOutput } from "#testing/testkit/capture-output.ts";
 import { canMakeSymlinks } from "#testing/testkit/symlinks.ts";
@@ -202,11 +202,11 @@ describe("a table that is not UTF-8", { timeout: 60_000 }, () => {
 
   it("is refused until its encoding is named, and then reads like the same table in UTF-8", async () => {
     const train = `--target ответ ${FIXED} --out`;
-    expect(await cli(`train ru.csv ${train} ru.json`)).toEqual(refusal(`ru.csv: line 1: ${NOT_TEXT}`));
+    expect(await cli(`train ru.csv ${train} ru.json`)).toEqual(refusal(`ru.csv: line 1: ${NOT_TABLE_TEXT}`));
     await cli(`train ru.csv --encoding cp1251 ${train} ru.json`);
     await cli(`train ru-utf8.csv ${train} ru-utf8.json`);
     expect(load("ru.json")).toBe(load("ru-utf8.json"));
-    expect(await cli("predict ru.json ru.csv")).toEqual(refusal(`ru.csv: line 1: ${NOT_TEXT}`));
+    expect(await cli("predict ru.json ru.csv")).toEqual(refusal(`ru.csv: line 1: ${NOT_TABLE_TEXT}`));
     const { stdout } = await cli("predict ru.json ru.csv --encoding windows-1251");
     expect(stdout).toMatch(/^город,вес,ответ,prediction,.*\nМосква,"0,5",да,да,.*\nКазань,"7,5",нет,нет,/);
     expect(await cli("predict ru.json ru.csv --encoding ansi")).toEqual(refusal("--encoding takes a name"));
@@ -215,6 +215,6 @@ describe("a table that is not UTF-8", { timeout: 60_000 }, () => {
   it("is refused with the line of its one stray byte, also by a run", async () => {
     save("stray.csv", Buffer.concat([Buffer.from(text), Buffer.from("Zürich;1;да\n", "latin1")]));
     for (const command of ["train", "run boosting --data"])
-      expect(await cli(`${command} stray.csv --target ответ`)).toEqual(refusal(`line 64: ${NOT_TEXT}`));
+      expect(await cli(`${command} stray.csv --target ответ`)).toEqual(refusal(`line 64: ${NOT_TABLE_TEXT}`));
   });
 });
