@@ -1,11 +1,11 @@
 // Vite plugins for teachers' material: the template from which `mabeam chapter publish` makes a site without a build, and
 // the removal of private notes from a course in public/.
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CHAPTER_ENDING, LIST_FILE } from "../../src/analysis/chapter-file.ts";
 import { decodeText } from "../../src/beam/base/index.ts";
 import { TEMPLATE_FILE } from "../../src/course/chapters/model/published-site.ts";
-import { publicText } from "../../src/course/chapters/model/read-chapter.ts";
+import { listUnclosedComments, publicText } from "../../src/course/chapters/model/read-chapter.ts";
 import { projectPath } from "../project.mjs";
 import { relayOfBuild, serviceWorkerSource, withPolicy } from "./page-plugins.mjs";
 
@@ -109,10 +109,17 @@ export function siteTemplate() {
  * @param {boolean} withNotes
  */
 export function writePublicChapters(source, dist, withNotes) {
-  for (const file of readdirSync(source, { recursive: true, encoding: "utf8" })) {
-    if (file !== LIST_FILE && !CHAPTER_ENDING.test(file)) continue;
+  const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter(
+    (file) => file === LIST_FILE || CHAPTER_ENDING.test(file),
+  );
+  // A build that stops at one file must not leave the copies of the others, which have their comments.
+  for (const file of files) if (file !== LIST_FILE) rmSync(join(dist, file), { force: true });
+  for (const file of files) {
     const text = decodeText(readFileSync(join(source, file)));
     if (!text.ok) throw new Error(`${join(source, file)}: ${text.error}`);
+    const unclosed =
+      file === LIST_FILE ? [] : listUnclosedComments({ file: join(source, file), text: text.value });
+    if (unclosed.length > 0) throw new Error(unclosed.join("\n"));
     const kept =
       file === LIST_FILE ? text.value.replace(/(^|[ \t])#.*/gm, "") : publicText(text.value, withNotes);
     // The comments of an empty list explain how to write one.

@@ -1,5 +1,14 @@
 // The build of a course in public/, and of the template of published sites.
-import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -28,4 +37,15 @@ test("the template of a site recognises the built-in chapters' still figures", (
   const files = globSync("src/course/**/stills/*.json").map((file) => join(root, file));
   expect(files).not.toEqual([]);
   expect(files.filter(isStills)).toEqual(files);
+});
+
+test("an unclosed comment stops the build, which leaves no copy with comments", () => {
+  const top = mkdtempSync(join(tmpdir(), "mabeam-public-"));
+  onTestFinished(() => rmSync(top, { recursive: true }));
+  const [source, dist] = [join(top, "public"), join(top, "dist")];
+  mkdirSync(source);
+  for (const name of ["a.md", "b.md"]) writeFileSync(join(source, name), "A.\n\n<!-- secret\n\n## B");
+  cpSync(source, dist, { recursive: true });
+  expect(() => writePublicChapters(source, dist, false)).toThrow(/a\.md:3: this comment is not closed/);
+  expect(readdirSync(dist)).toEqual([]);
 });

@@ -8,7 +8,7 @@ import { CHAPTERS } from "#catalog/chapters.ts";
 import { withCodeFiles } from "#course/chapters/host/code-files.ts";
 import { hostedPath, whyNotFound } from "#course/chapters/model/hosted-files.ts";
 import { chapterIdOf, readCourseList } from "#course/chapters/model/own-course.ts";
-import { hasComments, readDraft } from "#course/chapters/model/read-chapter.ts";
+import { hasComments, listUnclosedComments, readDraft } from "#course/chapters/model/read-chapter.ts";
 import { userPath } from "#worker/node/files.ts";
 import { type CommandBody, fail, parseOptions } from "#worker/node/subcommand.ts";
 import { print, readInFolder, readLimited } from "./course-folder.ts";
@@ -59,7 +59,7 @@ async function readWithCode(
   };
   const { source, mistakes } = await withCodeFiles(given, openCode, relative(site, given.file));
   const draft = readDraft(source.file, source.text, { id: chapterIdOf(source), number: 1 });
-  return { ...draft, mistakes: [...draft.mistakes, ...mistakes] };
+  return { ...draft, mistakes: [...listUnclosedComments(given), ...draft.mistakes, ...mistakes] };
 }
 
 function printChapters(chapters: readonly { readonly id: string; readonly title: string }[]): void {

@@ -11,7 +11,8 @@ test("a course list and its chapters have each mistake named by file and line", 
   const cwd = mkdtempSync(join(tmpdir(), "mabeam-chapter-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const files = {
-    "course.txt": "rafft\nright.md\nclaim.md\nconsole.md\nheader.md\ngone.md\nname.md\n",
+    "course.txt": "rafft\nright.md\nclaim.md\nconsole.md\nheader.md\ngone.md\nname.md\nopen.md\n",
+    "open.md": "# T\n\nA.\n\n::: notes\nB.\n\n## C",
     "right.md": Buffer.from(`\uFEFF${TEXT.replace("course/raft", "course/claim/code")}`),
     "claim.md": TEXT.replace("[10 req", "[11 req").replace("course/raft", "course/paxos"),
     "console.md": TEXT.replace("from: 1 s", 'plan: at 1 s: evaluate "1 + 1" on n1'),
@@ -26,6 +27,7 @@ test("a course list and its chapters have each mistake named by file and line", 
       /^course.txt:1: .*did you mean “raft”/,
       /^header.md:4: “minutes” must be/,
       /^course.txt:6: gone.md: cannot read/,
+      /^open.md:5: this block of notes is not closed/,
       /^claim.md:9: there is no chapter “paxos”/,
       /^claim.md:10: “11 requests” is not .*limit 10/,
       /^console.md:15: .*cannot evaluate Elixir/,

@@ -66,6 +66,23 @@ test("a site has the paragraphs and their files, never a comment, and speaker no
   expect(JSON.stringify(withNotes)).not.toContain("secret");
 });
 
+test.each([
+  "::: notes\nsecret\n\n## B",
+  "::: notes\nsecret\n\n## B\n\n::: notes\nsecret\n:::",
+  "::: notes secret\n\n## B\n\n::: notes\nsecret\n:::",
+  '<aside class="notes">\n\n## B\n\n<aside class="notes">secret</aside>',
+  "<!-- secret\n\n## B",
+  "<!-- secret\n\n## B\n\n<!-- secret -->",
+  "B <!-- secret\n\nsecret",
+  "%%\nsecret\n\n## B",
+])("%j is not closed, and so not published, in a chapter or in a linked file", async (rest) => {
+  const text = `---\ntitle: T\n---\n[More](more.md)\n\n${rest}`;
+  for (const withNotes of [false, true])
+    expect((await collect("talk.md", { "talk.md": text, "more.md": text }, withNotes)).mistakes).toEqual(
+      ["talk", "more"].map((name) => expect.stringMatching(`^${name}.md:6: this .* is not closed`)),
+    );
+});
+
 test("it trusts exactly the published chapter and its code", async () => {
   const site = await publish("talk.md", FOLDER);
   const hashes = [site["course/talk.md"], CODE].map((text) => attachmentOf("", text).reference.split("@")[1]);

@@ -11,7 +11,7 @@ import type { Chapter } from "../model/chapter.ts";
 import { partsOf } from "../model/contents.ts";
 import { hostedPath, isRelative, whyNotFound } from "../model/hosted-files.ts";
 import { filesInList, readCourseList, readOwnChapter, writeCourseList } from "../model/own-course.ts";
-import { publicText, readChapter, whyUnreadable } from "../model/read-chapter.ts";
+import { listUnclosedComments, publicText, readChapter, whyUnreadable } from "../model/read-chapter.ts";
 import { withCodeFiles } from "./code-files.ts";
 
 export interface CourseSource {
@@ -60,11 +60,12 @@ async function openText({ open }: CourseSource, path: string): Promise<Result<st
   return bytes?.ok ? decodeText(bytes.value) : bytes;
 }
 
-async function openFile(source: CourseSource, path: string): Promise<Result<Uint8Array> | undefined> {
+async function openFile(source: Collection, path: string): Promise<Result<Uint8Array> | undefined> {
   if (HIDDEN.test(path)) return err(HIDDEN_CAUSE);
   if (!CHAPTER_ENDING.test(path)) return source.open(path);
   const text = await openText(source, path);
   if (!text?.ok) return text;
+  source.mistakes.push(...listUnclosedComments({ file: path, text: text.value }));
   const obstacle = whyUnreadable(text.value);
   return obstacle === undefined ? ok(encode(publicText(text.value, source.withNotes))) : err(obstacle);
 }
@@ -75,7 +76,7 @@ async function openChapter(collection: Collection, file: string): Promise<Result
   const { source, mistakes } = await withCodeFiles({ file, text: text.value }, async (path) =>
     path === undefined ? undefined : openText(collection, path),
   );
-  collection.mistakes.push(...mistakes);
+  collection.mistakes.push(...listUnclosedComments({ file, text: text.value }), ...mistakes);
   // A chapter with mistakes stays as it is, so that the reader of the list names them.
   return ok(
     readOwnChapter(source).ok ? { file, text: publicText(source.text, collection.withNotes) } : source,

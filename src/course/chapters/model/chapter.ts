@@ -19,12 +19,13 @@ import type { Parameters } from "#beam/world/scenario.ts";
 import type { Question } from "../../questions/model/question.ts";
 import type { Check } from "./check.ts";
 
-/** Takes a mistake in a chapter's file, or a warning, with which the chapter still opens. */
-export type Report = (line: number, cause: string, severity?: "warning") => void;
+/** Takes a mistake in a chapter's file, or a warning, with which the chapter still opens. With an `unclosed` comment it opens too, but is not published. */
+export type Report = (line: number, cause: string, severity?: "warning" | "unclosed") => void;
 
 export interface Warning {
   readonly line: number;
   readonly cause: string;
+  readonly isUnclosed?: true;
 }
 
 /** Words of the prose that a figure's run must bear out. */

@@ -15,9 +15,14 @@ const DIV_FENCE = /^[ \t>]{0,12}:{3,} *([^:\s].*)?$/gm;
 /** Pandoc writes a comment of Word as `[Text]{.comment-start}`, and nests the ends of its replies. */
 const WORD_COMMENT = /\[(?=(?:\\.|[^[\]\\]|\[(?:\\.|[^[\]\\])*\]){0,5000}\]\{\.comment-(?:start|end)\b)/;
 
-/** It may be indented, as in a list or a quote. */
-const SPEAKER_NOTES =
-  /(?<=^[ \t>]{0,12}):{3,} *(?:[Nn]otes|NOTES|\{(?:[^{}\n]* )?\.notes(?: [^{}\n]*)?\})(?: *:+)?[ \t]*$/;
+/** Its fence may be indented, or follow the mark of a list or a quote. */
+const NOTES_FENCE = String.raw`(?<=^[ \t>]{0,12}(?:[-*+] |\d{1,3}[.)] )?):{3,} *`;
+const NOTES_WORD = "(?:[Nn]otes|NOTES)";
+const SPEAKER_NOTES = new RegExp(
+  String.raw`${NOTES_FENCE}(?:${NOTES_WORD}|\{(?:[^{}\n]* )?\.${NOTES_WORD}(?: [^{}\n]*)?\})(?: *:+)?[ \t]*$`,
+);
+/** Notes that have no end of their own run into the next ones. */
+const FURTHER_NOTES = /^[ \t>]*:{3,} *notes\b|<aside /im;
 
 /** The comments of HTML, Obsidian, Liquid, kramdown, CriticMarkup and Word, unused link definitions, and Pandoc's speaker notes. */
 const SYNTAXES: readonly (readonly [open: RegExp, close: RegExp])[] = [
@@ -33,7 +38,7 @@ const SYNTAXES: readonly (readonly [open: RegExp, close: RegExp])[] = [
   [/\[(?!\^)[^[\]\n]{1,40}\]: *(?:#|<>) *["']/, /["']$/gm],
   [SPEAKER_NOTES, DIV_FENCE],
   // Notes that begin on the line of their fence, and those of reveal.js, are private too.
-  [/(?<=^[ \t>]{0,12}):{3,} *[Nn]otes +(?=[^:\s])/, /:{3,}/g],
+  [new RegExp(String.raw`${NOTES_FENCE}${NOTES_WORD} +(?=[^:\s])`), /:{3,}(?! *[\w{:])/g],
   [/<aside [^<>]{0,200}\bclass=["']?notes\b/, /<\/aside>/g],
   [/^:{3,} *\{ *\.content-hidden(?: +when-format="?html"?)? *\}$/, DIV_FENCE],
 ];
@@ -125,13 +130,21 @@ function withGaps(text: string, report: Report, { keepsNotes, onComment }: GapOp
     kept += text.slice(end, index);
     const rest = isInField ? "value" : beginsLine ? "file" : "paragraph";
     end = closed ?? endOf(UNCLOSED_ENDS[rest], index) ?? text.length;
-    if (closed === undefined) {
-      const cause = `this comment is not closed, so it hides the rest of the ${rest}`;
-      report(line, cause, "warning");
-    } else if (opening === "%%" && !beginsLine && text.slice(index, end).includes("\n\n"))
+    const inner = text.slice(index + opening.length, end);
+    const isNotes = /notes/i.test(opening) && /^(:|<aside)/.test(opening);
+    const subject = isNotes ? "this block of notes" : "this comment";
+    if (closed === undefined)
+      report(line, `${subject} is not closed, so it hides the rest of the ${rest}`, "unclosed");
+    else if (opening === "%%" && !beginsLine && text.slice(index, end).includes("\n\n"))
       report(line, "this %% begins a comment of several paragraphs", "warning");
-    else if (opening === "<!" && text.slice(index + 1, end).includes("<!--"))
-      report(line, "comments cannot be nested, so this one ends at the first -->", "warning");
+    else if (
+      isNotes ? close !== DIV_FENCE && FURTHER_NOTES.test(inner) : opening === "<!" && inner.includes("<!--")
+    )
+      report(
+        line,
+        `${subject} is not closed before the next one begins, and they cannot be nested`,
+        "unclosed",
+      );
     onComment?.(text.slice(index, end), line);
     kept += text.slice(index, end).split("\n").fill(GAP).join("\n");
   }

@@ -29,6 +29,8 @@ describe("comments", () => {
     ["a\n\n::: Notes\nSECRET\n  :::\n\nb", "a|b"],
     ["a\n\n  ::: notes\n  SECRET\n  :::\n\nb", "a|b"],
     ["a\n\n> ::: notes\n> SECRET\n> :::\n\nb", "a|b"],
+    ["- a\n- ::: notes\n  SECRET\n  :::\n\nb", "a|b"],
+    ["a\n\n::: NOTES SECRET\n::: notes\nSECRET\n:::\n\nb", "a|b"],
     ["a\n\n::: notes SECRET :::\n\nb", "a|b"],
     ['a\n\n<aside class="notes">\nSECRET\n</aside>\n\nb', "a|b"],
     ["a\n\n:::: {#n .notes}\n::: tip\nSECRET\n:::\nSECRET\n::::\n\nb", "a|b"],
@@ -234,7 +236,9 @@ test.each([
   ["<!-- a", "not closed"],
   ["<!-- a <!-- b --> c -->", "nested"],
 ])("%j gets a warning", (text, cause) => {
-  expect(chapterOf(`a\n\n${text}`).warnings).toEqual([{ line: 3, cause: expect.stringContaining(cause) }]);
+  expect(chapterOf(`a\n\n${text}`).warnings).toMatchObject([
+    { line: 3, cause: expect.stringContaining(cause) },
+  ]);
 });
 
 test("the built-in chapters have a summary, and no warning", () => {

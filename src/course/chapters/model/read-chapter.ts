@@ -1,6 +1,6 @@
 /** Reads a chapter's Markdown file. Every mistake is reported, each as `FILE:LINE: cause`. */
 
-import { CHAPTER_ENDING } from "#analysis/chapter-file.ts";
+import { CHAPTER_ENDING, type ChapterFile } from "#analysis/chapter-file.ts";
 import { err, nearestName, normaliseText, ok, type Result } from "#beam/base/index.ts";
 import { attachCode, detachCode } from "./attached-code.ts";
 import type { Block, Chapter, Footnote, Heading, Report, Section, Warning } from "./chapter.ts";
@@ -104,6 +104,19 @@ export function publicText(given: string, keepsNotes = false): string {
   return attachCode({ text: header + body, code: new Map(shown) });
 }
 
+/** Each as `FILE:LINE: cause`. Such a comment hides public text or shows private text, so the file must not be published. */
+export function listUnclosedComments({ file, text }: ChapterFile): readonly string[] {
+  if (whyUnreadable(text) !== undefined) return [];
+  const { report, list } = createReport(file);
+  const whole = splitHeader(normalised(detachCode(normaliseText(text)).text));
+  publicParts(
+    whole,
+    new Map(),
+    (line, cause, severity) => void (severity === "unclosed" && report(line, cause)),
+  );
+  return list();
+}
+
 export function hasComments(given: string): boolean {
   const text = normalised(given);
   return withoutComments(text, () => undefined) !== text;
@@ -130,7 +143,9 @@ export function readDraft(file: string, given: string, name: ChapterName | undef
   const mistakes = createReport(file);
   const warnings: Warning[] = [];
   const report: Report = (line, cause, severity) =>
-    severity === undefined ? mistakes.report(line, cause) : void warnings.push({ line, cause });
+    severity === undefined
+      ? mistakes.report(line, cause)
+      : void warnings.push({ line, cause, ...(severity === "unclosed" && { isUnclosed: true }) });
   const { text, code } = detachCode(normaliseText(given));
   // Foreign keys go first, since their values may look like comments.
   const whole = splitHeader(normalised(text));
