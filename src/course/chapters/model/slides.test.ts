@@ -57,15 +57,44 @@ test("a section without an exhibit shows its text if that is short, and else its
   ]);
 });
 
-test("a list splits between items after 60 words, and its numbers go on", () => {
-  const lists = slidesOf(`## A\n\n3. ${words(30)}\n4. ${words(30)}\n5. ${words(70)}\n6. last`).flatMap(
-    ({ blocks }) => blocks,
-  );
-  expect(lists.map(({ start, items }) => [start, items.length])).toEqual([
-    [3, 2],
-    [5, 1],
-    [6, 1],
-  ]);
+test.each([
+  [[25, 25, 25, 25], [[3, 4]]],
+  [
+    [19, 26, 29, 39],
+    [
+      [3, 2],
+      [5, 2],
+    ],
+  ],
+  [
+    [30, 30, 150, 1],
+    [
+      [3, 2],
+      [5, 1],
+      [6, 1],
+    ],
+  ],
+])("a list with items of %j words splits evenly above 100, and its numbers go on", (counts, pieces) => {
+  const text = counts.map((count, at) => `${at + 3}. ${words(count)}`).join("\n");
+  const lists = slidesOf(`## A\n\n${text}`).flatMap(({ blocks }) => blocks);
+  expect(lists.map(({ start, items }) => [start, items.length])).toEqual(pieces);
+});
+
+test.each([
+  ["It waits. Then it **chooses**.", "- one", ["It waits. Then it chooses."]],
+  [
+    `${words(30)}. Take e.g. this **one**. It has *two* parts:`,
+    "|a|\n|-|\n|b|",
+    ["Take e.g. this one. It has two parts:"],
+  ],
+  [`${words(36)}. It is long.`, "- one", []],
+  [`${words(36)}:`, "- one", []],
+  ["Look:", figure("a"), []],
+  [`${figure("a")}\n\nIt [fails](claim:a "outcome: fails").`, "- one", []],
+  ["::: notes\nPrivate:\n:::", "- one", []],
+])("%j above %j leaves the lead-in %j", (above, exhibit, expected) => {
+  const leadIn = slidesOf(`## A\n\n${above}\n\n${exhibit}`).at(-1)?.leadIn;
+  expect(textsOf(leadIn ? [leadIn] : [])).toEqual(expected);
 });
 
 test("images and displayed formulas are exhibits, but definitions of macros and footnotes are not", () => {

@@ -3,9 +3,10 @@
  * displayed formula. The paragraphs are the speaker's notes, and their bold terms are shown as labels.
  *
  * A paragraph belongs to the next exhibit, unless it makes a claim about the last figure or no exhibit follows under its heading.
- * A block `::: notes` belongs to the exhibit above it, as in Pandoc.
+ * The words that introduce a list or a table also stand above it. A block `::: notes` belongs to the exhibit above it, as in Pandoc.
  */
 
+import { groupBy } from "#beam/base/index.ts";
 import type { Block, Chapter, Inline, PredictionBlock, Prose } from "./chapter.ts";
 import { partsIn, passagesOf } from "./contents.ts";
 import { OPTIONAL_SECTIONS } from "./progress.ts";
@@ -25,6 +26,8 @@ export interface Slide {
   readonly heading: readonly Inline[];
   /** One exhibit, or the short text of a section without any. It is empty on the title slide, and if that text is long. */
   readonly blocks: readonly Block[];
+  /** The end of the paragraph that introduces its list or table. */
+  readonly leadIn?: Prose | undefined;
   /** The prediction that its figure answers. */
   readonly prediction?: PredictionBlock;
   /** Of the text above the exhibit, and of the text below it, which may give the result away. */
@@ -35,8 +38,10 @@ export interface Slide {
 /** What a press of the clicker does on a slide, before the next press goes on. */
 export type Cue = "ask" | "play" | "run" | "solve" | "answer";
 
-/** The most words of a list or a text on one slide. */
+/** The most words on one slide: of a text, of a list, and of a lead-in or an explanation beside an exhibit. */
 const WORDS_MAX = 60;
+const LIST_WORDS_MAX = 100;
+export const ASIDE_WORDS_MAX = 35;
 /** Longer bold text is emphasis, and no term. */
 const TERM_WORDS_MAX = 4;
 
@@ -135,19 +140,21 @@ function listPassages(chapter: Chapter, notes: readonly SpeakerNote[]): readonly
 function cutPassage({ section, heading, items }: Passage): readonly Draft[] {
   const drafts: Draft[] = [];
   const waiting: Item[] = [];
-  const add = (block: Block): Draft => {
-    const draft = { section, heading, blocks: [block], before: waiting.splice(0), after: [] };
+  const add = (block: Block, leadIn: Prose | undefined): Draft => {
+    const draft = { section, heading, blocks: [block], leadIn, before: waiting.splice(0), after: [] };
     drafts.push(draft);
     return draft;
   };
   for (const item of items) {
     const last = drafts.at(-1);
+    const above = waiting.findLast((one) => one.kind === "paragraph");
+    const leadIn = above && (item.kind === "list" || item.kind === "table") ? findLeadIn(above) : undefined;
     if (item.kind === "note") (last?.after ?? waiting).push(item);
     if (item.kind === "paragraph" && hasText(item)) waiting.push(item);
     if (item.kind === "paragraph" && last && makesClaimAbout(item, last))
       last.after.push(...waiting.splice(0));
     for (const exhibit of listExhibits(item)) {
-      const draft = add(exhibit);
+      const draft = add(exhibit, leadIn);
       if (exhibit.kind === "predict" && exhibit.figure) {
         const after = explanationOf(exhibit.because);
         drafts.push({ ...draft, blocks: [exhibit.figure], prediction: exhibit, before: [], after });
@@ -161,6 +168,22 @@ function cutPassage({ section, heading, items }: Passage): readonly Draft[] {
   return [
     { section, heading, blocks: text, before: waiting.filter(({ kind }) => kind === "note"), after: [] },
   ];
+}
+
+/** A short paragraph whole. Of a longer one that ends in a colon, the last sentences that are short together. */
+function findLeadIn({ parts }: Paragraph): Paragraph | undefined {
+  if (parts.some(isDisplayed)) return undefined;
+  const pieces = parts.flatMap((part): readonly Inline[] =>
+    part.kind === "text"
+      ? part.text.split(/(?<=[.?!]\s)(?!\p{Ll})/u).map((text) => ({ ...part, text }))
+      : [part],
+  );
+  const beginsSentence = (at: number): boolean => /[.?!]\s$/.test(wordsOf(pieces.slice(at - 1, at)));
+  const canCut = /[:：]$/.test(wordsOf(parts).trimEnd());
+  return [...pieces.keys()]
+    .filter((at) => at === 0 || (canCut && beginsSentence(at)))
+    .map((at) => asParagraph(pieces.slice(at)))
+    .find((rest) => countWords([rest]) <= ASIDE_WORDS_MAX);
 }
 
 const explanationOf = (because: readonly Inline[]): Item[] =>
@@ -191,21 +214,26 @@ function listExhibits(item: Item): readonly Block[] {
   return item.parts.some(isDisplayed) ? [asParagraph(item.parts.filter(isDisplayed))] : [];
 }
 
-function countWords(blocks: readonly Block[]): number {
+export function countWords(blocks: readonly Block[]): number {
   const text = blocks.flatMap(passagesOf).map(wordsOf).join(" ");
   return text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
 }
 
-/** An item is never split, and the numbers go on from one slide to the next. */
+/** The pieces are about equally long. An item is never split, and the numbers go on from one slide to the next. */
 function splitList(list: List): readonly List[] {
-  const pieces: List[] = [];
-  for (const [index, item] of list.items.entries()) {
-    const last = pieces.at(-1);
-    if (last !== undefined && countWords([last, ...item]) <= WORDS_MAX)
-      pieces[pieces.length - 1] = { ...last, items: [...last.items, item] };
-    else pieces.push({ ...list, ...(list.isOrdered && { start: (list.start ?? 1) + index }), items: [item] });
-  }
-  return pieces;
+  const total = Math.max(1, countWords([list]));
+  const share = total / Math.ceil(total / LIST_WORDS_MAX);
+  let above = 0;
+  const pieces = groupBy([...list.items.entries()], ([, item]) => {
+    const count = countWords(item);
+    above += count;
+    return Math.floor(Math.min(total - 1, above - count / 2) / share);
+  });
+  return Array.from(pieces.values(), (entries) => ({
+    ...list,
+    ...(list.isOrdered && { start: (list.start ?? 1) + (entries[0]?.[0] ?? 0) }),
+    items: entries.map(([, item]) => item),
+  }));
 }
 
 /** Bold words in a figure's colour, a bold sentence and a path through the menus are no terms. */

@@ -10,10 +10,11 @@ import { QuestionField } from "../../../questions/ui/question-field.tsx";
 import { Verdict } from "../../../questions/ui/verdict.tsx";
 import type { PredictionBlock } from "../../model/chapter.ts";
 import { wordsOf } from "../../model/prose.ts";
+import { ASIDE_WORDS_MAX, countWords } from "../../model/slides.ts";
 import { useClassPoll } from "../ask-class.tsx";
 import { withMaths } from "../maths-view.tsx";
 import { Experiment, Result } from "../prediction.tsx";
-import { directionIn } from "../prose-view.tsx";
+import { directionIn, Words } from "../prose-view.tsx";
 import type { Deck } from "./deck.ts";
 
 interface PredictionProps {
@@ -62,7 +63,8 @@ export function SlideAnswer({
   block,
   isShown,
 }: PredictionProps & { readonly isShown: boolean }): ReactNode {
-  const { id, question } = block;
+  const { id, question, because } = block;
+  const isShort = countWords([{ kind: "paragraph", parts: because }]) <= ASIDE_WORDS_MAX;
   const answer = readGuess(
     question,
     useStore(deck.store, ({ guesses }) => guesses[id]),
@@ -82,6 +84,11 @@ export function SlideAnswer({
         )}
         {isShown && question.kind === "curve" && (
           <Verdict {...{ question, answer }} rightLabel="Measured" renderText={withMaths} />
+        )}
+        {isShown && isShort && because.length > 0 && (
+          <p className="slide-because">
+            <Words parts={because} />
+          </p>
         )}
       </div>
     </div>

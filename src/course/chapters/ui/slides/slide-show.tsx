@@ -13,7 +13,7 @@ import { currentClass } from "../../../class/ui/live/current-class.ts";
 import { needsSandbox } from "../../host/needs-sandbox.ts";
 import type { Chapter } from "../../model/chapter.ts";
 import { writeSlideSection } from "../../model/chapter-views.ts";
-import { formulasOf } from "../../model/contents.ts";
+import { figureNumber, formulasOf } from "../../model/contents.ts";
 import { cutSlides } from "../../model/slides.ts";
 import { readSpeakerNotes } from "../../model/speaker-notes.ts";
 import { ChapterContext, useChapter, usePresentedChapter } from "../chapter-context.ts";
@@ -186,7 +186,8 @@ function SlideBar({ deck, chapter, index, controls }: BarProps): ReactNode {
   const slide = deck.slides[index];
   const section = chapter.sections.find(({ id }) => id === slide?.section)?.heading.parts;
   // A figure has a title of its own. Any other slide has its heading as the title, which the bar does not repeat.
-  const heading = slide?.blocks[0]?.kind === "figure" ? slide.heading : slide?.heading !== section && section;
+  const [block] = slide?.blocks ?? [];
+  const heading = block?.kind === "figure" ? slide?.heading : slide?.heading !== section && section;
   return (
     <header className="slide-bar dark-frame">
       <p className="brand">
@@ -196,6 +197,9 @@ function SlideBar({ deck, chapter, index, controls }: BarProps): ReactNode {
         </span>
       </p>
       <p className="slide-section">{heading && section?.length ? <Words parts={heading} /> : null}</p>
+      {block?.kind === "figure" && (
+        <p className="slide-figure">{`Figure ${figureNumber(chapter, block.id)}`}</p>
+      )}
       <div className="slide-controls">
         <Button onPress={toggleNotes} pressed={notesPlace !== null} hint="Speaker notes" shortcut="N">
           Notes

@@ -7,7 +7,7 @@ import { OnSlide, Presses } from "#dashboard/parts/figures/clicker.ts";
 import type { Player } from "#dashboard/parts/figures/player.ts";
 import type { Block } from "../../model/chapter.ts";
 import { directionOf, wordsOf } from "../../model/prose.ts";
-import type { Slide } from "../../model/slides.ts";
+import { countWords, type Slide } from "../../model/slides.ts";
 import { BlockView } from "../block-view.tsx";
 import { useChapter } from "../chapter-context.ts";
 import { BlockLine, withMaths } from "../maths-view.tsx";
@@ -26,14 +26,22 @@ interface SlideProps {
 function findCode(block: Block | undefined): string | undefined {
   if (block?.kind === "elixir") return block.code;
   if (block?.kind === "listing") return block.text;
-  if (block?.kind === "exercise") return block.coding?.solution.code;
+  if (block?.kind === "exercise")
+    return [block.coding?.starter ?? "", block.coding?.solution.code ?? ""].sort(
+      (a, b) => b.length - a.length,
+    )[0];
   return block?.kind === "figure" ? block.code?.text : undefined;
 }
 
-/** The style sheet sizes a slide's code by these. */
-function measureCode(block: Block | undefined): CSSProperties {
-  const lengths = (findCode(block) ?? "").split("\n").map(({ length }) => length);
-  return { "--lines": lengths.length, "--columns": Math.max(1, ...lengths) } as CSSProperties;
+/** The style sheet sizes a slide's code and text by these. */
+function measureSlide({ blocks, leadIn }: Slide): CSSProperties {
+  const words = Math.max(1, countWords(leadIn ? [leadIn, ...blocks] : blocks));
+  const lengths = (findCode(blocks[0]) ?? "").split("\n").map(({ length }) => length);
+  return {
+    "--lines": lengths.length,
+    "--columns": Math.max(1, ...lengths),
+    "--words": words,
+  } as CSSProperties;
 }
 
 /** Whether the figure has shown its result since the presenter played it. */
@@ -67,7 +75,7 @@ export function SlideView({ deck, index, isCurrent, isNext }: SlideProps): React
       className="chapter slide"
       aria-label={`Slide ${index + 1}`}
       data-kind={kind}
-      style={measureCode(block)}
+      style={measureSlide(slide)}
       tabIndex={-1}
       inert={!isCurrent}
     >
@@ -76,6 +84,7 @@ export function SlideView({ deck, index, isCurrent, isNext }: SlideProps): React
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a slide that scrolls must be reached by keys */}
         <div className="slide-body" tabIndex={0}>
           {index === 0 && <p dir={directionOf(chapter.summary)}>{withMaths(chapter.summary)}</p>}
+          {slide.leadIn && <BlockView block={slide.leadIn} withheld={[]} />}
           <OnSlide value={figureSlide}>
             <Presses value={presses}>
               {slide.blocks.map((one, at) =>
@@ -113,7 +122,19 @@ function Side({ deck, slide: { prediction, before, after }, showsResult }: SideP
       {terms.length > 0 && <h2 className="hint">New terms</h2>}
       <ul className="slide-terms">
         {terms.map((parts, at) => (
-          <li key={at} dir="auto">
+          <li
+            key={at}
+            dir="auto"
+            style={
+              {
+                "--letters": Math.max(
+                  ...wordsOf(parts)
+                    .split(/[\s-]/)
+                    .map(({ length }) => length),
+                ),
+              } as CSSProperties
+            }
+          >
             <Words parts={parts} />
           </li>
         ))}
