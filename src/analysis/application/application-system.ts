@@ -5,17 +5,18 @@ import type { Node } from "#beam/kernel/index.ts";
 import type { StateField, StateReader } from "#beam/world/state-field.ts";
 import type { World } from "#beam/world/world.ts";
 import { isAboutOwnSystem, memberNodes } from "#mabeam/platform/index.ts";
+import type { PictureNode } from "../cluster/picture-data.ts";
+import { readOutageWindow } from "../faults/fault.ts";
 import { findResponse, type Incident } from "../incident/incident.ts";
 import { readIncident } from "../incident/read-incident.ts";
 import type { Run } from "../run/run.ts";
 import { describeChanges, shortenName } from "./change-text.ts";
 import { aimOffers, type KillTarget } from "./own-offers.ts";
-import type { OwnSystem } from "./own-system.ts";
+import type { OwnSystem, PlainApplication } from "./own-system.ts";
 import { listApplicationProcesses } from "./ownership.ts";
 import { readStates } from "./read-states.ts";
 import { findChanges, findOverUs, findToldChanges } from "./state-changes.ts";
 import {
-  type ApplicationPictureData,
   type ApplicationStates,
   FIELD,
   isTroubled,
@@ -28,6 +29,7 @@ import {
 
 /** The picture marks the states that have not returned for this long after the incident. */
 const MARKED_AFTER_US = 5 * SECOND_US;
+const FAULTS_SPAN_US = 10 * SECOND_US;
 
 /** The processes of each node's last sample, by their JSON. */
 const sampled = new WeakMap<Node, ReadonlyMap<string, ProcessState>>();
@@ -95,9 +97,39 @@ export function createApplicationSystem(reader: StateReader): OwnSystem {
       readPicture(run) {
         const [now, incident] = [readNow(run), readIncident(run)];
         const isOpen = incident && now.atUs < findOverUs(incident) + MARKED_AFTER_US;
-        return mergeTrees(run, now.states, isOpen ? findChanges(run, incident, now) : []);
+        const rows = mergeTrees(run, now.states, isOpen ? findChanges(run, incident, now) : []);
+        if (rows.length === 0) return undefined;
+        return { name: run.world.scenario.title, rows: hasTree(rows) ? rows : [] };
       },
     },
+  };
+}
+
+const NO_PLATFORM = {
+  metric: "accuracy",
+  agents: [],
+  cuts: [],
+  leader: null,
+  hasQuorum: true,
+  votes: [],
+} as const;
+
+function readNode({ nodes, network }: World, { name, index, up, paused }: Node): PictureNode {
+  const others = nodes.filter((other) => other.up && other.index !== index);
+  return {
+    ...{ name, title: null, isExtra: false, hung: [], unhealthy: [], orphans: 0 },
+    ...{ role: null, term: 0, timer: null, ballot: null, electedWith: null },
+    status: !up ? "down" : paused ? "paused" : "up",
+    isCutOff: others.length > 0 && others.every((other) => network.isBlocked(index, other.index)),
+  };
+}
+
+export function readPlainApplication(run: Run, reader: StateReader): PlainApplication {
+  const { world } = run;
+  return {
+    application: { name: world.scenario.title, rows: mergeTrees(run, readStates(world, reader), []) },
+    cluster: { ...NO_PLATFORM, nowUs: world.nowUs, nodes: world.nodes.map((node) => readNode(world, node)) },
+    faults: readOutageWindow(run, FAULTS_SPAN_US, true),
   };
 }
 
@@ -184,9 +216,9 @@ function mergeTrees(
   run: Run,
   now: ApplicationStates,
   changes: readonly StateChange[],
-): ApplicationPictureData | undefined {
+): readonly PictureRow[] {
   const present = listLines(run, now);
-  if (present.length === 0) return undefined;
+  if (present.length === 0) return [];
   const lines = [
     ...new Map([...present, ...changes.map(({ line }) => line)].map((one) => [one.id, one])).values(),
   ];
@@ -203,10 +235,13 @@ function mergeTrees(
     });
     return chooseRows(rows).flatMap((row) => [row, ...listBelow(row.id, depth + 1)]);
   };
-  const rows = listBelow(null, 0);
+  return listBelow(null, 0);
+}
+
+/** Of a single server, the platform's own picture tells more. */
+function hasTree(rows: readonly PictureRow[]): boolean {
   const parts = rows.filter(
     ({ kind, cells }) => kind === "worker" || (kind === "store" && cells.some((one) => one?.pid)),
   );
-  const hasTree = parts.length > 1 || rows.some(({ kind }) => kind === "pool");
-  return { name: run.world.scenario.title, rows: hasTree ? rows : [] };
+  return parts.length > 1 || rows.some(({ kind }) => kind === "pool");
 }

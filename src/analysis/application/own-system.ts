@@ -4,6 +4,7 @@ import type { Node, Process } from "#beam/kernel/index.ts";
 import type { World } from "#beam/world/world.ts";
 import type { Offers } from "../cluster/offers.ts";
 import type { ClusterPictureData } from "../cluster/picture-data.ts";
+import type { OutageWindow } from "../faults/fault.ts";
 import type { Incident } from "../incident/incident.ts";
 import type { Run } from "../run/run.ts";
 import type { ApplicationPictureData, ApplicationStates } from "./states.ts";
@@ -26,9 +27,18 @@ export interface OwnSystem {
   };
 }
 
+/** What the picture of an application draws where no platform runs. */
+export interface PlainApplication {
+  readonly application: ApplicationPictureData;
+  readonly cluster: ClusterPictureData;
+  readonly faults: OutageWindow;
+}
+
 declare module "#beam/world/scenario.ts" {
   interface Scenario {
     /** Present if the platform runs a user's service or application. */
     readonly ownSystem?: OwnSystem;
+    /** Present if the nodes run an Elixir application without the platform. */
+    readonly readApplication?: (run: Run) => PlainApplication;
   }
 }

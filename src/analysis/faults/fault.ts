@@ -124,14 +124,17 @@ export function joinFaults(faults: readonly Fault[]): readonly Fault[] {
 
 /**
  * The faults that stop a node, a link or a process, joined, in a window that is at least `spanUs` long. It stretches to keep the
- * start of the newest one in view, for up to a minute.
+ * start of the newest one in view, for up to a minute. With `hasAll`, it also has the faults that stop nothing.
  */
 export function readOutageWindow(
   run: { readonly faults: readonly Fault[]; readonly world: { readonly nowUs: number } },
   spanUs: number,
+  hasAll = false,
 ): OutageWindow {
   const { nowUs } = run.world;
-  const outages = run.faults.filter(({ effect }) => /^(crash|pause|partition|cut|flap|kill)$/.test(effect));
+  const outages = run.faults.filter(
+    ({ effect }) => hasAll || /^(crash|pause|partition|cut|flap|kill)$/.test(effect),
+  );
   // A killed process does not stop its node.
   const all = joinFaults(listRecent(outages, WINDOW_FAULTS_MAX)).map((one) =>
     one.effect === "kill" ? { ...one, nodes: [] } : one,

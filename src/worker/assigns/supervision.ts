@@ -1,5 +1,6 @@
 /** Assigns of the supervision page. Conventions: worker/assigns/views.ts. */
 
+import type { PlainApplication } from "#analysis/application/own-system.ts";
 import type { CrashCard } from "#analysis/crash/crash-words.ts";
 import type { NameLane } from "./registry.ts";
 
@@ -28,6 +29,8 @@ export interface SupervisionAssigns {
   readonly focus: SupervisionFocus | null;
   readonly restart: Restart | null;
   readonly failover?: Failover | undefined;
+  /** Present with the parameter `picture = application`, in an Elixir run without the platform. */
+  readonly plain?: PlainApplication;
 }
 
 /** The latest crash. */

@@ -1,5 +1,6 @@
 /** The scenario in which each node runs a user's Elixir application. */
 
+import { readPlainApplication } from "#analysis/application/application-system.ts";
 import { recordCluster } from "#analysis/cluster/connection-history.ts";
 import type { Node } from "#beam/kernel/index.ts";
 import type { Scenario } from "#beam/world/scenario.ts";
@@ -16,6 +17,7 @@ import {
   isStartUnderWay,
   NAME_TABLES,
   NODES_MAX,
+  STATE_READER,
 } from "#elixir/index.ts";
 import { ELIXIR_APPLICATION, isExampleProject } from "#worker/user-code.ts";
 import { defineScenario } from "../../define-scenario.ts";
@@ -88,6 +90,7 @@ export function applicationScenario(
     eventTotals: readEventTotals,
     nameTables: NAME_TABLES,
     measure: recordCluster,
+    readApplication: (run) => readPlainApplication(run, STATE_READER),
     summarize: summaryOf,
     loadNotes: notes,
     missingPackages: project.missingPackages,

@@ -36,6 +36,8 @@ export interface HeadlessFigure {
   hasPicture(): boolean;
   /** It throws if the page has no picture. */
   read(): FigureReading;
+  /** The same moment with other parameters of the page. Undefined if it then has no picture. */
+  readWith(params: FigureSpec["params"]): FigureReading | undefined;
   /** What the run knows now, beyond its picture. */
   facts(): Promise<RunFacts>;
   seek(us: number): FigureReading;
@@ -83,8 +85,8 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
   const effects: Effect[] = [];
   const { features } = driver.run.world.scenario;
   const topicOf = await loadTopic(spec.page, { ...spec, features });
-  const find = (): FigureReading | undefined => {
-    const { page, params, button } = spec;
+  const find = (params = spec.params): FigureReading | undefined => {
+    const { page, button } = spec;
     const driving = { ...driver.driving(), ...inputFacts(driver.run) };
     const run = createView("run")?.render(driver.run, driving, {}, driver.timeline) as RunAssigns;
     const assigns = createView(page)?.render(
@@ -139,6 +141,7 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
     endUs: () => spec.endUs,
     hasPicture,
     read,
+    readWith: find,
     facts,
     seek,
     press,

@@ -44,10 +44,36 @@ interface VerifyOptions {
   readonly onEnd?: (block: FigureBlock, figure: HeadlessFigure) => void;
 }
 
+const drawPicture = ({ picture }: FigureReading): string =>
+  renderToStaticMarkup(<PictureWidth value={COLUMN_PX}>{picture}</PictureWidth>);
+
 async function factsIn(reading: FigureReading, figure: HeadlessFigure): Promise<Facts> {
-  const { picture, outcome, run } = reading;
-  const markup = renderToStaticMarkup(<PictureWidth value={COLUMN_PX}>{picture}</PictureWidth>);
-  return factsOf({ facts: await figure.facts(), run }, outcome.text, markup);
+  return factsOf(
+    { facts: await figure.facts(), run: reading.run },
+    reading.outcome.text,
+    drawPicture(reading),
+  );
+}
+
+/**
+ * Pages take their default for a value that they do not know. So a word is ignored if nonsense gives the same figure,
+ * unless the page's data has that word, as it has for the default itself.
+ */
+function isIgnored(name: string, figure: HeadlessFigure): boolean {
+  const { params, assigns } = figure.read();
+  const value = params[name];
+  let isRead = false;
+  const drawWith = (given: unknown): string | undefined => {
+    const get = (): unknown => {
+      isRead = true;
+      return given;
+    };
+    const reading = figure.readWith(Object.defineProperty({ ...params }, name, { get }));
+    return reading && reading.action.label + reading.outcome.text + drawPicture(reading);
+  };
+  const drawn = drawWith(value);
+  if (!isRead || typeof value !== "string") return !isRead;
+  return drawn === drawWith("?") && !JSON.stringify(assigns).includes(JSON.stringify(value));
 }
 
 /** What an author needs to write a claim. */
@@ -213,6 +239,9 @@ export async function verifyChapter(
   let hasWarned = false;
   const onEnd = (block: FigureBlock, figure: HeadlessFigure): void => {
     options.onEnd?.(block, figure);
+    for (const [name, value] of block.link === undefined ? Object.entries(block.params) : [])
+      if (isIgnored(name, figure))
+        report(block.line, `the page ${figure.spec.page} cannot show “${name} = ${value}” in this figure`);
     const note = retiredParametersNote(figure.simulation().world.scenario.parameters, block.parameters);
     if (note === undefined || hasWarned) return;
     hasWarned = true;

@@ -72,11 +72,11 @@ const NAMES_REQUESTS = /^[^#/\n]*\brequests:\s*[[{]\s*\w+:\s*"/m;
 /** By this time the nodes have started, and accept the action of a picture's button. */
 const STARTED_US = 1_500_000;
 
-/** A service gets the Overview's picture, a team its own, and an application without agents its nodes and names. */
+/** A service gets the Overview's picture, a team its own, and an application without the platform its supervision tree. */
 function defaultPageOf(code: FigureCode, text: string): PageId {
   if (NAMES_REQUESTS.test(text)) return "overview";
   if (code.language !== "elixir" || hasAgents(text)) return "team";
-  return runsOnPlatform([{ text }]) ? "overview" : "distribution";
+  return runsOnPlatform([{ text }]) ? "overview" : "supervision";
 }
 
 /** The code is not approved here. */
@@ -87,7 +87,7 @@ async function codeOptions(block: FigureBlock, code: FigureCode): Promise<Partia
   // Elixir in a file, or with a fault function, is about its own processes, which the Overview draws unless it is asked for the trials.
   const isOwnSystem =
     code.language === "elixir" && (code.file !== undefined || listFaultActions(text).length > 0);
-  const showsTuning = page === "overview" && !isOwnSystem;
+  const picture = page === "supervision" ? "application" : page === "overview" && !isOwnSystem && "tuning";
   const button = block.button ?? (page === "team" ? PLAY_LABEL : undefined);
   return {
     ...(button === undefined && block.fromUs === 0 && { startUs: Math.min(STARTED_US, block.untilUs / 2) }),
@@ -95,7 +95,7 @@ async function codeOptions(block: FigureBlock, code: FigureCode): Promise<Partia
     preset: {},
     parameters: { ...block.parameters, [CODE_PARAMETER]: attach(fileName, text) },
     page,
-    params: showsTuning ? { picture: "tuning", ...block.params } : block.params,
+    params: picture ? { picture, ...block.params } : block.params,
     button,
   };
 }

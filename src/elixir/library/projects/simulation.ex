@@ -283,7 +283,7 @@ defmodule :elixir_faults do
   defp begin(simulation, name, input, init) do
     timer = spawn(fn -> report_after(@done_ms, input, nil) end)
     problem = call(simulation, "fault", name)
-    Process.exit(timer, :kill)
+    Process.exit(timer, :shutdown)
     if problem, do: send(init, {:fault_failed, name, input})
     if problem, do: spawn(fn -> report_after(@refusal_ms, input, problem) end), else: :elixir_application.report(input, nil)
   end

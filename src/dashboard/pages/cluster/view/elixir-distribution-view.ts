@@ -164,6 +164,7 @@ export function createDistributionView(): LiveView<"distribution"> {
         window: readOutageWindow(
           run,
           world.scenario.id === TESTS_SCENARIO ? Math.max(TEST_SPAN_US, world.nowUs) : SPAN_US,
+          true,
         ),
       };
     },

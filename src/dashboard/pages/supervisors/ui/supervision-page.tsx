@@ -6,6 +6,7 @@ import type { CrashStory } from "#worker/assigns/supervision.ts";
 import type { PageProps } from "../../../page.ts";
 import { Choice } from "../../../parts/choice.tsx";
 import { IncidentCards } from "../../../parts/incident-cards.tsx";
+import type { TopicOf } from "../../../parts/picture/contract.ts";
 import { ProcessTree } from "../../../parts/picture/supervision/process-tree.tsx";
 import { KillButton, NodeChoice, treeKeys } from "../../../parts/picture/supervision/subject-controls.tsx";
 import { isDistributedSupervisor } from "../../../parts/picture/supervision/tree-entries.ts";
@@ -29,6 +30,9 @@ const INTROS = {
   node: "A supervisor restarts the processes below it when they crash.",
   cluster: "A node’s supervisors restart its services. The distributed supervisor restarts the agents.",
 } as const;
+
+export const loadTopicOf = async (): Promise<TopicOf<"supervision">> =>
+  (await import("./application-topic.tsx")).topicOf;
 
 export function PageComponent(props: PageProps<"supervision">): ReactNode {
   return <Supervisors key={useRun((run) => run.scenario)} {...props} />;

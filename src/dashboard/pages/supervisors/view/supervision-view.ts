@@ -106,6 +106,7 @@ function render(
     (one) => one?.pid ?? [],
   );
   const names = lanesFor(run, pids, LANES_MAX);
+  const plain = params["picture"] === "application" && world.scenario.readApplication?.(run);
   return {
     ...forest,
     names,
@@ -115,6 +116,7 @@ function render(
     ...story,
     ...(deadlock && { deadlock: describeDeadlock(deadlock) }),
     ...(failover && { failover }),
+    ...(plain && { plain }),
   };
 }
 

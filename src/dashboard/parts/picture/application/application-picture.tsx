@@ -1,8 +1,10 @@
-/** A user's application on the platform: its supervision tree once, and each process's state in a column for each node. */
+/** A user's application: its supervision tree once, and each process's state in a column for each node. */
 
 import { memo, type ReactNode, useState } from "react";
 import type { ApplicationPictureData } from "#analysis/application/states.ts";
 import type { ClusterPictureData } from "#analysis/cluster/picture-data.ts";
+import type { OutageWindow } from "#analysis/faults/fault.ts";
+import { TimeAxis } from "../axes.tsx";
 import { Agents } from "../cluster/agents.tsx";
 import { describePlatform } from "../cluster/cluster-picture.tsx";
 import type { TuningMarks } from "../cluster/marks.ts";
@@ -12,6 +14,7 @@ import { type Note, noteState } from "../cluster/wording.ts";
 import { Control } from "../control.tsx";
 import { type LegendEntry, Picture } from "../picture.tsx";
 import { Box, type Fill, Label } from "../shapes.tsx";
+import { FaultLane } from "../time-lanes.tsx";
 import type { Tone } from "../tone.ts";
 import { type Column, LABEL_PADDING, type Layout, layOut, type PlacedRow, type Wanted } from "./layout.ts";
 import { type ColumnProps, NodeColumn, OtherNodes, Slab } from "./node-column.tsx";
@@ -23,6 +26,8 @@ interface ApplicationPictureProps extends Omit<ColumnProps, "layout" | "column">
   readonly application: ApplicationPictureData;
   readonly marks?: TuningMarks | undefined;
   readonly onPlatform?: (() => void) | undefined;
+  /** Where no platform runs, they take the place of its row. */
+  readonly faults?: OutageWindow;
   readonly playing: boolean;
   readonly drawTimeUs: () => number;
 }
@@ -41,12 +46,16 @@ export const ApplicationPicture = memo(function ApplicationPicture(
   const { application, cluster, requests, marks, selection, onSelect, onPlatform, playing, drawTimeUs } =
     props;
   const { name, rows } = application;
+  const { faults } = props;
+  const foot = faults
+    ? faults.outages.map(({ label }) => `Fault: ${label}.`).join(" ")
+    : describePlatform({ data: cluster, marks, requests });
   const [wanted, setWanted] = useState<Wanted>({ rows: [], nodes: [] });
   const hasChanges = rows.some(({ cells }) => cells.some((cell) => cell?.isChanged));
   return (
     <Picture
       label={`${name} on each node`}
-      description={`${describeApplication(rows, cluster)} ${describePlatform({ data: cluster, marks, requests })}`}
+      description={`${describeApplication(rows, cluster)} ${foot}`}
       legend={hasChanges ? [CHANGED] : []}
       isFluid
       wide={{ width: 700, height: 340 }}
@@ -80,13 +89,28 @@ export const ApplicationPicture = memo(function ApplicationPicture(
                 <OtherNodes key="others" {...shared} column={column} onNext={() => showNext(column.nodes)} />
               );
             })}
-            <PlatformRow {...{ cluster, marks, layout, onPlatform }} />
+            {faults ? (
+              <FaultRow {...{ faults, layout }} />
+            ) : (
+              <PlatformRow {...{ cluster, marks, layout, onPlatform }} />
+            )}
           </g>
         );
       }}
     </Picture>
   );
 });
+
+function FaultRow({ faults, layout }: { readonly faults: OutageWindow; readonly layout: Layout }): ReactNode {
+  const { top, height } = layout.platform;
+  const ends = { left: 56, right: layout.width - 4 };
+  return (
+    <>
+      <FaultLane window={faults} y={top + 10} height={18} {...ends} />
+      <TimeAxis {...ends} y={top + height - 18} fromS={faults.fromUs / 1e6} toS={faults.toUs / 1e6} />
+    </>
+  );
+}
 
 // The application's supervision tree as an outline, at the left of its cells or above them.
 

@@ -137,7 +137,7 @@ export function layOut(
   const headRows = shown[0]?.id === root?.id ? inHead : 0;
   const rowHeight = Math.min(limits.max, free / (shown.length - headRows));
   const top = 1 + (free - rowHeight * (shown.length - headRows)) / 2;
-  const depths = shown.map(({ depth }) => depth);
+  const depths = shown.length > 0 ? shown.map(({ depth }) => depth) : [0];
   const [depthMin, levels] = [Math.min(...depths), Math.max(...depths) - Math.min(...depths)];
   const indent = isStacked ? Math.min(14, 42 / levels) : Math.min(36, 100 / levels);
   const xOf = ({ depth }: PictureRow): number => 1 + (depth - depthMin) * indent;

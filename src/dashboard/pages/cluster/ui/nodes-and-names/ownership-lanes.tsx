@@ -4,7 +4,7 @@ import type { ComponentProps, ReactNode } from "react";
 import type { DistributionAssigns, NodeRole, Period } from "#worker/assigns/distribution.ts";
 import { TimeAxis } from "../../../../parts/picture/axes.tsx";
 import { Label } from "../../../../parts/picture/shapes.tsx";
-import { Lane, Span, timeScale } from "../../../../parts/picture/time-lanes.tsx";
+import { FaultLane, Lane, Span, timeScale } from "../../../../parts/picture/time-lanes.tsx";
 
 type Style = Pick<ComponentProps<typeof Span>, "tone" | "fill" | "texts">;
 
@@ -41,20 +41,8 @@ function stretchesOf<T>(periods: readonly Period<T>[], styleOf: (value: T) => St
   });
 }
 
-function lanesOf({ window, sides, nodes, chosen }: DistributionAssigns): Map<string, readonly Stretch[]> {
-  const faults = window.outages.map(
-    ({ label, mark, fromUs, toUs }): Stretch => ({
-      fromUs,
-      toUs,
-      tone: "bad",
-      fill: "tint",
-      texts: [label, mark],
-    }),
-  );
-  const lanes = new Map([
-    ["Faults", faults],
-    ["Cluster", stretchesOf(sides, sidesStyle)],
-  ]);
+function lanesOf({ sides, nodes, chosen }: DistributionAssigns): Map<string, readonly Stretch[]> {
+  const lanes = new Map([["Cluster", stretchesOf(sides, sidesStyle)]]);
   for (const { id, history } of nodes)
     lanes.set(
       id,
@@ -76,7 +64,8 @@ export function OwnershipLanes({ assigns, width, height }: LanesProps): ReactNod
   const ends = { left: NAME_WIDTH, right: width - 4 };
   const x = timeScale(window, ends.left, ends.right);
   const top = nodes.length < nodeCount ? 18 : 4;
-  const pitch = (height - top - AXIS_HEIGHT) / lanes.size;
+  const pitch = (height - top - AXIS_HEIGHT) / (lanes.size + 1);
+  const spanHeight = Math.min(26, pitch - 3);
   return (
     <>
       {nodes.length < nodeCount && (
@@ -87,8 +76,9 @@ export function OwnershipLanes({ assigns, width, height }: LanesProps): ReactNod
           tone="neutral"
         >{`${nodes.length} of ${nodeCount} nodes are shown`}</Label>
       )}
+      <FaultLane {...{ window, ...ends }} y={top + pitch / 2} height={spanHeight} />
       {[...lanes].map(([name, stretches], row) => {
-        const y = top + pitch * (row + 0.5);
+        const y = top + pitch * (row + 1.5);
         return (
           <g key={name}>
             <Lane {...{ name, y }} {...ends} />
@@ -96,12 +86,12 @@ export function OwnershipLanes({ assigns, width, height }: LanesProps): ReactNod
               .filter(({ toUs }) => toUs === null || toUs > window.fromUs)
               .map(({ fromUs, toUs, ...style }, index) => (
                 <Span
-                  // biome-ignore lint/suspicious/noArrayIndexKey: equal faults may begin at once, and a span has no state
+                  // biome-ignore lint/suspicious/noArrayIndexKey: two spans may begin at once, and a span has no state
                   key={index}
                   left={x(fromUs)}
                   right={x(toUs ?? window.nowUs)}
                   y={y}
-                  height={Math.min(26, pitch - 3)}
+                  height={spanHeight}
                   {...style}
                 />
               ))}
