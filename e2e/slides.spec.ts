@@ -90,8 +90,11 @@ for (const file of ["02-supervision.md", "06-raft.md", "08-tuning.md"])
           await playFigure(page);
           await expect(slide(page)).toContainText("Goal met.");
         }
-        if ((await slide(page).locator(".slide-answer").count()) > 0)
-          await expect(slide(page).locator(".slide-answer [role=status]")).not.toBeEmpty();
+        if ((await slide(page).locator(".slide-answer").count()) > 0) {
+          await expect(slide(page).locator(".slide-answer .slide-because")).toBeInViewport({ ratio: 1 });
+          await expect(slide(page).locator(".slide-answer .callout")).not.toBeEmpty();
+        }
+        await expect(page.locator(".slide-figure")).toHaveText(new RegExp(`^Figure \\d+\\.${seen.figures}$`));
       } else if (kind === "elixir") {
         await page.keyboard.press("PageDown");
         await expect(slide(page).locator('.program-output[data-ok="true"]')).toBeVisible();

@@ -48,6 +48,15 @@ test("a figure that was played by hand is not played again, and a press while it
   expect(seek.mock.calls).toEqual([[5]]);
 });
 
+test("a press waits while the result of a played figure is being computed", () => {
+  const deck = new Deck(SLIDES, 2);
+  const store = createStore(() => ({ isPlaying: false, targetUs: 5 }));
+  deck.connect(2).attach({ store });
+  expect(press(deck, "next", 2)).toBe("2.1 2.1");
+  store.setState({ targetUs: undefined });
+  expect(press(deck, "next", 1)).toBe("3.0");
+});
+
 test("an address beyond the last slide opens that slide, and the next figure is found past other slides", () => {
   const deck = new Deck(SLIDES, 99);
   expect(placeOf(deck)).toBe("3.0");

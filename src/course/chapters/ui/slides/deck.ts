@@ -49,10 +49,11 @@ export class Deck {
     return this.slides.findIndex(({ blocks }, at) => at > index && blocks[0]?.kind === "figure");
   }
 
-  /** A figure that still plays goes to its end first, so that the room never misses a result. */
+  /** A figure that still plays goes to its end first, and is awaited there, so that the room never misses a result. */
   next(): void {
     const { index, presses, players } = this.store.getState();
     const [player, given = 0] = [players[index], presses[index]];
+    if (given > 0 && player?.store.getState().targetUs !== undefined) return;
     if (player?.store.getState().isPlaying) void player.seek(player.store.getState().spec.endUs);
     else if (given < this.listCues(index).length) this.#setPresses(index, given + 1);
     else this.show(index + 1);

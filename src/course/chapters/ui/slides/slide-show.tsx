@@ -197,9 +197,6 @@ function SlideBar({ deck, chapter, index, controls }: BarProps): ReactNode {
         </span>
       </p>
       <p className="slide-section">{heading && section?.length ? <Words parts={heading} /> : null}</p>
-      {block?.kind === "figure" && (
-        <p className="slide-figure">{`Figure ${figureNumber(chapter, block.id)}`}</p>
-      )}
       <div className="slide-controls">
         <Button onPress={toggleNotes} pressed={notesPlace !== null} hint="Speaker notes" shortcut="N">
           Notes
@@ -218,6 +215,9 @@ function SlideBar({ deck, chapter, index, controls }: BarProps): ReactNode {
         />
         <IconButton label="Leave the slides" shortcut="Esc" icon={<Icon name="close" />} onPress={end} />
       </div>
+      {block?.kind === "figure" && (
+        <p className="slide-figure">{`Figure ${figureNumber(chapter, block.id)}`}</p>
+      )}
       <output className="number" aria-label="Slide">{`${index + 1} / ${deck.slides.length}`}</output>
     </header>
   );
