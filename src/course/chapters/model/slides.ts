@@ -224,15 +224,15 @@ function splitList(list: List): readonly List[] {
   const total = Math.max(1, countWords([list]));
   const share = total / Math.ceil(total / LIST_WORDS_MAX);
   let above = 0;
-  const pieces = groupBy([...list.items.entries()], ([, item]) => {
+  const placed = list.items.map((item, index) => {
     const count = countWords(item);
     above += count;
-    return Math.floor(Math.min(total - 1, above - count / 2) / share);
+    return { item, index, piece: Math.floor(Math.min(total - 1, above - count / 2) / share) };
   });
-  return Array.from(pieces.values(), (entries) => ({
+  return Array.from(groupBy(placed, ({ piece }) => piece).values(), (entries) => ({
     ...list,
-    ...(list.isOrdered && { start: (list.start ?? 1) + (entries[0]?.[0] ?? 0) }),
-    items: entries.map(([, item]) => item),
+    ...(list.isOrdered && { start: (list.start ?? 1) + (entries[0]?.index ?? 0) }),
+    items: entries.map(({ item }) => item),
   }));
 }
 

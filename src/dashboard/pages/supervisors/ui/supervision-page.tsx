@@ -3,6 +3,7 @@ import { type ReactNode, use, useState } from "react";
 import { findNewestUs, type Incident } from "#analysis/incident/incident.ts";
 import { listedUpTo } from "#beam/base/index.ts";
 import type { CrashStory } from "#worker/assigns/supervision.ts";
+import { loadCode } from "#worker/load-code.ts";
 import type { PageProps } from "../../../page.ts";
 import { Choice } from "../../../parts/choice.tsx";
 import { IncidentCards } from "../../../parts/incident-cards.tsx";
@@ -32,7 +33,7 @@ const INTROS = {
 } as const;
 
 export const loadTopicOf = async (): Promise<TopicOf<"supervision">> =>
-  (await import("./application-topic.tsx")).topicOf;
+  (await loadCode(() => import("./application-topic.tsx"))).topicOf;
 
 export function PageComponent(props: PageProps<"supervision">): ReactNode {
   return <Supervisors key={useRun((run) => run.scenario)} {...props} />;
