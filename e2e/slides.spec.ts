@@ -189,7 +189,7 @@ test("in a user's file, only the speaker's window has the notes, and nothing has
   await expect(counter(page)).toHaveText("1 / 3");
   const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
   await notes.getByRole("button", { name: "Next" }).click();
-  await expect(slide(page)).toHaveText("QueuesIt has a limit.New termsqueue");
+  await expect(slide(page)).toHaveText("QueuesSay that a queue grows.It has a limit.New termsqueue");
   await expect(notes.getByRole("main")).toContainText(
     /Say that a queue grows\.\s*Tell the joke\.NextQueues: a prediction/,
   );
