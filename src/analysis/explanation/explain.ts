@@ -39,7 +39,7 @@ function requestFor(target: string, { atUs }: DomainEvent, { run }: Past, kinds 
 const opened: Rule<"variables.proposal_opened" | "variables.proposal_refused"> = (event, past) => {
   const request = requestBehind(past.run, event);
   const agent = textOf(event, "proposer");
-  const trial = lastOf(past, "agent.trial_finished", { agent }) ?? lastOf(past, "agent.tried", { agent });
+  const trial = lastOf(past, "agent.trial_finished", { agent });
   const won = evidenceFor(event, past);
   const isWinner = won?.name === "tuning.trial_ended" && won.data.purpose === "search";
   return request?.number ?? (isWinner ? won : trial);
@@ -62,25 +62,20 @@ const decided: Rule<"variables.proposal_decided"> = (event, past) =>
     ? after("coordination.participant_suspected")(event, past)
     : (overrulingOf(event, past) ?? evidenceFor(event, past) ?? after("variables.vote_cast")(event, past));
 
-const rolledBack: Rule<"variables.rolled_back"> = (event, past) => {
-  const reason = textOf(event, "reason");
-  if (reason === "probation") return lastOf(past, "tuning.trial_ended", { verdict: "harmful" });
-  return reason === "guard"
-    ? after("variables.activated")(event, past)
+const rolledBack: Rule<"variables.rolled_back"> = (event, past) =>
+  textOf(event, "reason") === "probation"
+    ? lastOf(past, "tuning.trial_ended", { verdict: "harmful" })
     : requestFor(textOf(event, "variable"), event, past, /rollback/);
-};
 
 /** The causes of proposals, votes and new versions of a variable, and of requests about an agent. */
 const PROPOSAL_RULES: Rules = {
   "agent.trial_finished": (event, past) => driftBehind(event, past) ?? "timer",
-  "agent.tried": () => "timer",
   "variables.proposal_opened": opened,
   "variables.proposal_refused": opened,
   "variables.vote_cast": after(),
   "variables.proposal_decided": decided,
   "variables.activated": after("variables.proposal_decided"),
   "variables.settled": after("variables.activated"),
-  "variables.health_reported": after("variables.activated"),
   "variables.rolled_back": rolledBack,
   "variables.frozen": (event, past) => requestFor(textOf(event, "variable"), event, past, /freeze|release/),
   "agent.applied": (event, past) =>

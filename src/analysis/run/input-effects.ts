@@ -34,7 +34,6 @@ const BACKGROUND: ReadonlySet<string> = new Set<EventName>([
   "registry.registered",
   "registry.metadata_updated",
   "variables.vote_cast",
-  "variables.health_reported",
 ]);
 
 export class InputEffects {

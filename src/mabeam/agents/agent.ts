@@ -1,8 +1,7 @@
 /**
- * The platform's agent: the learner of `mabeam/agents/core`, extended by a control model, a search over its
- * hyperparameters, replicated checkpoints and the Foundation services.
+ * The platform's agent: a gen_server that trains a model and a control model, gossips, searches its hyperparameters and votes.
+ * `core/` has its start, its saved state and its directory.
  *
- * It has the learner's module name and a superset of its state, so every checker and view of learners applies to it.
  * With every hot call cured, it waits for nothing once it has started.
  */
 

@@ -83,7 +83,7 @@ export function finishTask(ctx: Context, state: AgentState): AgentState {
   observeAgentStep(ctx, state, { kind: "trained", examples: state.pending.examples - state.learnt.examples });
   const trained = { ...state, learnt: { ...state.learnt, ...state.pending }, pending: null };
   // Sharing may have to wait, so it follows in `shareTask`.
-  const next = endTask<AgentState>(ctx, trained, (_ctx, ended) => ended);
+  const next = endTask(ctx, trained);
   return roleOf(ctx).afterTask?.(ctx, next) ?? next;
 }
 

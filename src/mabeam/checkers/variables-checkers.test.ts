@@ -1,27 +1,18 @@
 import { describe, expect, it } from "vitest";
 import { SECOND_US } from "#beam/base/index.ts";
 import { DAMAGED } from "#beam/kernel/damaged.ts";
-import { type Module, type Node, sendFromOutside, type Term } from "#beam/kernel/index.ts";
+import { type Node, type Term } from "#beam/kernel/index.ts";
 import { createChecks } from "#beam/world/checks.ts";
-import type { StateMachine } from "#foundation/consensus/index.ts";
 import { Team, type TeamOptions } from "#testing/testkit/agents/team.ts";
-import { VARIABLES_MACHINES, type VariablesState } from "../variables/index.ts";
+import { MACHINE_GUARDS } from "../platform/index.ts";
+import type { VariablesState } from "../variables/index.ts";
 import { VARIABLE_CHECKERS } from "./index.ts";
-
-const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 
 /** A team under all checkers. */
 function watched(options: Partial<TeamOptions> = {}) {
-  const team = new Team({
-    seed: 4,
-    nodes: 3,
-    agentsPerNode: 1,
-    learner: QUIET,
-    initialRate: 0.0005,
-    ...options,
-  });
+  const team = new Team({ seed: 4, ...options });
   const checks = createChecks(VARIABLE_CHECKERS, { nodes: team.nodes });
-  team.observer = (node) => checks.afterEvent(node);
+  team.world.observer = (node) => checks.afterEvent(node);
   team.run(3 * SECOND_US);
   return {
     team,
@@ -39,14 +30,14 @@ function proposeBetter(team: Team, value = 0.01): void {
 
 describe("a sound team", () => {
   it("violates nothing through proposals, kills, a lost node and a partition, and everything was looked at", () => {
-    const { team, checks, violations } = watched({ nodes: 5, learner: { ...QUIET, trialEveryTasks: 3 } });
+    const { team, checks, violations } = watched({ parameters: { nodes: 5, trialEveryTasks: 3 } });
     proposeBetter(team);
-    team.kill(1, "agent-2");
+    team.kill(1, "agent_02");
     team.propose(3, "learning_rate", 0.00001);
     team.run(team.nowUs + 3 * SECOND_US);
     team.crash(2);
     proposeBetter(team, 0.03);
-    team.boot(team.nodes[2] as Node);
+    team.restart(2);
     team.partition([3, 4]);
     proposeBetter(team, 0.05);
     team.heal();
@@ -78,27 +69,31 @@ describe("a seeded bug", () => {
     proposeBetter(team);
     expect(violations()).toContainEqual([
       "variables_votes_count_once",
-      expect.stringMatching(/counts two votes of agent-\d on proposal 1/),
+      expect.stringMatching(/counts two votes of agent_0\d on proposal 1/),
     ]);
   }, 60_000);
 
   it("electorate_not_frozen lets an agent that comes later into the electorate (V9)", () => {
     const { team, violations } = watched({ defects: ["electorate_not_frozen"] });
     team.propose(0, "learning_rate", 0.01);
-    team.runUntil(() => team.variables(1)?.proposals.length === 1, team.nowUs + SECOND_US);
-    team.kill(1, "agent-2");
+    team.runUntil(() => team.view(1)?.proposals.length === 1, team.nowUs + SECOND_US);
+    team.kill(1, "agent_02");
     team.run(team.nowUs + 3 * SECOND_US);
     expect(violations().map(([id]) => id)).toContain("variables_electorate_is_frozen");
   }, 60_000);
 
   it("stale_base_accepted makes a version from a proposal against an older one (V8)", () => {
     const { team, violations } = watched({ defects: ["stale_base_accepted"] });
+    // The accepted proposal waits for the forced value's probation, and the rollback supersedes its base version.
+    team.give({ kind: "force", target: "learning_rate", value: 0.0001 });
+    team.run(team.nowUs + 0.4 * SECOND_US);
     team.propose(0, "learning_rate", 0.01);
-    team.propose(1, "learning_rate", 0.02);
+    team.run(team.nowUs + 1.6 * SECOND_US);
+    team.give({ kind: "rollback", target: "learning_rate" });
     team.run(team.nowUs + 4 * SECOND_US);
     expect(violations()).toContainEqual([
       "variables_compare_and_set",
-      expect.stringContaining("after version 2 from a proposal against version 1"),
+      expect.stringContaining("after version 3 from a proposal against version 2"),
     ]);
   }, 60_000);
 
@@ -107,7 +102,7 @@ describe("a seeded bug", () => {
     proposeBetter(team);
     expect(violations()).toContainEqual([
       "variables_agents_follow",
-      expect.stringMatching(/agent-\d has acknowledged version 2 of learning_rate but uses version 1/),
+      expect.stringMatching(/agent_0\d has acknowledged version 2 of learning_rate but uses version 1/),
     ]);
   }, 60_000);
 
@@ -121,27 +116,25 @@ describe("a seeded bug", () => {
   }, 60_000);
 });
 
-/** The correct state machine, with `distort` applied to its state after each entry. */
-function distorted(distort: (state: VariablesState) => VariablesState): readonly Module[] {
-  const sound = VARIABLES_MACHINES[0]?.callbacks as StateMachine<VariablesState>;
-  const machine: StateMachine<VariablesState> = {
+/** Applies `distort` to the machine's state after each entry. */
+function distorted(distort: (state: VariablesState) => VariablesState): TeamOptions["own"] {
+  const guard = MACHINE_GUARDS.add((sound) => ({
     ...sound,
-    name: "variables_machine!distorted",
     apply: (state, entry) => {
       const applied = sound.apply(state, entry);
       return { ...applied, state: distort(applied.state) };
     },
-  };
-  return [{ name: machine.name, callbacks: machine }];
+  }));
+  return { hooks: () => [guard] };
 }
 
 describe("a state that no seeded bug leads to", () => {
   const run = (distort: (state: VariablesState) => VariablesState) => {
-    const extra = distorted(distort);
-    const { team, violations } = watched({ extra, machine: "variables_machine!distorted" });
+    const { team, violations } = watched({ own: distorted(distort) });
     proposeBetter(team);
+    team.runUntil(() => team.newest(0)?.state === "settled", team.nowUs + 40 * SECOND_US);
     // More entries: agents that fail and come back.
-    team.kill(0, "agent-1");
+    team.kill(0, "agent_01");
     team.run(team.nowUs + SECOND_US);
     return violations().map(([id]) => id);
   };
@@ -166,12 +159,12 @@ describe("a state that no seeded bug leads to", () => {
 });
 
 describe("fencing", () => {
-  const damage = ({ disk }) => disk.put("agent_state:agent-1", DAMAGED);
-  const restart = ({ table }) => table.delete("agent-1");
+  const damage = ({ disk }) => disk.put("agent_state:agent_01", DAMAGED);
+  const restart = ({ table }) => table.delete("agent_01");
   const save =
     (change) =>
     ({ table, saved }) =>
-      table.put("agent-1", { ...saved, ...change });
+      table.put("agent_01", { ...saved, ...change });
   const saveOld = save({ applied: {} });
 
   it.each([
@@ -182,30 +175,30 @@ describe("fencing", () => {
     const { team, violations } = watched();
     const [node] = team.nodes;
     const table = node.tables.get("agent_states");
-    const saved = table.rows.get("agent-1");
+    const saved = table.rows.get("agent_01");
     for (const step of steps) {
       step({ disk: node.disk, table, saved });
-      sendFromOutside(node, "agent_states", "something", 0);
+      team.tell(0, "agent_states", "something");
       team.run(team.nowUs + 1_000);
     }
     expect(violations()).toEqual([["variables_tokens_never_go_back", expect.stringContaining(words)]]);
   });
 
   it.each([
-    ["the checkpoint", ["agent_state:agent-1"]],
-    ["the checkpoint and the tokens", ["agent_state:agent-1", "agent_fence:agent-1"]],
-    ["the checkpoint and the tokens' copy", ["agent_state:agent-1", "agent_fence:agent-1/copy"]],
+    ["the checkpoint", ["agent_state:agent_01"]],
+    ["the checkpoint and the tokens", ["agent_state:agent_01", "agent_fence:agent_01"]],
+    ["the checkpoint and the tokens' copy", ["agent_state:agent_01", "agent_fence:agent_01/copy"]],
   ])("a store that starts again refuses an older save after damage to %s", (_what, keys) => {
     const { team, violations } = watched();
     const [node] = team.nodes;
     const table = node.tables.get("agent_states");
-    const saved = table.rows.get("agent-1");
+    const saved = table.rows.get("agent_01");
     for (const key of keys) node.disk.put(key, DAMAGED);
     restart({ table });
     const offer = (state) => {
-      sendFromOutside(node, "agent_states", ["$gen_cast", ["save", state, false]], 0);
+      team.tell(0, "agent_states", ["$gen_cast", ["save", state, false]]);
       team.run(team.nowUs + 1_000);
-      return table.rows.has("agent-1");
+      return table.rows.has("agent_01");
     };
     expect([{ ...saved, applied: {} }, saved].map(offer)).toEqual([false, true]);
     expect(violations()).toEqual([]);
@@ -214,16 +207,16 @@ describe("fencing", () => {
   it("a store that takes an old state is found (V7)", () => {
     const { team, violations } = watched();
     const node = team.nodes[0] as Node;
-    const old = node.tables.get("agent_states")?.rows.get("agent-1") as { readonly [key: string]: Term };
+    const old = node.tables.get("agent_states")?.rows.get("agent_01") as { readonly [key: string]: Term };
     proposeBetter(team);
-    node.tables.get("agent_states")?.put("agent-1", old);
-    sendFromOutside(node, "agent_states", "something", 0);
+    node.tables.get("agent_states")?.put("agent_01", old);
+    team.tell(0, "agent_states", "something");
     team.run(team.nowUs + SECOND_US / 20);
     expect(violations()).toEqual([
       [
         "variables_tokens_never_go_back",
         expect.stringMatching(
-          /the store accepted state of agent-1 with token \d+ for learning_rate after one with \d+/,
+          /the store accepted state of agent_01 with token \d+ for learning_rate after one with \d+/,
         ),
       ],
     ]);

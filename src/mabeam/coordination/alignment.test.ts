@@ -3,19 +3,11 @@
 import { expect, it } from "vitest";
 import { SECOND_US } from "#beam/base/index.ts";
 import { Team } from "#testing/testkit/agents/team.ts";
-
-const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
+import { VARIABLES_SETTINGS } from "../platform/index.ts";
 
 function createTeam(alignTicks: number): Team {
-  const variables = { alignTicks, leaseTicks: alignTicks };
-  const team = new Team({
-    seed: 6,
-    nodes: 3,
-    agentsPerNode: 1,
-    learner: QUIET,
-    initialRate: 0.0005,
-    variables,
-  });
+  const hooks = () => [VARIABLES_SETTINGS.add((args) => ({ ...args, alignTicks, leaseTicks: alignTicks }))];
+  const team = new Team({ seed: 6, own: { hooks } });
   team.run(2 * SECOND_US);
   return team;
 }
@@ -24,7 +16,7 @@ function createTeam(alignTicks: number): Team {
 const switches = (team: Team) =>
   team
     .named("agent.applied")
-    .filter(({ data }) => data["version"] === 2)
+    .filter(({ data }) => data["version"] === 2 && "token" in data)
     .map(({ atUs }) => atUs);
 
 it("aligned: everybody takes the version within a millisecond, at a tick after the decision", () => {
@@ -41,7 +33,7 @@ it("aligned: everybody takes the version within a millisecond, at a tick after t
 
 it("cut off before the change: the agent has stopped at the tick, and goes on with the new version after the heal", () => {
   const team = createTeam(5);
-  const away = team.nodes.findIndex((_, i) => team.variables(i)?.isLeader !== true);
+  const away = (team.leader() + 1) % 3;
   team.partition([away]);
   team.propose((away + 1) % 3, "learning_rate", 0.01);
   team.runUntil(() => switches(team).length === 2, team.nowUs + 5 * SECOND_US);
@@ -53,5 +45,5 @@ it("cut off before the change: the agent has stopped at the tick, and goes on wi
   team.heal();
   team.run(team.nowUs + 3 * SECOND_US);
   expect(tasks()).toBeGreaterThan(before);
-  expect(team.agents()[away]?.applied[0]?.version).toBe(2);
+  expect(team.versionsInUse()[away]).toBe(2);
 }, 30_000);

@@ -5,8 +5,6 @@ import { defineServer, noreply, started } from "#beam/otp/index.ts";
 import { Team } from "#testing/testkit/agents/team.ts";
 import { current, type ProposeRequest, propose } from "./index.ts";
 
-const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
-
 const CLIENT: Module = defineServer("client", {
   init: () => started(0),
   *handleInfo(ctx, message, state) {
@@ -24,11 +22,7 @@ const CHILD = {
 function createTeam() {
   const team = new Team({
     seed: 6,
-    nodes: 3,
-    agentsPerNode: 1,
-    learner: QUIET,
-    extra: [CLIENT],
-    children: [CHILD],
+    own: { cluster: () => ({ modules: [CLIENT], children: () => [CHILD] }) },
   });
   team.run(3 * SECOND_US);
   const answers = () => team.named("client.answer").map(({ data }) => data["answer"]);
@@ -46,14 +40,14 @@ describe("propose", () => {
     team.tell(0, "client", asking(0.02, { baseVersion: 7 }));
     team.run(team.nowUs + SECOND_US);
     expect(answers()).toEqual([
-      ["ok", team.variables(0)?.proposals[0]?.id],
+      ["ok", team.newest(0)?.id],
       ["refused", "stale_version", expect.stringContaining("the proposal was made for version 7")],
     ]);
   }, 30_000);
 
   it("on the minority side answers unknown, and repeated under the same name opens one proposal in all", () => {
     const { team, answers } = createTeam();
-    const minority = [0, 1, 2].find((i) => team.variables(i)?.isLeader !== true) as number;
+    const minority = (team.leader() + 1) % 3;
     team.partition([minority]);
     team.run(team.nowUs + 2 * SECOND_US);
     const request = { changes: [{ variable: "learning_rate", value: 0.01 }], proposer: "operator" };
@@ -66,7 +60,7 @@ describe("propose", () => {
     team.tell(minority, "client", { ...request, retryOf: first[1] });
     team.run(team.nowUs + 3 * SECOND_US);
     expect(answers()[1]).toEqual(["ok", `${first[1].session}:${first[1].sequence}`]);
-    expect(team.variables(minority)?.proposals).toHaveLength(1);
+    expect(team.view(minority)?.proposals).toHaveLength(1);
   }, 30_000);
 });
 
@@ -76,9 +70,9 @@ describe("current", () => {
     team.tell(1, "client", "read");
     team.run(team.nowUs + SECOND_US);
     expect(team.named("client.read")[0]?.data["value"]).toEqual({
-      value: 0.002,
+      value: 0.0005,
       version: 1,
-      token: team.variables(1)?.variables[0]?.token,
+      token: team.rate(1)?.token,
     });
   }, 30_000);
 });

@@ -7,13 +7,7 @@ import { keepIdentity } from "#beam/base/index.ts";
 import type { Context, Ref, Term } from "#beam/kernel/index.ts";
 import type { From } from "#beam/otp/index.ts";
 import { NO_REQUESTS, type Order, type RequestQueue } from "#foundation/consensus/index.ts";
-import {
-  type Guard,
-  NO_VARIABLES,
-  type RuleName,
-  type VariableSpec,
-  type VariablesState,
-} from "../variables/index.ts";
+import { NO_VARIABLES, type RuleName, type VariableSpec, type VariablesState } from "../variables/index.ts";
 import type { LocalAgent } from "./local-agent.ts";
 import { VARIABLES } from "./server-name.ts";
 
@@ -36,8 +30,6 @@ export type VariablesArgs = {
   readonly rule?: RuleName;
   /** Leaves the decision to the protocol engine: the server then asks no agent to vote. */
   readonly protocol?: string;
-  /** The guard that monitors every change after it becomes active. Default: none. */
-  readonly guard?: Guard;
   /** How many leader ticks a proposal may stay open. Default 75: 15 s. */
   readonly deadlineTicks?: number;
   /**

@@ -15,7 +15,6 @@ const open = {
   id: "p",
   changes: [{ variable: "rate", baseVersion: 1, value: 0.1 }],
   rule: "majority",
-  guard: null,
   deadlineTicks: 3,
   proposer: "person",
   session: "s",
@@ -135,9 +134,7 @@ describe("catching up", () => {
   }));
   const variable = { spec, value: 3, version: 3, token: 30, isFrozen: false, history };
   const versions = (applied: number, skippable: boolean) =>
-    versionsAfter(NO_VARIABLES, { ...variable, spec: { ...spec, skippable } }, applied).map(
-      ({ version }) => version,
-    );
+    versionsAfter({ ...variable, spec: { ...spec, skippable } }, applied).map(({ version }) => version);
 
   it("takes every version in turn, or only the newest when versions may be skipped", () => {
     expect(versions(1, false)).toEqual([2, 3]);

@@ -12,8 +12,6 @@ import {
   agentOf,
   agentsUp,
   awaitsProbation,
-  changeOf,
-  guardVerdict,
   isTerminal,
   type Proposal,
   type VariablesCommand,
@@ -22,7 +20,7 @@ import {
 } from "../variables/index.ts";
 import { switchTick } from "./alignment.ts";
 import { type CoordinatorState, revised, SILENCE_TICKS } from "./coordinator-state.ts";
-import { type AgentHealth, type LocalAgent, sessionOf } from "./local-agent.ts";
+import { type LocalAgent, sessionOf } from "./local-agent.ts";
 
 /** A command that is wanted, under a key that names the purpose; `agent` when it goes into an agent's session. */
 export type Duty = {
@@ -76,9 +74,6 @@ function agentDuties(
     if (vote !== undefined && mayStillVote(proposal, local)) {
       duties.push(duty(`vote:${id}`, { kind: "vote", ...vote }));
     }
-    for (const report of missingReports(proposal, local)) {
-      duties.push(duty(`health:${id}:${report.report}`, { kind: "health", ...report }));
-    }
   }
   if (isAcknowledged(known, local)) return duties;
   const versions = unacknowledged(known, local);
@@ -118,18 +113,6 @@ function isNews(known: AgentRecord, variable: string, version: number): boolean 
   return version > 1 && version > (known.applied[variable] ?? 0);
 }
 
-/** What the agent has reported on a watched version and the log does not hold. */
-function missingReports(proposal: Proposal, local: LocalAgent): readonly AgentHealth[] {
-  if (proposal.state !== "active" || proposal.guard === null || local.health.length === 0) return [];
-  return local.health.filter(({ agent, incarnation, variable, version, report }) => {
-    const isMeant = changeOf(proposal, variable)?.version === version;
-    const isElector = byAgent(proposal.electorate).get(agent)?.incarnation === incarnation;
-    return (
-      isMeant && isElector && !proposal.health.some((one) => one.agent === agent && one.report === report)
-    );
-  });
-}
-
 /** Agents the log believes to be up on this node although they are not. */
 function vanishedHere({ view, locals, tick }: CoordinatorState, node: number): readonly Duty[] {
   if (tick < SILENCE_TICKS) return [];
@@ -153,7 +136,7 @@ function leaderDuties(state: CoordinatorState, clockUs: number): readonly Duty[]
     const { id, state: is, deadlineTicks } = proposal;
     if (is === "accepted" && !awaitsProbation(view, proposal))
       duties.push(own(`activate:${id}`, { kind: "activate", proposal: id, tick }));
-    if (is === "active" && isCurrent(view, proposal) && guardVerdict(proposal, agentsUp(view)) === "bad") {
+    if (is === "active" && isCurrent(view, proposal) && proposal.probation === "failed") {
       duties.push(own(`rollback:${id}`, { kind: "rollback", proposal: id, reason: "guard", tick }));
     }
     if (is === "open" && (openTicks[id] ?? 0) >= deadlineTicks) {

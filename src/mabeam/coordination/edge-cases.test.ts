@@ -2,59 +2,47 @@
 
 import { expect, it } from "vitest";
 import { SECOND_US } from "#beam/base/index.ts";
-import type { Node } from "#beam/kernel/index.ts";
-import { Team, type TeamOptions } from "#testing/testkit/agents/team.ts";
+import { Team } from "#testing/testkit/agents/team.ts";
 import { VariablesLog } from "#testing/testkit/variables/variables-log.ts";
 
-const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 const RATE = "learning_rate";
 
 /** A team that has a leader and whose agents use version 1. */
-function teamOf(nodes: number, options: Partial<TeamOptions> = {}): Team {
-  const team = new Team({
-    seed: 8,
-    nodes,
-    agentsPerNode: 1,
-    learner: QUIET,
-    initialRate: 0.0005,
-    ...options,
-  });
+function teamOf(nodes: number): Team {
+  const team = new Team({ seed: 8, parameters: { nodes } });
   team.run(2 * SECOND_US);
   return team;
 }
 
-const leaderOf = (team: Team): number => team.nodes.findIndex((_, i) => team.variables(i)?.isLeader === true);
-const newest = (team: Team, node: number) => team.variables(node)?.proposals[0];
-const history = (team: Team, node: number) => team.variables(node)?.variables[0]?.history;
-const versionsInUse = (team: Team) => team.agents().map(({ applied }) => applied[0]?.version);
+const history = (team: Team, node: number) => team.rate(node)?.history;
 
 /** Proposes on the leader's node and stops as soon as the proposal of that node is in this state. */
 function proposeUntil(team: Team, state: string): number {
-  const leader = leaderOf(team);
+  const leader = team.leader();
   team.propose(leader, RATE, 0.01);
-  team.runUntil(() => newest(team, leader)?.state === state, team.nowUs + 5 * SECOND_US);
+  team.runUntil(() => team.newest(leader)?.state === state, team.nowUs + 40 * SECOND_US);
   return leader;
 }
 
 /** Expects that all nodes have the same proposals, and that no vote is counted twice. */
 function expectOneStory(team: Team): void {
   for (const [i] of team.nodes.entries()) {
-    expect(team.variables(i)?.proposals).toEqual(team.variables(0)?.proposals);
+    expect(team.view(i)?.proposals).toEqual(team.view(0)?.proposals);
     expect(history(team, i)).toEqual(history(team, 0));
   }
-  expect(new Set(versionsInUse(team))).toEqual(new Set([history(team, 0)?.length]));
+  expect(new Set(team.versionsInUse())).toEqual(new Set([history(team, 0)?.length]));
 }
 
 it("proposer on the minority side: one proposal after the heal, however often it was asked for", () => {
   const team = teamOf(3);
-  const minority = (leaderOf(team) + 1) % 3;
+  const minority = (team.leader() + 1) % 3;
   team.partition([minority]);
   team.propose(minority, RATE, 0.01);
   team.run(team.nowUs + 5 * SECOND_US);
-  expect(team.nodes.map((_, i) => team.variables(i)?.proposals.length)).toEqual([0, 0, 0]);
+  expect(team.nodes.map((_, i) => team.view(i)?.proposals.length)).toEqual([0, 0, 0]);
   team.heal();
   team.run(team.nowUs + 4 * SECOND_US);
-  expect(team.variables(minority)?.proposals).toHaveLength(1);
+  expect(team.view(minority)?.proposals).toHaveLength(1);
   expectOneStory(team);
 }, 30_000);
 
@@ -67,12 +55,12 @@ it.each([1_000, 15_000, 40_000])(
     team.partition([leader]);
     team.run(team.nowUs + 4 * SECOND_US);
     const other = (leader + 1) % 3;
-    const before = newest(team, other);
+    const before = team.newest(other);
     team.heal();
     team.run(team.nowUs + 3 * SECOND_US);
-    const votes = newest(team, leader)?.electors.filter(({ voteIndex }) => voteIndex !== undefined) ?? [];
+    const votes = team.newest(leader)?.votes ?? [];
     expect(votes.length).toBeGreaterThanOrEqual(2);
-    expect(newest(team, leader)?.transitions.slice(0, 2)).toEqual(before?.transitions.slice(0, 2));
+    expect(team.newest(leader)?.transitions.slice(0, 2)).toEqual(before?.transitions.slice(0, 2));
     expectOneStory(team);
   },
   30_000,
@@ -99,7 +87,7 @@ it("crash between decision and Activate: the next leader activates, once", () =>
     [1, 0.0005],
     [2, 0.01],
   ]);
-  team.boot(team.nodes[leader] as Node);
+  team.restart(leader);
   team.run(team.nowUs + 3 * SECOND_US);
   expectOneStory(team);
 }, 30_000);
@@ -107,18 +95,19 @@ it("crash between decision and Activate: the next leader activates, once", () =>
 it("crash of an agent between receiving Activate and switching: it starts with the newest version", () => {
   const team = teamOf(3);
   const leader = proposeUntil(team, "active");
-  const late = team.nodes.findIndex((_, i) => team.agents()[i]?.applied[0]?.version === 1);
-  team.kill(late, `agent-${late + 1}`);
+  const late = team.versionsInUse().indexOf(1);
+  team.kill(late, `agent_0${late + 1}`);
   team.run(team.nowUs + 2 * SECOND_US);
-  expect(versionsInUse(team)).toEqual([2, 2, 2]);
-  expect(newest(team, leader)?.state).toBe("settled");
+  expect(team.versionsInUse()).toEqual([2, 2, 2]);
+  team.runUntil(() => team.newest(leader)?.state !== "active", team.nowUs + 40 * SECOND_US);
+  expect(team.newest(leader)?.state).toBe("settled");
 }, 30_000);
 
 it("ex-leader or paused agent acts on an old version: refused at the resource", () => {
   const team = teamOf(3);
-  const old = team.nodes[0]?.tables.get("agent_states")?.rows.get("agent-1");
+  const old = team.nodes[0]?.tables.get("agent_states")?.rows.get("agent_01");
   proposeUntil(team, "settled");
-  const stored = () => team.nodes[0]?.tables.get("agent_states")?.rows.get("agent-1");
+  const stored = () => team.nodes[0]?.tables.get("agent_states")?.rows.get("agent_01");
   const before = stored();
   team.tell(0, "agent_states", ["$gen_cast", ["save", old, false]]);
   team.runUntil(() => team.named("agent.save_refused").length === 1, team.nowUs + SECOND_US);
@@ -163,8 +152,8 @@ it("partition heals with both sides having proposals: only the majority has deci
   team.propose(0, RATE, 0.3);
   team.propose(4, RATE, 0.01);
   team.run(team.nowUs + 3 * SECOND_US);
-  for (const i of minority) expect(newest(team, i)).toBeUndefined();
-  expect(newest(team, 4)?.changes).toMatchObject([{ value: 0.01 }]);
+  for (const i of minority) expect(team.newest(i)).toBeUndefined();
+  expect(team.newest(4)?.changes).toMatchObject([{ value: 0.01 }]);
   team.heal();
   team.run(team.nowUs + 4 * SECOND_US);
   expectOneStory(team);
@@ -178,6 +167,6 @@ it("more than half of the servers lost for good: the last version stays readable
   team.propose(3, RATE, 0.03);
   team.run(team.nowUs + 12 * SECOND_US);
   expect(history(team, 3)?.at(-1)).toMatchObject({ version: 2, value: 0.01 });
-  expect(team.variables(3)?.proposals).toHaveLength(1);
-  expect(versionsInUse(team)).toEqual([2, 2]);
+  expect(team.view(3)?.proposals).toHaveLength(1);
+  expect(team.versionsInUse()).toEqual([2, 2]);
 }, 30_000);

@@ -8,7 +8,6 @@ export { TICK_US } from "./coordinator-state.ts";
 export { COORDINATION_HEALTH_EVENTS } from "./events.ts";
 export type {
   AgentAway,
-  AgentHealth,
   AgentJoin,
   AgentVote,
   AppliedValue,

@@ -5,13 +5,12 @@
  *   ["join", AgentJoin]                ["variables", "evaluate", Proposal]
  *   ["vote", AgentVote]                ["variables", "apply", [AppliedValue …]]
  *   ["applied", AgentApplied]           ["variables", "hold", boolean]
- *   ["health", AgentHealth]
  *   ["propose", ProposeRequest]
  *   ["away", AgentAway]
  */
 
 import type { Pid, Ref } from "#beam/kernel/index.ts";
-import type { Decision, HealthCommand, VariableValue } from "../variables/index.ts";
+import type { Decision, VariableValue } from "../variables/index.ts";
 
 /** A version as an agent holds it. The token is the log index that activated it. */
 export type AppliedValue = {
@@ -19,8 +18,6 @@ export type AppliedValue = {
   readonly value: VariableValue;
   readonly version: number;
   readonly token: number;
-  /** Number of reports that the version's guard needs from each agent; 0 if it has no guard. */
-  readonly reports: number;
 };
 
 /** An agent has started on this node; `applied` are the versions it was restored with. */
@@ -51,9 +48,6 @@ export type AgentApplied = {
 /** A suspended agent leaves the electorate, so that proposals do not wait for it; it rejoins when it is resumed. */
 export type AgentAway = { readonly agent: string; readonly incarnation: number; readonly isAway: boolean };
 
-/** An agent's health report on a guarded version, with the fields of a health command. */
-export type AgentHealth = Omit<HealthCommand, "kind">;
-
 export type LocalAgent = Omit<AgentJoin, "applied"> & {
   readonly ref: Ref;
   readonly isAway?: boolean;
@@ -67,8 +61,6 @@ export type LocalAgent = Omit<AgentJoin, "applied"> & {
   readonly asked: { readonly [proposal: string]: number };
   /** Its votes on proposals that are still open. */
   readonly votes: readonly AgentVote[];
-  /** Its reports on versions that are still watched. */
-  readonly health: readonly AgentHealth[];
   /** Sequence of its next command. */
   readonly nextSequence: number;
 };
@@ -80,7 +72,7 @@ export function sessionOf({ agent, incarnation }: { agent: string; incarnation: 
 
 export function newLocalAgent(join: AgentJoin, ref: Ref): LocalAgent {
   const { agent, incarnation, weight, pid, applied } = join;
-  const nothing = { isHeld: false, sent: {}, asked: {}, votes: [], health: [] };
+  const nothing = { isHeld: false, sent: {}, asked: {}, votes: [] };
   return { agent, incarnation, weight, pid, applied, ref, ...nothing, nextSequence: 1 };
 }
 

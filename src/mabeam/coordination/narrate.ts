@@ -4,13 +4,7 @@ import type { Context, Emit, Term } from "#beam/kernel/index.ts";
 import { reportError } from "#foundation/errors/index.ts";
 import { isFlagOff } from "#foundation/feature-flags/index.ts";
 import { feedEvent } from "#foundation/telemetry/index.ts";
-import {
-  complainersOf,
-  type Notice,
-  type Proposal,
-  type Variable,
-  type WantedChange,
-} from "../variables/index.ts";
+import { type Notice, type Proposal, type Variable, type WantedChange } from "../variables/index.ts";
 import { RAFT_LOG, traceReceived } from "./session-trace.ts";
 
 const record: Emit = (ctx, event, data) => {
@@ -36,7 +30,7 @@ export function narrate(ctx: Context, notice: Notice, index: number): void {
 function tellVersion(
   ctx: Context,
   event: "activated" | "rolled_back",
-  { id, number, guard, health, probation }: Proposal,
+  { id, number }: Proposal,
   { spec, value, version, token: index, history }: Variable,
 ): void {
   const what = { proposal: id, number, variable: spec.name, value, version, index };
@@ -45,9 +39,8 @@ function tellVersion(
     return;
   }
   const { to = 0, reason: by = "operator" } = history.at(-1)?.rollback ?? {};
-  const reason = by === "guard" && probation !== undefined ? "probation" : by;
-  const complaints = guard === null ? 0 : complainersOf(guard, health).length;
-  record(ctx, "variables.rolled_back", { ...what, restored: to, reason, complaints });
+  const reason = by === "guard" ? "probation" : by;
+  record(ctx, "variables.rolled_back", { ...what, restored: to, reason });
 }
 
 function tellProposal(ctx: Context, notice: Notice, proposal: Proposal, index: number): void {
@@ -77,20 +70,6 @@ function tellProposal(ctx: Context, notice: Notice, proposal: Proposal, index: n
         });
       record(ctx, "variables.proposal_decided", { ...what, state: proposal.state, ...countsOf(proposal) });
       return;
-    case "reported": {
-      const { agent, report, metric } = proposal.health.at(-1) ?? {};
-      const { variable } = what;
-      record(ctx, "variables.health_reported", {
-        proposal: id,
-        number,
-        variable,
-        agent,
-        report,
-        metric,
-        index,
-      });
-      return;
-    }
     case "settled": {
       const version = together(changes.map((change) => change.version));
       record(ctx, "variables.settled", { ...what, version, acks: proposal.acks.length });

@@ -62,7 +62,6 @@ export function beginProposal(
     })),
     rule: state.args.rule ?? "majority",
     ...(state.args.protocol !== undefined && { protocol: state.args.protocol }),
-    guard: state.args.guard ?? null,
     deadlineTicks: state.args.deadlineTicks ?? DEADLINE_TICKS,
     proposer,
     session,

@@ -5,10 +5,10 @@ import { SECOND_US } from "#beam/base/index.ts";
 import type { Module, Term } from "#beam/kernel/index.ts";
 import { defineServer, noreply, started } from "#beam/otp/index.ts";
 import { Team } from "#testing/testkit/agents/team.ts";
+import { VARIABLES_SETTINGS } from "../platform/index.ts";
 import { type ReadLevel, read } from "./index.ts";
 
 const LEASE_TICKS = 6;
-const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
 
 const READER: Module = defineServer("reader", {
   init: () => started(0),
@@ -26,13 +26,10 @@ const CHILD = {
 function createTeam() {
   const team = new Team({
     seed: 6,
-    nodes: 3,
-    agentsPerNode: 1,
-    learner: QUIET,
-    initialRate: 0.0005,
-    extra: [READER],
-    children: [CHILD],
-    variables: { leaseTicks: LEASE_TICKS },
+    own: {
+      cluster: () => ({ modules: [READER], children: () => [CHILD] }),
+      hooks: () => [VARIABLES_SETTINGS.add((args) => ({ ...args, leaseTicks: LEASE_TICKS }))],
+    },
   });
   team.run(2 * SECOND_US);
   const ask = (node: number, level: ReadLevel, waitUs = SECOND_US / 5) => {
@@ -52,7 +49,7 @@ it("in contact with the log every level answers with version, token and age", ()
 
 it("cut off, only the cached value is left, and it tells its age", () => {
   const { team, ask } = createTeam();
-  const away = team.nodes.findIndex((_, i) => team.variables(i)?.isLeader !== true);
+  const away = (team.leader() + 1) % 3;
   team.partition([away]);
   team.propose((away + 1) % 3, "learning_rate", 0.01);
   team.run(team.nowUs + 3 * SECOND_US);

@@ -3,8 +3,6 @@
 import type { Context, Term } from "#beam/kernel/index.ts";
 import { isUnsupervised } from "#foundation/spawn-sites/index.ts";
 import {
-  changeOf,
-  findProposal,
   type Proposal,
   SENDS_ONCE,
   type Variable,
@@ -15,7 +13,7 @@ import { isDue } from "./alignment.ts";
 import { deliver, EVALUATION_COURIER, VERSION_COURIER } from "./carriers.ts";
 import { ASK_AGAIN_TICKS, type CoordinatorState, revised, SEND_AGAIN_TICKS } from "./coordinator-state.ts";
 import { mayStillVote } from "./duties.ts";
-import type { AgentHealth, AppliedValue, LocalAgent } from "./local-agent.ts";
+import type { AppliedValue, LocalAgent } from "./local-agent.ts";
 import { RAFT_LOG, traceReceived, traceSent } from "./session-trace.ts";
 
 /** Tells each local agent what it has not been told, or has not answered for long. Asking twice is harmless. */
@@ -40,7 +38,7 @@ function sendVersions(ctx: Context, local: LocalAgent, view: VariablesState, tic
       (tick - before.tick < SEND_AGAIN_TICKS || isUnsupervised(ctx, VERSION_COURIER));
     if ((local.applied[name] ?? 0) >= variable.version || isSent) continue;
     if (before !== undefined && ctx.hasDefect(SENDS_ONCE)) continue;
-    due.push(...versionsAfter(view, variable, local.applied[name] ?? 0));
+    due.push(...versionsAfter(variable, local.applied[name] ?? 0));
     sent = { ...sent, [name]: { version: variable.version, tick } };
   }
   // In one message and in the order of the log: what was changed together is switched together.
@@ -57,20 +55,12 @@ function sendVersions(ctx: Context, local: LocalAgent, view: VariablesState, tic
 }
 
 /** The versions an agent has to apply to catch up: the newest, or every one when none may be skipped. */
-export function versionsAfter(
-  view: Pick<VariablesState, "proposals">,
-  variable: Variable,
-  applied: number,
-): readonly AppliedValue[] {
+export function versionsAfter(variable: Variable, applied: number): readonly AppliedValue[] {
   const { spec, history } = variable;
   // An agent without any version starts at the newest, since it never used the earlier ones.
   const isJump = spec.skippable === true || applied === 0;
   const due = isJump ? history.slice(-1) : history.filter(({ version }) => version > applied);
-  return due.map(({ version, value, index, proposal, rollback }) => {
-    const watched = rollback === null && proposal !== null ? findProposal(view, proposal) : undefined;
-    const reports = watched?.state === "active" ? (watched.guard?.reports ?? 0) : 0;
-    return { variable: spec.name, value, version, token: index, reports };
-  });
+  return due.map(({ version, value, index }) => ({ variable: spec.name, value, version, token: index }));
 }
 
 function askToEvaluate(ctx: Context, local: LocalAgent, open: readonly Proposal[], tick: number): LocalAgent {
@@ -92,31 +82,23 @@ function askToEvaluate(ctx: Context, local: LocalAgent, open: readonly Proposal[
   return asked === local.asked ? local : { ...local, asked };
 }
 
-/** Whether the agent has any votes, reports or questions to clean up. Usually none has. */
-function remembers({ votes, health, asked }: LocalAgent): boolean {
-  return votes.length > 0 || health.length > 0 || Object.keys(asked).length > 0;
+/** Whether the agent has any votes or questions to clean up. Usually none has. */
+function remembers({ votes, asked }: LocalAgent): boolean {
+  return votes.length > 0 || Object.keys(asked).length > 0;
 }
 
-/** Forgets votes and questions about proposals that are decided, and reports on versions nobody watches any more. */
+/** Forgets votes and questions about proposals that are decided. */
 export function forgetDecided(state: CoordinatorState): CoordinatorState {
   if (!state.locals.some(remembers)) return state;
   const isOpen = (id: string): boolean => {
     return state.view.proposals.some((proposal) => proposal.id === id && proposal.state === "open");
   };
-  const isWatched = ({ variable, version }: AgentHealth): boolean => {
-    return state.view.proposals.some(
-      (proposal) => proposal.state === "active" && changeOf(proposal, variable)?.version === version,
-    );
-  };
   const locals = state.locals.map((local) => {
     const votes = local.votes.filter(({ proposal }) => isOpen(proposal));
-    const health = local.health.filter(isWatched);
     const asked = Object.fromEntries(Object.entries(local.asked).filter(([id]) => isOpen(id)));
     const isSame =
-      votes.length === local.votes.length &&
-      health.length === local.health.length &&
-      Object.keys(asked).length === Object.keys(local.asked).length;
-    return isSame ? local : { ...local, votes, health, asked };
+      votes.length === local.votes.length && Object.keys(asked).length === Object.keys(local.asked).length;
+    return isSame ? local : { ...local, votes, asked };
   });
   return locals.every((local, i) => local === state.locals[i]) ? state : revised(state, { locals });
 }

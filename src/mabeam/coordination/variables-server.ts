@@ -54,7 +54,6 @@ import { batched, dutiesOf, named, serverDuties } from "./duties.ts";
 import {
   type AgentApplied,
   type AgentAway,
-  type AgentHealth,
   type AgentJoin,
   type AgentVote,
   type LocalAgent,
@@ -97,8 +96,6 @@ function handleCast(ctx: Context, request: Term, state: CoordinatorState): Norep
       return noreply(act(ctx, voted(state, body as AgentVote)));
     case "applied":
       return noreply(act(ctx, applied(state, body as AgentApplied)));
-    case "health":
-      return noreply(act(ctx, reported(state, body as AgentHealth)));
     case "away":
       return noreply(act(ctx, away(state, body as AgentAway)));
     case "propose":
@@ -217,10 +214,6 @@ function voted(state: CoordinatorState, vote: AgentVote): CoordinatorState {
 
 function applied(state: CoordinatorState, said: AgentApplied): CoordinatorState {
   return changed(state, said, (local) => ({ ...local, applied: { ...local.applied, ...said.versions } }));
-}
-
-function reported(state: CoordinatorState, health: AgentHealth): CoordinatorState {
-  return changed(state, health, (local) => ({ ...local, health: [...local.health, health] }));
 }
 
 function away(state: CoordinatorState, said: AgentAway): CoordinatorState {

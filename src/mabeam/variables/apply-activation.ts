@@ -4,11 +4,9 @@
  */
 
 import type { ActivateCommand, RollbackCommand } from "./command.ts";
-import { guardVerdict } from "./guard.ts";
 import { done, type Notice, type Outcome, type Place, refuse, unchanged } from "./outcome.ts";
 import { changeOf, isUndecidedOrPending, moved, type Proposal } from "./proposal.ts";
 import {
-  agentsUp,
   findProposal,
   type Variable,
   type VariablesState,
@@ -65,7 +63,7 @@ export function applyRollback(state: VariablesState, command: RollbackCommand, p
     const version = variableOf(state, passed.variable)?.version;
     return refuse(state, "stale_version", `${passed.variable} is at version ${version} already`);
   }
-  if (reason === "guard" && guardVerdict(proposal, agentsUp(state)) !== "bad") {
+  if (reason === "guard" && proposal.probation !== "failed") {
     return refuse(state, "not_permitted", `the guard of proposal ${number} has no reason to take it back`);
   }
   // `settled` is terminal, so such a proposal keeps its state. The new version records the rollback.

@@ -23,7 +23,6 @@ function after(protocol, ...commands) {
       changes,
       rule: "majority",
       protocol,
-      guard: null,
       deadlineTicks: 5,
       proposer: "a",
       session: "s",

@@ -67,14 +67,13 @@ export function applyOpen(state: VariablesState, command: OpenCommand, place: Pl
     const names = changes.map(({ variable }) => variable).join(" and ");
     return refuse(state, "no_electorate", `nobody could vote on ${names}: no agent is up`);
   }
-  const { id, rule, protocol, guard, deadlineTicks, proposer, session } = command;
+  const { id, rule, protocol, deadlineTicks, proposer, session } = command;
   const proposal: Proposal = {
     id,
     number: state.opened + 1,
     changes,
     rule,
     ...(isVoted && protocol !== undefined && { protocol }),
-    guard,
     ...(command.hasProbation && { probation: "watching" }),
     ...(command.isForced && { isForced: true }),
     ...(isVoted && command.hasInterests && { hasInterests: true }),
@@ -84,7 +83,6 @@ export function applyOpen(state: VariablesState, command: OpenCommand, place: Pl
     electorate,
     votes: [],
     acks: [],
-    health: [],
     state: "open",
     transitions: [{ state: "open", index: place.index }],
   };

@@ -1,7 +1,6 @@
 /** The commands of the replicated state machine, as stored in the log. `parse-command.ts` parses them from any term. */
 
 import type { Term } from "#beam/kernel/index.ts";
-import type { Guard } from "./guard.ts";
 import type { Decision, RuleName } from "./voting-rule.ts";
 
 /** Makes a variable known; version 1 is its initial value. Declaring it again the same way changes nothing. */
@@ -21,7 +20,6 @@ export type OpenCommand = {
   readonly rule: RuleName;
   /** The protocol that decides it in place of `rule`; see `ConcludeCommand`. */
   readonly protocol?: string;
-  readonly guard: Guard | null;
   readonly deadlineTicks: number;
   readonly proposer: string;
   readonly session: string;
@@ -68,20 +66,11 @@ export type AckCommand = {
   readonly incarnation: number;
   readonly versions: { readonly [variable: string]: number };
 };
-/** An agent's health report on a version whose proposal has a guard. The fields are those of a `HealthReport`. */
-export type HealthCommand = {
-  readonly kind: "health";
-  readonly agent: string;
-  readonly incarnation: number;
-  readonly variable: string;
-  readonly version: number;
-  readonly report: number;
-  readonly metric: number;
-};
 /** Reverts a proposal: the earlier values become the next versions. */
 export type RollbackCommand = {
   readonly kind: "rollback";
   readonly proposal: string;
+  /** `guard`: its probation has failed. */
   readonly reason: "guard" | "operator";
   readonly tick: number;
 };
@@ -117,7 +106,6 @@ export type VariablesCommand =
   | WithdrawCommand
   | ActivateCommand
   | AckCommand
-  | HealthCommand
   | RollbackCommand
   | FreezeCommand
   | AgentUpCommand

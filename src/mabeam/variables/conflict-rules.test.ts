@@ -25,7 +25,7 @@ function logWith(rules: { readonly [field: string]: Term }) {
   apply(up("a"));
   const write = (value: number, baseVersion: number, proposer = "person") => {
     const changes = [{ variable: "x", value, baseVersion }];
-    const voting = { rule: "majority", guard: null, deadlineTicks: 5 };
+    const voting = { rule: "majority", deadlineTicks: 5 };
     return apply({ kind: "open", id: `p${index}`, changes, proposer, session: proposer, ...voting });
   };
   return {

@@ -34,17 +34,11 @@ export const VARIABLE_EVENTS = {
     measurements: ["version", "number", "acks", "index"],
     metadata: ["proposal", "variable", "value"],
   },
-  "variables.health_reported": {
-    description:
-      "an agent has reported how it does with a watched version; metric in millionths of a nat, positive is worse",
-    importance: 1,
-    measurements: ["number", "report", "metric", "index"],
-    metadata: ["proposal", "variable", "agent"],
-  },
   "variables.rolled_back": {
-    description: "an earlier value has become the next version, because the guard or an operator wanted it",
+    description:
+      "an earlier value has become the next version, because a probation failed or an operator wanted it",
     importance: 3,
-    measurements: ["version", "restored", "complaints", "number", "index"],
+    measurements: ["version", "restored", "number", "index"],
     metadata: ["proposal", "variable", "value", "reason"],
   },
   "variables.frozen": {

@@ -15,7 +15,6 @@ export {
 } from "./bugs.ts";
 export type {
   ConcludeCommand,
-  HealthCommand,
   OpenCommand,
   VariablesCommand,
   VoteCommand,
@@ -23,8 +22,7 @@ export type {
 } from "./command.ts";
 export { needsVote } from "./conflict-rules.ts";
 export { VARIABLE_EVENTS } from "./events.ts";
-export type { Guard } from "./guard.ts";
-export { complainersOf, guardVerdict, type Probation } from "./guard.ts";
+export type { Probation } from "./proposal.ts";
 export type { ConclusionReview, Notice, RefusalCode } from "./outcome.ts";
 export { parseCommand } from "./parse-command.ts";
 export type { Change, Proposal, ProposalState, Vote } from "./proposal.ts";
@@ -64,7 +62,7 @@ export type {
   VariableValue,
 } from "./variable-spec.ts";
 export { checkValue, decodeValue, parseSpec, roundToStep } from "./variable-spec.ts";
-export { applyEntry, createVariablesMachine, VARIABLES_MACHINES } from "./variables-machine.ts";
+export { applyEntry, createVariablesMachine } from "./variables-machine.ts";
 export { foldNotice } from "./view.ts";
 export type { Decision, Elector, RuleName } from "./voting-rule.ts";
 export { tallyOf, VOTING_RULES, verdictOfTally } from "./voting-rule.ts";

@@ -53,7 +53,6 @@ export type NoticeEvent =
   | "decided"
   | "activated"
   | "acked"
-  | "reported"
   | "probation_ended"
   | "rolled_back"
   | "frozen"

@@ -42,15 +42,6 @@ const changes: FieldCheck = [
   areChanges,
   `1 to ${CHANGES_MAX} records of variable, baseVersion and value, each of another variable`,
 ];
-const guard: FieldCheck = [
-  (value) =>
-    value === null ||
-    (isRecord(value) &&
-      Number.isSafeInteger(value["limit"]) &&
-      isPositive(value["complaints"]) &&
-      isPositive(value["reports"])),
-  "null, or a whole limit with complaints and reports from 1",
-];
 const versions: FieldCheck = [
   (value) => isRecord(value) && Object.keys(value).length > 0 && Object.values(value).every(isPositive),
   "a record of versions by variable",
@@ -75,7 +66,6 @@ const FIELDS: { readonly [K in VariablesCommand["kind"]]: Readonly<Record<Fields
     changes,
     rule: oneOf(RULE_NAMES),
     protocol: [(value) => value === undefined || isText(value), "absent, or a name"],
-    guard,
     deadlineTicks: positive,
     proposer: text,
     session: text,
@@ -95,14 +85,6 @@ const FIELDS: { readonly [K in VariablesCommand["kind"]]: Readonly<Record<Fields
   withdraw: { proposal: text, session: text },
   activate: { proposal: text, tick: count },
   ack: { agent: agentName, incarnation: positive, versions },
-  health: {
-    agent: agentName,
-    incarnation: positive,
-    variable: text,
-    version: positive,
-    report: positive,
-    metric: integer,
-  },
   rollback: { proposal: text, reason: oneOf(["guard", "operator"]), tick: count },
   freeze: { variable: text, isFrozen: truth },
   agent_up: { agent: agentName, incarnation: positive, weight: positive, node: count },

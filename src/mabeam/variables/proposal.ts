@@ -14,7 +14,6 @@
  */
 
 import type { Term } from "#beam/kernel/index.ts";
-import type { Guard, HealthReport, Probation } from "./guard.ts";
 import type { Stakes } from "./stakes.ts";
 import type { VariableValue } from "./variable-spec.ts";
 import type { Decision, Elector, RuleName } from "./voting-rule.ts";
@@ -59,9 +58,7 @@ export type Proposal = {
   /** The protocol that decides it in place of `rule`, and how it came to its verdict. */
   readonly protocol?: string;
   readonly result?: Term;
-  /** Monitors the new versions and may roll them back. Null for an unguarded proposal. */
-  readonly guard: Guard | null;
-  /** Present where pooled evidence takes the place of the guard's reports. */
+  /** Present if the change settles only after it has been watched. One that fails is rolled back. */
   readonly probation?: Probation;
   /** Present if a user has made the change without a vote. */
   readonly isForced?: true;
@@ -76,11 +73,12 @@ export type Proposal = {
   readonly electorate: readonly Elector[];
   readonly votes: readonly Vote[];
   readonly acks: readonly Ack[];
-  readonly health: readonly HealthReport[];
   readonly state: ProposalState;
   /** Every state it has been in, with the index that led there; the first is Open. */
   readonly transitions: readonly { readonly state: ProposalState; readonly index: number }[];
 };
+
+export type Probation = "watching" | "passed" | "failed";
 
 const TERMINAL: readonly ProposalState[] = [
   "settled",

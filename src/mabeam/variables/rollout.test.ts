@@ -1,9 +1,7 @@
-// Tests of what follows the vote: atomic multi-variable changes, guards and rollback.
+// Tests of what follows the vote: atomic multi-variable changes, probation and rollback.
 
 import { describe, expect, it } from "vitest";
 import { type OpenOptions, VariablesLog } from "#testing/testkit/variables/variables-log.ts";
-
-const GUARD = { limit: 100, complaints: 2, reports: 2 };
 
 /** Three agents, and a proposal `p` that they have accepted and that is active. */
 function active(options: OpenOptions = {}): VariablesLog {
@@ -51,46 +49,33 @@ describe("several variables in one proposal", () => {
   });
 });
 
-describe("a guard", () => {
-  it("lets a change settle when everybody uses it and has reported, and not before", () => {
-    const log = active({ guard: GUARD });
+describe("a probation", () => {
+  it("lets a change settle when everybody uses it and it has passed, and not before", () => {
+    const log = active({ hasProbation: true });
     for (const i of [0, 1, 2]) log.ack(i, { rate: 2 });
-    for (const i of [0, 1, 2]) log.health(i, 10, 1);
-    for (const i of [0, 1]) log.health(i, 10, 2);
     expect(log.proposal("p").state).toBe("active");
-    log.health(2, 500, 2);
+    log.endProbation("p", "passed");
     expect(log.proposal("p").state).toBe("settled");
   });
 
-  it("takes a change back when so many agents have complained, and only then", () => {
-    const log = active({ guard: GUARD });
-    log.health(0, 500);
-    log.health(0, 500);
-    log.health(0, 900, 2);
+  it("takes a change back when it has failed, and only then", () => {
+    const log = active({ hasProbation: true });
     expect(log.rollback("p", "guard")).toEqual([
       "refused",
       "not_permitted",
       "the guard of proposal 1 has no reason to take it back",
     ]);
-    log.health(1, 101);
+    log.endProbation("p", "failed");
     expect(log.rollback("p", "guard")).toEqual(["ok", "p"]);
     expect(log.proposal("p").state).toBe("rolled_back");
     expect(log.values()).toEqual({ rate: "0.01 v3", depth: "2 v1" });
   });
 
-  it("hears electors only, each as who it was, and only while it watches", () => {
-    const log = active({ guard: GUARD });
-    log.up(7);
-    expect(log.health(7, 500)[1]).toBe("not_elector");
-    log.rollback("p");
-    expect(log.health(0, 500)).toEqual(["refused", "late", "nobody watches version 2 of rate"]);
-  });
-
   it("does not wait for an agent that is gone or has come back as another", () => {
-    const log = active({ guard: { ...GUARD, reports: 1 } });
+    const log = active({ hasProbation: true });
     log.down(2);
     log.up(1, 2);
-    log.health(0, 10);
+    log.endProbation("p", "passed");
     log.ack(0, { rate: 2 });
     log.ack(1, { rate: 2 }, 2);
     expect(log.proposal("p").state).toBe("settled");

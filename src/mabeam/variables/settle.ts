@@ -1,6 +1,5 @@
-/** Settles a change once all agents use it and its guard has passed. */
+/** Settles a change once all agents use it and its probation has passed. */
 
-import { guardVerdict } from "./guard.ts";
 import { done, type Notice, type Outcome, type Place, unchanged } from "./outcome.ts";
 import { moved, type Proposal } from "./proposal.ts";
 import {
@@ -21,7 +20,7 @@ export function settle(outcome: Outcome, place: Place): Outcome {
   if (up.length === 0) return outcome;
   const settled = active
     .filter((proposal) => up.every((agent) => hasReached(agent, proposal)))
-    .filter((proposal) => place.seededBug === "guard_ignored" || isWatchOver(state, proposal, up))
+    .filter((proposal) => place.seededBug === "guard_ignored" || isWatchOver(state, proposal))
     .map((proposal) => moved(proposal, "settled", place.index));
   if (settled.length === 0) return outcome;
   for (const proposal of settled) state = withProposal(state, proposal);
@@ -29,7 +28,7 @@ export function settle(outcome: Outcome, place: Place): Outcome {
   return { ...outcome, state, notices: [...outcome.notices, ...notices] };
 }
 
-/** A change that has passed settles. One that has failed is rolled back by the leader, as for any guard. */
+/** A change that has passed settles. One that has failed is rolled back by the leader. */
 export function endProbation(
   state: VariablesState,
   id: string,
@@ -48,10 +47,10 @@ export function hasReached({ applied }: AgentRecord, { changes }: Proposal): boo
   return changes.every(({ variable, version }) => (applied[variable] ?? 0) >= version);
 }
 
-/** True when the guard has passed, or a newer version has superseded one that it watched. */
-function isWatchOver(state: VariablesState, proposal: Proposal, up: readonly AgentRecord[]): boolean {
+/** True without a probation, after one that has passed, and when a newer version has superseded one of the changes. */
+function isWatchOver(state: VariablesState, proposal: Proposal): boolean {
   const isPassed = proposal.changes.some(
     ({ variable, version }) => (variableOf(state, variable)?.version ?? 0) > version,
   );
-  return isPassed || guardVerdict(proposal, up) === "good";
+  return isPassed || (proposal.probation ?? "passed") === "passed";
 }

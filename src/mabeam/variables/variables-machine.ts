@@ -10,20 +10,18 @@
  */
 
 import { unreachable } from "#beam/base/index.ts";
-import type { Module } from "#beam/kernel/index.ts";
 import type { AppliedEntry, StateMachine } from "#foundation/consensus/index.ts";
 import { applyActivate, applyRollback } from "./apply-activation.ts";
 import { applyExpire, applyWithdraw } from "./apply-closing.ts";
 import { applyDeclare, applyFreeze, applyOpen } from "./apply-open.ts";
 import { applyVote } from "./apply-vote.ts";
-import { MACHINE_BUGS, type MachineBug, machineNameOf } from "./bugs.ts";
+import { type MachineBug, machineNameOf } from "./bugs.ts";
 import type {
   AckCommand,
   AgentDownCommand,
   AgentUpCommand,
   BatchCommand,
   ConcludeCommand,
-  HealthCommand,
   VariablesCommand,
 } from "./command.ts";
 import {
@@ -89,8 +87,6 @@ function applyCommand(state: VariablesState, command: VariablesCommand, place: P
       return applyActivate(state, command, place);
     case "ack":
       return applyAck(state, command, place);
-    case "health":
-      return applyHealth(state, command, place);
     case "rollback":
       return applyRollback(state, command, place);
     case "freeze":
@@ -137,12 +133,6 @@ export function createVariablesMachine(
     apply: (state, entry) => applyEntry(state, entry, seededBug, added),
   };
 }
-
-/** The modules of the correct machine and of each seeded-bug variant. List them in a scenario's code. */
-export const VARIABLES_MACHINES: readonly Module[] = [undefined, ...MACHINE_BUGS].map((seededBug) => {
-  const machine = createVariablesMachine(seededBug);
-  return { name: machine.name, callbacks: machine };
-});
 
 // Applying `conclude`: a protocol session has decided a proposal. Of several sessions on one proposal, as after a change
 // of leader, the first in log order binds.
@@ -193,7 +183,7 @@ function areElectors({ electorate }: Proposal, votes: ConcludeCommand["votes"]):
   return votes.every(({ agent, incarnation }) => unused.get(agent) === incarnation && unused.delete(agent));
 }
 
-// Applies `ack` and `health`: agents' reports on the versions that they use.
+// Applies `ack`: agents' reports on the versions that they use.
 
 /** Records the versions that this incarnation uses. The ack counts for every active proposal whose versions it has reached. */
 function applyAck(state: VariablesState, command: AckCommand, place: Place): Outcome {
@@ -225,27 +215,6 @@ function applyAck(state: VariablesState, command: AckCommand, place: Place): Out
     ...changed.map((proposal): Notice => ({ event: "acked", proposal })),
   ];
   return settle(done(next, notices), place);
-}
-
-/** Records a health report on a guarded version. Reports from non-electors, or after the guard has ended, are refused. */
-function applyHealth(state: VariablesState, command: HealthCommand, place: Place): Outcome {
-  const { agent, incarnation, variable, version, report, metric } = command;
-  const proposal = state.proposals.findLast(({ changes }) =>
-    changes.some((change) => change.variable === variable && change.version === version),
-  );
-  if (proposal === undefined || proposal.guard === null || proposal.state !== "active") {
-    return refuse(state, "late", `nobody watches version ${version} of ${variable}`);
-  }
-  const { electorate, health, number } = proposal;
-  if (!electorate.some((elector) => elector.agent === agent && elector.incarnation === incarnation)) {
-    const message = `${agent} as incarnation ${incarnation} has no say in proposal ${number}`;
-    return refuse(state, "not_elector", message);
-  }
-  if (report > proposal.guard.reports || health.some((one) => one.agent === agent && one.report === report))
-    return unchanged(state);
-  const heard = { agent, incarnation, report, metric, index: place.index };
-  const next = { ...proposal, health: [...health, heard] };
-  return settle(done(withProposal(state, next), [{ event: "reported", proposal: next }]), place);
 }
 
 // Applying `agent_up` and `agent_down`: who may vote on the next proposal. Open proposals keep the electorate they

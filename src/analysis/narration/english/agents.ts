@@ -59,10 +59,6 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
     novice: "{agent} scored {accuracy:percent} on unseen examples.",
     operator: "{agent} has a validation score of {accuracy:percent}.",
   },
-  "agent.tried": {
-    novice: "{agent} has tested whether another learning rate works better.",
-    operator: "{agent} tried learning rate {candidate}: {score:nats} better, verdict {verdict}.",
-  },
   "agent.applied": {
     novice: "{agent} now uses the agreed value of {variable:subject}, {value}.",
     operator: "{agent} switched to version {version} of {variable:subject}, {value} (token {token}).",
@@ -111,18 +107,11 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
     novice: "{variable:subject} is {value} now; every agent adopts it.",
     operator: "{variable:subject} is {value} from version {version} on.",
   },
-  "variables.health_reported": {
-    novice: "{agent} reports how training goes with the new value of {variable:subject}.",
-    operator:
-      "{agent} reports a loss {metric:nats} above its best with the new {variable:title} (report {report}).",
-  },
   "variables.rolled_back": {
     importance: 3,
     novice: {
       by: "reason",
       cases: {
-        guard:
-          "The new value was rolled back: {complaints:agent|agents} trained clearly worse with it, so {variable:subject} is {value} again.",
         probation: "The new value did harm and was rolled back: {variable:subject} is {value} again.",
       },
       otherwise: "An operator rolled back the last change: {variable:subject} is {value} again.",
@@ -130,8 +119,6 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
     operator: {
       by: "reason",
       cases: {
-        guard:
-          "The guard rolled {variable:subject} back: {complaints:agent|agents} above the limit; version {version} restores {value} of version {restored}.",
         probation:
           "{variable:subject} was rolled back to {value} after its probation, as its version {version}.",
       },

@@ -44,8 +44,6 @@ export type AgentEntry = {
   readonly spec: AgentSpec;
   readonly status: AgentStatus;
   readonly pid: Pid | null;
-  /** Whether it should run: false before its first start and after it was stopped on purpose. */
-  readonly isWanted: boolean;
   /** How often it has been started, over the life of its node's disk. */
   readonly incarnation: number;
   /** Starts after a crash, since this directory was started. */
@@ -124,7 +122,7 @@ function enter(ctx: Context, spec: AgentSpec, pid: Pid): number | null {
   if (!writeUnlessRefused(ctx, () => putDoubleWritten(ctx, key, incarnation))) return null;
   const restarts = (before?.restarts ?? 0) + (before?.status === "failed" ? 1 : 0);
   const lastReason = before?.lastReason ?? null;
-  put(ctx, { spec, status: "starting", pid, isWanted: true, incarnation, restarts, lastReason });
+  put(ctx, { spec, status: "starting", pid, incarnation, restarts, lastReason });
   return incarnation;
 }
 
@@ -132,8 +130,7 @@ function move(ctx: Context, agent: string, event: AgentEvent): Result<AgentStatu
   const entry = lookUpAgent(ctx, agent);
   if (entry === undefined) return err(`there is no agent ${agent} on ${ctx.nodeName}`);
   const status = nextStatus(entry.status, event);
-  const isWanted = entry.isWanted && event !== "stop" && event !== "retire";
-  if (status.ok) put(ctx, { ...entry, status: status.value, isWanted });
+  if (status.ok) put(ctx, { ...entry, status: status.value });
   return status;
 }
 

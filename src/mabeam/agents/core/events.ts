@@ -46,12 +46,6 @@ export const AGENT_EVENTS = {
     measurements: ["accuracy", "loss", "tasks", "rows"],
     metadata: ["agent"],
   },
-  "agent.tried": {
-    description: "an agent has tried another learning rate; score in millionths of a nat saved",
-    importance: 1,
-    measurements: ["candidate", "learningRate", "score"],
-    metadata: ["agent", "verdict"],
-  },
   "agent.applied": {
     description: "an agent has switched to a version of a variable",
     importance: 2,

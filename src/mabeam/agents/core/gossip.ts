@@ -7,9 +7,8 @@
  * A missing reply is normal (the peer is dead, busy or partitioned). A reply counts only until the next task begins.
  */
 
-import type { Context, Pid, RemoteName, Term } from "#beam/kernel/index.ts";
+import type { Context, RemoteName, Term } from "#beam/kernel/index.ts";
 import { areWeightsOf, averageWithPeer, shapeOfWeights } from "#ml/learning/index.ts";
-import { localView } from "../../coordination/index.ts";
 import { agentsUp, type VariablesState } from "../../variables/index.ts";
 import type { LearnerState } from "./learner-state.ts";
 import { isEnrolled } from "./presence.ts";
@@ -24,20 +23,6 @@ export function choosePeer(ctx: Context, state: LearnerState, view: VariablesSta
   if (peers.length === 0) return undefined;
   const peer = peers[ctx.drawBetween(`agent:${id}`, 0, peers.length - 1)];
   return peer && { name: peer.agent, node: peer.node };
-}
-
-export function askPeer<S extends LearnerState>(ctx: Context, state: S): S {
-  const peer = choosePeer(ctx, state, localView(ctx));
-  if (peer === undefined) return state;
-  const round = state.learnt.tasks;
-  ctx.send(peer, ["gossip", "ask", ctx.self, round]);
-  return { ...state, gossip: { peer: peer.name, round } };
-}
-
-/** Sends the current weights to the peer that requested them. */
-export function answerPeer(ctx: Context, state: LearnerState, asker: Pid, round: Term): void {
-  const { agent, model } = state.learnt;
-  ctx.send(asker, ["gossip", "model", agent, round, model.weights]);
 }
 
 /** Averages in a peer's weights. Late, unrequested or invalid ones are ignored. */

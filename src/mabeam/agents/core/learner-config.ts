@@ -20,21 +20,8 @@ export type LearnerConfig = {
   /** One task: this many training steps. */
   readonly stepsPerTask: number;
   readonly taskEveryUs: number;
-  /** The model is measured on the held-out rows every so many tasks. */
-  readonly evaluateEveryTasks: number;
   /** Least number of tasks between two experiments with another learning rate; 0: never experiments. */
   readonly trialEveryTasks: number;
   /** Speed of the agent's arithmetic: what a task takes in virtual time. */
   readonly flopsPerSecond: number;
 };
-
-/** A pace at which ten agents cost little: a task of eight steps of sixteen rows twice a second. */
-export const LEARNER_PACE = {
-  momentum: 0.9,
-  batchSize: 16,
-  stepsPerTask: 8,
-  taskEveryUs: 500_000,
-  evaluateEveryTasks: 10,
-  trialEveryTasks: 24,
-  flopsPerSecond: 100_000_000,
-} as const;

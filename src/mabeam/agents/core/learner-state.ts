@@ -30,19 +30,6 @@ export type Trials = {
   readonly dueTask: number;
 };
 
-/** The monitoring of a new guarded version, with one report per task. */
-export type Watch = {
-  readonly variable: string;
-  readonly version: number;
-  /** Reports still to be given, and the number of the next one. */
-  readonly left: number;
-  readonly report: number;
-  /** The baseline: the lowest mean loss since before the switch, in nats. */
-  readonly best: number;
-  /** Tasks up to this one began before the switch and say nothing about it. */
-  readonly afterTask: number;
-};
-
 export type LearnerState = {
   readonly spec: AgentSpec;
   readonly incarnation: number;
@@ -57,9 +44,6 @@ export type LearnerState = {
   /** Own votes, newest last, to repeat them when asked again. */
   readonly votes: readonly AgentVote[];
   readonly trials: Trials;
-  /** Exponential moving average of the task losses; null before the first task. */
-  readonly recentLoss: number | null;
-  readonly watch: Watch | null;
 };
 
 /** Votes an agent remembers; older proposals are long decided. */

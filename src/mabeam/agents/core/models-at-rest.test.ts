@@ -9,8 +9,7 @@ import type { LearnerState } from "./learner-state.ts";
 
 /** Ten tasks of every agent, then each agent's state and the row saved of it. */
 function agentsAtRest(): readonly { readonly state: LearnerState; readonly saved: SavedAgent }[] {
-  const learner = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 };
-  const team = new Team({ seed: 4, nodes: 3, agentsPerNode: 1, learner });
+  const team = new Team({ seed: 4 });
   team.runUntil(() => team.agents().filter(({ tasks }) => tasks >= 10).length === 3, 30 * SECOND_US);
   team.runUntil(() => team.agents().every(({ activity }) => activity === "idle"), 40 * SECOND_US);
   team.run(team.nowUs + SECOND_US / 20);

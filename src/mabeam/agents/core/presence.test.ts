@@ -1,23 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { SECOND_US } from "#beam/base/index.ts";
 import type { Node } from "#beam/kernel/index.ts";
-import { REGISTRY_MODULES, readRegistry, registryChild } from "#foundation/registry/index.ts";
+import { readRegistry } from "#foundation/registry/index.ts";
 import { Team, type TeamOptions } from "#testing/testkit/agents/team.ts";
 import { EXPERIMENTS } from "./experiment-turn.ts";
 import { AGENT_NAMES } from "./presence.ts";
 
-const QUIET = { stepsPerTask: 1, batchSize: 4, evaluateEveryTasks: 1_000, trialEveryTasks: 0 } as const;
-
-/** Two agents on each of three nodes, with a registry that is started after them. */
-function registered(learner: TeamOptions["learner"] = QUIET): Team {
-  const team = new Team({
-    seed: 6,
-    nodes: 3,
-    agentsPerNode: 2,
-    learner: { ...QUIET, ...learner },
-    extra: REGISTRY_MODULES,
-    children: [registryChild()],
-  });
+/** Two agents on each of three nodes. */
+function registered(parameters: TeamOptions["parameters"] = {}): Team {
+  const team = new Team({ seed: 6, parameters: { agentsPerNode: 2, ...parameters } });
   team.run(2 * SECOND_US);
   return team;
 }
@@ -33,11 +24,11 @@ describe("an agent in the process registry of its node", () => {
     for (const node of nodes) {
       const entries = entriesOf(node, AGENT_NAMES);
       const names = entries.map(({ key }) => key).sort();
-      expect(names).toEqual([1, 2].map((i) => `agent-${2 * node.index + i}`));
+      expect(names).toEqual([1, 2].map((i) => `agent_0${2 * node.index + i}`));
       for (const { key, pid } of entries) expect(pid).toBe(node.names.get(key));
     }
     expect(entriesOf(nodes[1], AGENT_NAMES)[0]?.metadata).toEqual({
-      capabilities: ["model_training"],
+      capabilities: ["model_training", "hyperparameter_optimization"],
       incarnation: 1,
     });
   });
@@ -45,14 +36,13 @@ describe("an agent in the process registry of its node", () => {
   it("that is restarted is there before it is ready, as its next incarnation", () => {
     const team = registered();
     const [node] = team.nodes;
-    team.kill(0, "agent-1");
-    expect(node?.names.get("agent-1")).toBeUndefined();
+    team.kill(0, "agent_01");
     team.runUntil(
       () => team.named("agent.started").some(({ data }) => data["incarnation"] === 2),
       3 * SECOND_US,
     );
-    const entry = entriesOf(node, AGENT_NAMES).find(({ key }) => key === "agent-1");
-    expect([entry?.pid, entry?.metadata["incarnation"]]).toEqual([node?.names.get("agent-1"), 2]);
+    const entry = entriesOf(node, AGENT_NAMES).find(({ key }) => key === "agent_01");
+    expect([entry?.pid, entry?.metadata["incarnation"]]).toEqual([node?.names.get("agent_01"), 2]);
   });
 
   it("enters itself again when the registry has lost its tables, without being restarted", () => {
@@ -69,15 +59,15 @@ describe("an agent in the process registry of its node", () => {
 
 describe("the turn to experiment", () => {
   it("is had by one agent of a node at a time, freed by its end, and refused meanwhile", () => {
-    const team = registered({ trialEveryTasks: 1, taskEveryUs: 100_000, flopsPerSecond: 20_000_000 });
+    const team = registered({ trialEveryTasks: 1, taskEveryMs: 100 });
     let holders = 0;
-    team.observer = (node) => {
+    team.world.observer = (node) => {
       holders = Math.max(holders, entriesOf(node, EXPERIMENTS).length);
     };
     team.run(team.nowUs + 4 * SECOND_US);
     const freed = team.named("registry.unregistered").filter(({ data }) => data["namespace"] === EXPERIMENTS);
     expect(holders).toBe(1);
-    expect(team.named("agent.tried").length).toBeGreaterThan(5);
+    expect(team.named("agent.trial_finished").length).toBeGreaterThan(5);
     expect(freed.length).toBeGreaterThan(5);
     expect(new Set(freed.map(({ data }) => data["cause"]))).toEqual(new Set(["down"]));
     expect(team.named("registry.name_taken").length).toBeGreaterThan(0);

@@ -7,13 +7,7 @@ import { createPrng } from "#beam/base/index.ts";
 import type { Context, Term } from "#beam/kernel/index.ts";
 import { cast } from "#beam/otp/index.ts";
 import { defineHook } from "#foundation/hooks/index.ts";
-import {
-  type Comparison,
-  compareValues,
-  type StepOptions,
-  verdictOf,
-  virtualDurationUs,
-} from "#ml/learning/index.ts";
+import { type Comparison, compareValues, type StepOptions, verdictOf } from "#ml/learning/index.ts";
 import { type AgentVote, VARIABLES } from "../../coordination/index.ts";
 import type { Decision, Proposal } from "../../variables/index.ts";
 import { getDataset } from "./dataset-resource.ts";
@@ -48,16 +42,6 @@ export function deliverVote(ctx: Context, vote: AgentVote): void {
   cast(ctx, VARIABLES, ["vote", vote]);
 }
 
-/** Evaluates the proposal and votes; asked again, it repeats its vote. */
-export function evaluateProposal(ctx: Context, state: LearnerState, proposal: Proposal): LearnerState {
-  if (state.isSuspended) return state;
-  return castVote(ctx, state, proposal, () => {
-    const comparison = measureProposal(ctx, state, proposal);
-    if (typeof comparison !== "string") spendOn(ctx, state, comparison);
-    return judgementOf(comparison);
-  });
-}
-
 /** Sends the agent's vote. `judge` is called only the first time: a vote never changes. */
 export function castVote<S extends LearnerState>(
   ctx: Context,
@@ -71,23 +55,7 @@ export function castVote<S extends LearnerState>(
   return known === undefined ? { ...state, votes: [...state.votes, vote].slice(-VOTES_KEPT) } : state;
 }
 
-/** Compares two settings from the agent's current model, and spends the virtual time that takes. */
-export function compare(
-  ctx: Context,
-  state: LearnerState,
-  current: StepOptions,
-  proposed: StepOptions,
-): Comparison {
-  const comparison = compareUntimed(ctx, state, current, proposed);
-  spendOn(ctx, state, comparison);
-  return comparison;
-}
-
-function spendOn(ctx: Context, { spec }: LearnerState, { flops }: Comparison): void {
-  ctx.spend(virtualDurationUs(flops, spec.config.flopsPerSecond));
-}
-
-/** Like `compare`, but the caller spends the time. */
+/** Compares two settings from the agent's current model. The caller spends the virtual time that it takes. */
 export function compareUntimed(
   ctx: Context,
   state: LearnerState,

@@ -178,11 +178,10 @@ function rootChildren(
   const [consensus, agentLayer] = agentNodeChildren({
     consensus: { members: nodes.slice(0, voters), learners: nodes.slice(voters), ...RAFT_TIMES },
     variables: VARIABLES_SETTINGS.valuesIn(ctx).reduce((args, rewrite) => rewrite(args), variables),
-    agents: [],
     supervisor: distributedSupervisionChild(
       Object.assign({}, SUPERVISION, ...SUPERVISION_SETTINGS.valuesIn(ctx)),
     ),
-  }) as readonly [ChildSpec, ChildSpec];
+  });
   return [
     flagServerChild(),
     helperSupervisorChild(),
@@ -242,9 +241,8 @@ function agentChild(
       momentum,
       batchSize,
       ...(network && { network }),
-      // The agent derives the steps of each task from its budget, and schedules its validations itself.
+      // The agent derives the steps of each task from its budget.
       stepsPerTask: 0,
-      evaluateEveryTasks: Number.MAX_SAFE_INTEGER,
       taskEveryUs: settings.taskEveryMs * 1_000,
       trialEveryTasks: trialPauseTasks(settings, teamSize),
       flopsPerSecond: Math.round(NODE_FLOPS_PER_SECOND * Math.max(2, agentsPerNode) * speedUp),
@@ -326,7 +324,7 @@ export function clusterCode(
     ...DURABLE_HISTORY_MODULES,
     ...BENCH_MODULES,
     ...DISTRIBUTED_SUPERVISION_MODULES,
-    ...AGENT_MODULES.filter(({ name }) => !extended.some((module) => module.name === name)),
+    ...AGENT_MODULES,
     ...extended,
     ...CALL_MODULES,
     replicasModule,

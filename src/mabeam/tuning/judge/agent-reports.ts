@@ -201,7 +201,7 @@ export function judgeByAgents(
   return { pooled, verdict: isLast || (isEnough && (isExact || gain >= -gainMin)) ? "harmless" : null };
 }
 
-/** As the guard of a rollout does, it counts complaints, so that agents who hide the harm cannot outweigh those who report it. */
+/** It counts complaints, so that agents who hide the harm cannot outweigh those who report it. */
 function judgeAccuracy(
   { agents, rounds, roundsMax }: Trial,
   teamSize: number,

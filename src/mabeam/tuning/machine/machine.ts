@@ -257,7 +257,6 @@ function applyConfigured(
     id: `configure:${draft.index}`,
     changes: [{ variable: name, baseVersion: variable.version, value: override.value }],
     rule: "majority",
-    guard: null,
     deadlineTicks: 1,
     proposer: "person",
     session: "configure",

@@ -8,6 +8,7 @@ import {
   CORE_MODULES,
   defineServer,
   defineSupervisor,
+  namedSupervisor,
   noreply,
   serverStateOf,
   started,
@@ -51,7 +52,7 @@ import {
   stateOn,
   withServiceBehaviour,
 } from "#mabeam/platform/index.ts";
-import { VARIABLE_ACTIONS } from "#mabeam/variables/index.ts";
+import { createVariablesMachine, VARIABLE_ACTIONS } from "#mabeam/variables/index.ts";
 import { scenarioNamed } from "#testing/testkit/sim/open-run.ts";
 
 /** One setting, or `fallback` while neither the server nor the cache has it. */
@@ -108,12 +109,14 @@ const root = defineSupervisor("test_root", () => [
             },
           ],
         },
-        agents: [],
+        supervisor: namedSupervisor("no_agents", null),
       }),
       { id: "client", start: ["gen_server", "start_link", ["client", null, { name: "client" }]] },
     ],
   ],
 ]);
+
+const machine = createVariablesMachine();
 
 const scenario: Scenario = {
   id: "foundation",
@@ -135,6 +138,8 @@ const scenario: Scenario = {
       client,
       ...PLATFORM_FOUNDATION_MODULES,
       ...AGENT_MODULES,
+      { name: machine.name, callbacks: machine },
+      defineSupervisor("no_agents", () => ["ok", [{}, []]]),
     ]),
   boot: () => ["root", "start", ["test_root", null]],
   checkers: [...FOUNDATION_CHECKERS, ...REGISTRY_CHECKERS, ...SUPERVISION_CHECKERS],

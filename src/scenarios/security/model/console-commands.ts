@@ -74,7 +74,6 @@ function openCommand(
     changes,
     rule: "majority",
     ...(protocol !== undefined && { protocol }),
-    guard: null,
     deadlineTicks,
     proposer: user,
     session,

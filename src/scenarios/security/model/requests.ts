@@ -31,7 +31,6 @@ const INTERNAL_KINDS: readonly Term[] = [
   "expire",
   "activate",
   "ack",
-  "health",
   "agent_up",
   "agent_down",
   "batch",

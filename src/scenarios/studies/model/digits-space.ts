@@ -5,10 +5,12 @@
  */
 
 import { mistake } from "#beam/base/index.ts";
-import { LEARNER_PACE } from "#mabeam/agents/core/index.ts";
 import type { ModelShape, StepOptions } from "#ml/learning/index.ts";
 import { DIGITS_SHAPE } from "#ml/learning/index.ts";
 import type { Point, Space } from "#ml/samplers/index.ts";
+
+const DEFAULT_MOMENTUM = 0.9;
+const DEFAULT_BATCH_SIZE = 16;
 
 const DIGITS_SPACE: Space = [
   { name: "learning_rate", type: "float", low: 0.001, high: 1, log: true },
@@ -35,7 +37,7 @@ export function shapeAt(point: Point): ModelShape {
 export function optionsAt(point: Point): StepOptions {
   return {
     learningRate: Number(point["learning_rate"]),
-    momentum: Number(point["momentum"] ?? LEARNER_PACE.momentum),
-    batchSize: Number(point["batch_size"] ?? LEARNER_PACE.batchSize),
+    momentum: Number(point["momentum"] ?? DEFAULT_MOMENTUM),
+    batchSize: Number(point["batch_size"] ?? DEFAULT_BATCH_SIZE),
   };
 }

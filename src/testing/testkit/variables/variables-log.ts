@@ -7,9 +7,9 @@ import type { Term } from "#beam/kernel/index.ts";
 import {
   applyEntry,
   type Decision,
+  endProbation,
   findProposal,
   foldNotice,
-  type Guard,
   type MachineBug,
   NO_VARIABLES,
   type Proposal,
@@ -28,7 +28,7 @@ export interface OpenOptions {
   /** The base version for all changes. Defaults to each variable's newest. */
   readonly baseVersion?: number;
   readonly rule?: RuleName;
-  readonly guard?: Guard;
+  readonly hasProbation?: boolean;
 }
 
 export class VariablesLog {
@@ -46,7 +46,10 @@ export class VariablesLog {
 
   put(command: Term | VariablesCommand) {
     const entry = { index: ++this.index, term: 1, command: command as Term };
-    const outcome = applyEntry(this.state, entry, this.#seededBug);
+    return this.#take(applyEntry(this.state, entry, this.#seededBug));
+  }
+
+  #take(outcome: ReturnType<typeof applyEntry>) {
     this.state = outcome.state;
     for (const notice of outcome.notices) this.view = foldNotice(this.view, notice);
     return outcome.answer;
@@ -60,13 +63,13 @@ export class VariablesLog {
     return this.put({ kind: "agent_down", agent: `agent-${i}`, incarnation });
   }
 
-  open(id: string, { changes = { rate: 0.03 }, baseVersion, rule = "majority", guard }: OpenOptions = {}) {
+  open(id: string, { changes = { rate: 0.03 }, baseVersion, rule = "majority", ...rest }: OpenOptions = {}) {
     const wanted = Object.entries(changes).map(([variable, value]) => {
       const newest = variableOf(this.state, variable)?.version ?? 1;
       return { variable, baseVersion: baseVersion ?? newest, value };
     });
     const who = { proposer: "agent-0", session: "s", deadlineTicks: 50 };
-    return this.put({ kind: "open", id, changes: wanted, rule, guard: guard ?? null, ...who });
+    return this.put({ kind: "open", id, changes: wanted, rule, ...rest, ...who });
   }
 
   vote(id: string, i: number, decision: Decision = "accept", incarnation = 1) {
@@ -82,9 +85,8 @@ export class VariablesLog {
     return this.put({ kind: "ack", agent: `agent-${i}`, incarnation, versions });
   }
 
-  health(i: number, metric: number, report = 1, { variable = "rate", version = 2 } = {}) {
-    const agent = `agent-${i}`;
-    return this.put({ kind: "health", agent, incarnation: 1, variable, version, report, metric });
+  endProbation(id: string, result: "passed" | "failed"): void {
+    this.#take(endProbation(this.state, id, result, ++this.index));
   }
 
   rollback(id: string, reason: "guard" | "operator" = "operator") {
