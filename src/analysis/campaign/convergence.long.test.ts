@@ -53,7 +53,7 @@ it("a device whose replies wait in its slow link's queue is not stuck, but a pau
     checks: false,
   });
   const plan = `at 1.538007 s: flap n1 - n6 every 450.265 ms, 12 times
-    at 1.582869 s: propose learning_rate = 0.16 on every node, 70 times at once
+    at 1.582869 s: propose learning_rate = 0.16 on every node, 80 times at once
     at 3.640269 s: propose learning_rate = 0.568 on every node, 145 times at once
     at 3.900975 s: roll back learning_rate`;
   for (const { atUs, action } of readPlan(plan, run.world.actions).value) {

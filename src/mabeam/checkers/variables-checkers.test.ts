@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { SECOND_US } from "#beam/base/index.ts";
 import { DAMAGED } from "#beam/kernel/damaged.ts";
-import { type Node, type Term } from "#beam/kernel/index.ts";
+import type { Node, Term } from "#beam/kernel/index.ts";
 import { createChecks } from "#beam/world/checks.ts";
 import { Team, type TeamOptions } from "#testing/testkit/agents/team.ts";
 import { MACHINE_GUARDS } from "../platform/index.ts";

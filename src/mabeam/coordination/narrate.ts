@@ -4,7 +4,7 @@ import type { Context, Emit, Term } from "#beam/kernel/index.ts";
 import { reportError } from "#foundation/errors/index.ts";
 import { isFlagOff } from "#foundation/feature-flags/index.ts";
 import { feedEvent } from "#foundation/telemetry/index.ts";
-import { type Notice, type Proposal, type Variable, type WantedChange } from "../variables/index.ts";
+import type { Notice, Proposal, Variable, WantedChange } from "../variables/index.ts";
 import { RAFT_LOG, traceReceived } from "./session-trace.ts";
 
 const record: Emit = (ctx, event, data) => {

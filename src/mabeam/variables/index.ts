@@ -22,10 +22,9 @@ export type {
 } from "./command.ts";
 export { needsVote } from "./conflict-rules.ts";
 export { VARIABLE_EVENTS } from "./events.ts";
-export type { Probation } from "./proposal.ts";
 export type { ConclusionReview, Notice, RefusalCode } from "./outcome.ts";
 export { parseCommand } from "./parse-command.ts";
-export type { Change, Proposal, ProposalState, Vote } from "./proposal.ts";
+export type { Change, Probation, Proposal, ProposalState, Vote } from "./proposal.ts";
 export { changeOf, isTerminal, isUndecidedOrPending } from "./proposal.ts";
 export { readVariables } from "./read-cluster-variables.ts";
 export type { AgentRecord, Variable, VariablesState, VersionRecord } from "./replicated-state.ts";
