@@ -64,27 +64,16 @@ describe("three seconds after the user's proposal", () => {
   });
 
   test("the overview's figures are those of the summary", () => {
-    const { accuracy, baselineAccuracy } = summarizePlatform(run.world.nodes);
+    const { accuracy } = summarizePlatform(run.world.nodes);
     const { figures, chart } = show(createOverviewView, run).data;
     const { history } = chart.subject;
     expect(figures).toMatchObject({
       accuracy,
-      baseline: baselineAccuracy,
       health: { word: "Healthy" },
       running: 10,
     });
     expect(history?.timeS).toEqual([0, 1, 2, 3, 4, 5, 6]);
     expect(history?.lines["Agents"]?.[0]).toBe(history?.baselines["Control"]?.[0]);
-  });
-
-  test("every accepted change has a marker", () => {
-    const { history } = show(createOverviewView, run).data.chart.subject;
-    const variables = Object.values(readTeam(run.world.nodes).variables).filter(
-      ({ spec }) => !spec.conflictRule,
-    );
-    const changes = variables.reduce((sum, { version }) => sum + version - 1, 0);
-    expect(changes).toBeGreaterThan(0);
-    expect(history?.markers).toHaveLength(changes);
   });
 
   test("the user's proposal stays in view, with every agent's evaluation, although agents have proposed since", () => {

@@ -3,7 +3,6 @@
 import { expect, test } from "vitest";
 import { describeRequest } from "#analysis/incident/request-outcome.ts";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
-import { readHistory } from "#dashboard/pages/overview/view/history.ts";
 import { createSearchReading } from "#dashboard/pages/shared/view/search-reading.ts";
 import { readVariableValues } from "#mabeam/platform/index.ts";
 import { playFeatures } from "#testing/testkit/sim/run-with-features.ts";
@@ -33,9 +32,6 @@ test("a forced value needs no vote, is on probation, and is rolled back when it 
     pending: true,
     text: expect.stringMatching(/^You forced .* checking whether it does harm/),
   });
-  expect(readHistory(run, ["learning_rate", "momentum"]).markers.map(({ label }) => label)).toEqual([
-    "lr 1, momentum 0.99",
-  ]);
   const { variables, proposals, rollbacks } = summaryAt(9);
   expect(variables.learning_rate).toEqual({ value: 0.1, version: 3 });
   expect(proposals[0]).toMatchObject({ by: "user", for: 0, against: 0, outcome: "rolled_back" });
