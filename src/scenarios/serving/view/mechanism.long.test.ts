@@ -76,7 +76,7 @@ test("a surge: more arrive than the batches can serve, and a later action in its
   );
   const { nodes, happenings } = board();
   expect(nodes[1].periods.at(-1)).toEqual({ role: "down", span: [expect.closeTo(6.5), expect.closeTo(8.5)] });
-  expect(happenings.filter(({ input }) => input).map(({ label }) => label)).toEqual([
+  expect(happenings.filter(({ kind }) => kind === "action").map(({ label }) => label)).toEqual([
     "traffic 1000/s",
     "n2 down",
   ]);
