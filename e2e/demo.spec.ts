@@ -21,10 +21,12 @@ async function startDemo(page: Page): Promise<void> {
 
 const cards = (page: Page) => page.getByRole("list", { name: "What happened" });
 
-/** The scene's subject has nearly the whole width, and no other card stands beside it. */
+/** The scene's subject has nearly the whole width, the page reaches down to the timeline, and no other card stands beside it. */
 async function expectSubject(page: Page, id: string, selector: string): Promise<void> {
   await expect(scene(page, id)).toBeVisible();
   await expect.poll(async () => (await page.locator(selector).boundingBox())?.width).toBeGreaterThan(1_150);
+  expect((await page.getByRole("main").boundingBox())?.height).toBeGreaterThan(500);
+  await expect(page.locator(".transport")).toBeInViewport({ ratio: 0.99 });
   expect(await page.locator(".part-card:visible").count()).toBeLessThanOrEqual(1);
 }
 
