@@ -56,3 +56,11 @@ test("the first of 105 votes keeps its picture, although the loop keeps 100 tria
   ]);
   expect(shown.search).toEqual({ ...first.search, asOfUs: expect.closeTo(2_000_000, -5) });
 });
+
+test("a computed value is rounded in the proposal's title", async () => {
+  const cost = featureWith({ name: "x", type: "float", min: 0, max: 1, initial: 0.9995, measure: (x) => x });
+  const faults = "at 2 s: propose x = 0.08339269238295072";
+  const { run, at } = await openTuned([cost], { faults, parameters: { nodes: 1 } });
+  at(2.099);
+  expect(render(run).shown.change).toBe("x 0.9995 → 0.08339");
+});

@@ -1,5 +1,6 @@
 /** The newest proposals, one of them in full, and what is needed to repeat the run. */
 
+import { shortValue } from "#analysis/incident/words.ts";
 import { labelVariable, variableWords } from "#analysis/narration/variable-wording.ts";
 import { decidingRule } from "#analysis/narration/vote-wording.ts";
 import { findYourRequest, isYourProposal } from "#analysis/run/proposers.ts";
@@ -264,7 +265,8 @@ function rowOf(run: Run, proposal: Listed): ProposalRow {
   const { id, number, changes, durationUs, messages } = proposal;
   const outcome = outcomeText(proposal);
   const texts = changes.map(
-    ({ variable, baseValue, value }) => `${titleOf(run, variable)} ${baseValue} → ${value}`,
+    ({ variable, baseValue, value }) =>
+      `${titleOf(run, variable)} ${shortValue(`${baseValue}`)} → ${shortValue(`${value}`)}`,
   );
   return {
     id,
