@@ -40,7 +40,7 @@ export function ruleCaptions(
   const rule = `${strategy} ${RULES[strategy ?? ""] ?? "restarts only the crashed child"}`;
   const bare =
     strategy === "rest_for_one"
-      ? ([rule, `${strategy} restarts it and those started after it`] as const)
+      ? ([rule, `${strategy} restarts it and later ones`] as const)
       : ([rule] as const);
   if (!budget) return bare;
   const count = `restart ${budget.used} of ${budget.max}`;
