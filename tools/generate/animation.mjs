@@ -11,32 +11,32 @@ import { openGallery } from "./topics.mjs";
 
 /**
  * Each scene is filmed until its text, if it has one, is on the page, for at least `frames` shots, and then thinned to that number.
- * The first frame is all that some readers see, so the film starts once the model is trained and has traffic.
+ * The first frame is all that some readers see, so it is the one whose caption says what the product is.
  */
 const SCENES = [
-  { id: "alone", frames: 0, until: /learn to read handwriting/ },
-  { id: "team", frames: 0 },
+  { id: "alone", frames: 1, until: /Alone, an agent reads/, holdMs: 3_000 },
+  { id: "team", frames: 2, until: /Now an agent reads [7-9]/ },
   { id: "draw", frames: 0, until: /Draw one digit/ },
   { id: "answer", frames: 0 },
   { id: "kill", frames: 1, until: /Clients/ },
-  { id: "supervisor", frames: 2, until: /distributed supervisor/i },
-  { id: "registry", frames: 1, until: /Others find it again/ },
+  { id: "supervisor", frames: 1, until: /distributed supervisor/i },
+  { id: "registry", frames: 0, until: /Others find it again/ },
   { id: "roadmap", frames: 0 },
   { id: "propose", frames: 0 },
   { id: "weigh", frames: 0 },
   { id: "contest", frames: 1, until: /4.for, 6.against/ },
   { id: "surge", frames: 0 },
-  { id: "overload", frames: 4, until: /agents (are trying|tried)/ },
-  { id: "trial", frames: 6, until: /They (are voting on|voted for|chose)/ },
+  { id: "overload", frames: 3, until: /agents (are trying|tried)/ },
+  { id: "trial", frames: 3, until: /They (are voting on|voted for|chose)/ },
   { id: "vote", frames: 1 },
-  { id: "election", frames: 6 },
+  { id: "election", frames: 3 },
   { id: "log", frames: 1, until: /The vote survived/ },
-  { id: "recovery", frames: 3, until: /Capacity is now above the traffic/ },
+  { id: "recovery", frames: 1, until: /Capacity is now above the traffic/ },
   { id: "reason", frames: 0 },
   { id: "rewind", frames: 1, until: /Requests/ },
   { id: "past", frames: 1, until: /Clients/ },
   { id: "day", frames: 4, until: /^t.80\.0/ },
-  { id: "end", frames: 1, until: /fewer requests than the best/ },
+  { id: "end", frames: 1, until: /fewer requests than the best/, holdMs: 5_000 },
 ];
 const SHOT_EVERY_MS = 700;
 const SHOTS_MAX = 200;
@@ -49,6 +49,7 @@ const TRANSPARENT_INDEX = 127;
 await ensureInstalled();
 await ensureBuilt();
 const { chromium } = await import("playwright");
+const { PNG } = await import("pngjs");
 const server = await serve(dist, { port: 0 });
 const browser = await chromium.launch({ executablePath: await findBrowser(), args: launchArguments() });
 try {
@@ -73,11 +74,11 @@ try {
 
 /**
  * @param {import("playwright").Page} page
- * @param {{ id: string, frames: number, until?: RegExp }} scene
+ * @param {{ id: string, frames: number, until?: RegExp, holdMs?: number }} scene `holdMs` is how long its last frame is shown
  * @returns {Promise<Frame[]>}
  */
-async function film(page, { id, frames, until }) {
-  await page.locator(`.demo[data-scene="${id}"]`).waitFor();
+async function film(page, { id, frames, until, holdMs = LAST_FRAME_MS }) {
+  await page.locator(`.demo[data-scene="${id}"]:not([data-opening="true"])`).waitFor();
   const ending = until && page.getByText(until).filter({ visible: true }).first();
   const shots = [];
   let hasEnded = false;
@@ -90,7 +91,7 @@ async function film(page, { id, frames, until }) {
   const slotOf = (/** @type {number} */ index) => Math.floor((index * frames) / shots.length);
   return shots
     .filter((_, index) => slotOf(index + 1) > slotOf(index))
-    .map((png, index) => ({ png, delayMs: index === frames - 1 ? LAST_FRAME_MS : FRAME_MS }));
+    .map((png, index) => ({ png, delayMs: index === frames - 1 ? holdMs : FRAME_MS }));
 }
 
 /**
@@ -100,8 +101,7 @@ async function film(page, { id, frames, until }) {
  * @returns {Uint8Array}
  */
 function encodeGif(frames) {
-  const require = createRequire(import.meta.url);
-  const [{ PNG }, { GIFEncoder, quantize, applyPalette }] = ["pngjs", "gifenc"].map((name) => require(name));
+  const { GIFEncoder, quantize, applyPalette } = createRequire(import.meta.url)("gifenc");
   const gif = GIFEncoder();
   let previous = new Uint32Array();
   for (const { png, delayMs } of frames) {
