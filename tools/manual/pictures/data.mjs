@@ -28,7 +28,7 @@ export const RECIPES = {
     link: "#/run/platform?v=7&t=0.5",
     act: loadPenguins,
     show: 'dialog[open] [aria-label="Preview"]',
-    width: 660,
+    width: 676,
   },
   "train.svg": {
     command: "mabeam train penguins.csv --target sex --out model.json",

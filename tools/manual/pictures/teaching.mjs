@@ -63,6 +63,26 @@ async function checkStarter(page) {
     .waitFor();
 }
 
+/** @param {Page} page */
+async function waitForFigureEnd(page) {
+  const pause = page.getByRole("main").getByRole("button", { name: "Pause" });
+  await pause.waitFor();
+  await pause.waitFor({ state: "detached" });
+}
+
+/** @param {Page} page */
+async function crashCounters(page) {
+  await press(page, "Crash both");
+  await waitForFigureEnd(page);
+}
+
+/** @param {Page} page */
+async function playSlide(page) {
+  await page.locator(".slide:not([inert]) .picture").waitFor();
+  await page.keyboard.press("PageDown");
+  await waitForFigureEnd(page);
+}
+
 /** @type {import("../pictures.mjs").Recipes} */
 export const RECIPES = {
   "playground.png": {
@@ -112,7 +132,7 @@ export const RECIPES = {
     exitCode: 1,
     lines: 18,
   },
-  "teaching.png": { link: "#/course", heightMax: 554 },
+  "teaching.png": { link: "#/course", width: 1_000, heightMax: 520 },
   "live-class.png": { link: "#/course", act: askClass, ...CLASS_PANEL },
   "class-activities.png": { link: "#/course", act: letClassVote, ...CLASS_PANEL },
   "labs.png": {
@@ -120,7 +140,7 @@ export const RECIPES = {
     act: checkStarter,
     show: ".lab-task",
     width: 1_100,
-    heightMax: 546,
+    heightMax: 528,
   },
   "grading.svg": {
     before: ["mabeam lab show supervised-counter --starter elixir > counter.ex"],
@@ -128,5 +148,12 @@ export const RECIPES = {
     exitCode: 1,
   },
   "writing-labs.svg": { command: "mabeam lab show examples/own-lab.ts", from: /^# /, lines: 17 },
-  "writing-chapters.png": { link: "#/course/supervision", width: 660, heightMax: 778 },
+  "writing-chapters.png": { link: "#/course/supervision", act: crashCounters, width: 660, heightMax: 764 },
+  "publishing.png": {
+    link: "#/course/supervision/slide.7",
+    act: playSlide,
+    show: ".slide-show",
+    width: 1_120,
+    height: 630,
+  },
 };

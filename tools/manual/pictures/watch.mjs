@@ -41,7 +41,7 @@ export const RECIPES = {
       await page.getByRole("button", { name: "Run", exact: true }).click();
       await page.locator(".sweep-answer[data-tone]").waitFor();
     },
-    width: 1_200,
+    width: 1_366,
     height: 650,
   },
   "find-good-values.png": {
@@ -93,9 +93,8 @@ export const RECIPES = {
   },
   "roadmap.png": {
     link: "#/run/platform?t=1&lens=roadmap&show=step:calls",
-    show: ".roadmap",
     width: 1_160,
-    height: 720,
+    height: 730,
   },
   "campaign.svg": { command: "mabeam campaign --plant raft_small_quorum" },
   "measure.svg": {
