@@ -184,6 +184,29 @@ test.each([
   expect(readIncidents(runUntil(1.2, { withinMs: 500 }, options))).toHaveLength(count);
 });
 
+test("harm without an action counts its first and last failures, and none twice", () => {
+  // The objective allows 2 of these 20 requests to fail.
+  const failures = [0, 0, 1, 20, 1, 20, 1, 0];
+  const failing = defineServer("shop", {
+    init(ctx) {
+      ctx.sendAfter(500_000, ctx.self, "tick");
+      return started(0);
+    },
+    handleInfo(ctx, _message, second) {
+      ctx.sendAfter(1_000_000, ctx.self, "tick");
+      for (let request = 0; request < 20; request++) {
+        const isGood = request >= failures[second];
+        recordMetric(ctx, "shop.sent");
+        recordMetric(ctx, isGood ? "shop.ms" : "shop.failed", 1);
+        recordOutcome(ctx, "in_time", isGood);
+      }
+      return noreply(second + 1);
+    },
+  });
+  const run = runUntil(8, {}, { services: [failing] });
+  expect(readIncidents(run).map(({ impact }) => impact.failed)).toEqual([22, 21]);
+});
+
 test("roles do not change the hash", async () => {
   const hashWith = async (roles) => (await runScenario(platformWith(roles), { until: "2s" })).hash;
   expect(await hashWith({})).toBe(await hashWith(undefined));

@@ -100,7 +100,10 @@ function problemCard(incident: Incident): IncidentCard {
       ]);
     case "unknown":
       return card("problem", [
-        impact?.failed ? "Requests began to fail." : "Answers became slow.",
+        // Where some failures are normal, a few of them do not name the problem.
+        impact && impact.failed > (impact.usesErrorBudget ? impact.late : 0)
+          ? "Requests began to fail."
+          : "Answers became slow.",
         cause.after ? `Just before, the agents had ${describeStep(cause.after)}.` : "The cause is unknown.",
       ]);
   }

@@ -231,12 +231,13 @@ function dependants({ run, note, lostNodes }: Aftermath, restartedUs: number | n
   if (restartedUs == null || exits === undefined || lostNodes.length > 0) return undefined;
   const names = listLostNames(run.world, exits, run.owners.capture());
   if (exits.length === 1 && names.every(({ pid }) => pid === exits[0].pid)) return undefined;
+  const response = { kind: "dependants", processes: exits.slice(1).map(({ label }) => label) } as const;
   const isAwaited = names.some(({ backUs }) => backUs === null);
   if (isAwaited && run.world.nowUs - note.record.atUs < RESTART_WITHIN_US.exited)
-    return [{ kind: "dependants", atUs: null }, "recovery"];
+    return [{ ...response, atUs: null }, "recovery"];
   const atUs = findBackUs(exits, names);
   const isAllBack = !isAwaited && exits.every(({ successor }) => successor !== undefined);
-  return isAllBack && atUs > restartedUs ? [{ kind: "dependants", atUs }] : undefined;
+  return isAllBack && atUs > restartedUs ? [{ ...response, atUs }] : undefined;
 }
 
 /** What the cluster has noticed of a fault whose effect is not certain, such as packet loss, or of its cure. */

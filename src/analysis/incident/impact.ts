@@ -21,6 +21,8 @@ import type { Impact } from "./incident.ts";
 
 export interface ImpactSpan {
   readonly atUs: number;
+  /** Where its cost is counted from, if that is before `atUs`. */
+  readonly costFromUs?: number;
   /** When its result was final; infinite until then. */
   readonly settledUs: number;
   /** Until then its fault stood, so harm after the result still belongs to it. */
@@ -36,20 +38,15 @@ type Source = Pick<History, "clients" | "proposals"> & Partial<Pick<History, "ru
 export function readImpact(history: Source, span: ImpactSpan): Impact | null {
   const { clients } = history;
   if (clients === undefined) return null;
-  const { atUs, settledUs, overUs = settledUs, isBystander, changedUs = Infinity } = span;
-  const during = listSeconds(clients, atUs, settledUs);
-  const all = listSeconds(clients, atUs, Math.max(settledUs, overUs));
+  const { atUs, costFromUs = atUs, settledUs, overUs = settledUs, isBystander, changedUs = Infinity } = span;
+  const during = listSeconds(clients, costFromUs, settledUs);
+  const all = listSeconds(clients, costFromUs, Math.max(settledUs, overUs));
   const harmedIn = (seconds: Seconds): Seconds => seconds.filter((one) => isHarmed(clients, one));
   const [harmed, later] = isBystander ? [[], []] : [harmedIn(during), harmedIn(all.slice(during.length))];
   const [last, lastHarmed, lastLater] = [during, harmed, later].map((some) => some.at(-1));
   const newest = lastLater ?? lastHarmed;
-  // A slight miss begins no incident, but counts in the cost of one. So do the seconds between misses.
-  const missed = all.filter((one) => isMissed(clients, one));
-  const lastCosted = lastLater ? missed.at(-1) : lastHarmed;
-  const costed = lastCosted
-    ? all.slice(all.indexOf(missed[0] ?? lastCosted), all.indexOf(lastCosted) + 1)
-    : [];
-  const firstCount = lastHarmed ? costed.indexOf(lastHarmed) + 1 : 0;
+  const costedLater = trimToMisses(clients, all).filter((one) => endUsOf(one) > settledUs);
+  const lastCosted = costedLater.findLast((one) => one.failed > 0 || isMissed(clients, one));
   // A second's figures outlast a cure that came within it, and a rewind should show this incident uncured.
   const shown =
     [harmed.filter((one) => endUsOf(one) <= changedUs), harmed].find(({ length }) => length > 0) ?? later;
@@ -61,10 +58,12 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
     history.run && !isBystander && measureUnserved(history.run, atUs, Math.max(settledUs, overUs));
   return {
     isMeasured: last !== undefined,
-    ...countCost(costed.slice(0, firstCount)),
+    // Failures count also within the error budget, but a few late answers are normal.
+    failed: isBystander ? 0 : countCost(during).failed,
+    late: lastHarmed ? countCost(trimToMisses(clients, during)).late : 0,
     harmedSeconds: harmed.length,
     ...(lastLater && {
-      later: { ...countCost(costed.slice(firstCount)), lastUs: endUsOf(lastCosted ?? lastLater) },
+      later: { ...countCost(costedLater), lastUs: endUsOf(lastCosted ?? lastLater) },
     }),
     harmEndUs: lastHarmed && isOver(clients, { toUs: endUsOf(lastHarmed) }) ? endUsOf(lastHarmed) : null,
     harmNow: newest && newest === clients.seconds.at(-1) ? (isFailing ? "failures" : "lateness") : null,
@@ -79,6 +78,13 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
 }
 
 type Seconds = readonly TrafficSecond[];
+
+/** The seconds from the first miss to the last, and one on each side, because harm begins and ends within a second. */
+function trimToMisses(clients: Clients, seconds: Seconds): Seconds {
+  const misses = seconds.map((one) => isMissed(clients, one));
+  const first = misses.indexOf(true);
+  return first < 0 ? [] : seconds.slice(Math.max(0, first - 1), misses.lastIndexOf(true) + 2);
+}
 
 export function countCost(seconds: Seconds): Pick<Impact, "failed" | "late"> {
   return {

@@ -80,7 +80,7 @@ export interface Timeline {
   readonly bars: readonly TimelineBar[];
   /** Oldest first. */
   readonly marks: readonly TimelineMark[];
-  /** The harmed seconds, each with the time of its end. */
+  /** The harmed seconds and their neighbours with failures, each with the time of its end. */
   readonly seconds: readonly { readonly atS: number; readonly failed: number; readonly late: number }[];
   /** Whether a traffic surge goes on. */
   readonly isSurging: boolean;
@@ -171,9 +171,9 @@ export interface ActionCause {
 export interface Impact {
   /** False until a second has ended since the incident began. */
   readonly isMeasured: boolean;
-  /** The failed requests until its result was final. */
+  /** The failed requests until its result was final, also those within the error budget. */
   readonly failed: number;
-  /** The late answers of the harmed seconds. */
+  /** The late answers of the harmed seconds, and of those between and beside them. */
   readonly late: number;
   /** The seconds in which a request failed or the latency objective was missed. */
   readonly harmedSeconds: number;
@@ -263,8 +263,8 @@ export type Response = { readonly atUs: number | null } & (
   | Decision
   | { readonly kind: "probation"; readonly isQueued: boolean }
   | { readonly kind: "rollback"; readonly changes: readonly Change[]; readonly isHarmful: boolean }
-  /** What had stopped with a killed supervisor runs again, and a lookup finds it. */
-  | { readonly kind: "dependants" }
+  /** What had stopped with a killed supervisor runs again, and a lookup finds it. `processes` is empty if only names were lost. */
+  | { readonly kind: "dependants"; readonly processes: readonly string[] }
   /** A step or an outcome in the words of the action's feature. */
   | { readonly kind: "report"; readonly text: string; readonly isFailure: boolean }
   /** An outcome that the action's feature calls harm, such as an overwritten model. The clients' figures need not show it. */

@@ -187,17 +187,22 @@ function unpromptedHarms(history: History, episodes: readonly Episode[]): readon
   const { clients } = history;
   const spans = episodes.filter(({ isOverlap, members }) => isOverlap || members[0].action.affectsClients);
   const startsUs = [0, ...spans.map(({ overUs }) => overUs)];
-  const periods = startsUs.flatMap((us, at) => (clients ? findPeriods(clients, us, spans[at]?.fromUs) : []));
-  return periods.flatMap((harm) => {
-    const dueUs = harm.notableUs;
-    if (dueUs === undefined) return [];
-    const isUrgent = harm.seconds.some((second) => second.failed > 0 || isMostlyLate(second));
-    const [fromUs, finalUs] = [harm.fromUs, harm.toUs + SECOND_US];
-    return { fromUs, dueUs, finalUs, isUrgent, read: () => readHarm(history, harm) };
+  return startsUs.flatMap((startUs, at) => {
+    let countedUs = startUs;
+    return (clients ? findPeriods(clients, startUs, spans[at]?.fromUs) : []).flatMap((harm) => {
+      const dueUs = harm.notableUs;
+      if (dueUs === undefined) return [];
+      const isUrgent = harm.seconds.some((second) => second.failed > 0 || isMostlyLate(second));
+      const [fromUs, finalUs] = [harm.fromUs, harm.toUs + SECOND_US];
+      // Its first failures may lie in the second before, unless an earlier incident has counted that.
+      const costFromUs = Math.max(countedUs, fromUs - SECOND_US);
+      countedUs = finalUs;
+      return { fromUs, dueUs, finalUs, isUrgent, read: () => readHarm(history, harm, costFromUs) };
+    });
   });
 }
 
-function readHarm(history: History, harm: Harm): Incident {
+function readHarm(history: History, harm: Harm, costFromUs: number): Incident {
   const { run, clients, proposals } = history;
   const [atUs, harmEndUs] = [harm.fromUs, clients && isOver(clients, harm) ? harm.toUs : Infinity];
   const settledUs = harmEndUs + SECOND_US;
@@ -213,7 +218,7 @@ function readHarm(history: History, harm: Harm): Incident {
   const facts = { ...SETTLED, id: `harm ${atUs}`, atUs, cause, responses, phase };
   return {
     ...facts,
-    impact: readImpact(history, { atUs, settledUs, changedUs }),
+    impact: readImpact(history, { atUs, costFromUs, settledUs, changedUs }),
     ...judge(facts, { nowUs: run.world.nowUs, harmEndUs, isWaiting: false, isSettled: true }),
     why: readOwnService(run.world.nodes)
       ? HARM_TARGET + atUs

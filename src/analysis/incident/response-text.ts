@@ -1,12 +1,15 @@
 /** The sentences for the responses to an incident. */
 
-import { nodeName, pluralize } from "#beam/base/index.ts";
+import { listed, nodeName, pluralize } from "#beam/base/index.ts";
 import { failedRestartText } from "../crash/failed-restart.ts";
 import { formatRoundedDuration } from "../figures/numbers.ts";
 import { variableTitle, withCapitalArticle } from "../narration/variable-wording.ts";
 import { type Decision, findResponse, type Incident, type Response, type ResponseOf } from "./incident.ts";
 import { describeSteps } from "./team-text.ts";
 import { nodesText, settingsText, shortValue } from "./words.ts";
+
+/** More processes than this are not named. */
+const NAMED_MAX = 2;
 
 const BALLOTS = {
   missing: "A vote ended without its ballot.",
@@ -44,6 +47,8 @@ export function responseSentences(response: Response, incident: Incident): reado
     case "restart":
       return restartSentences(response, incident);
     case "dependants":
+      if (atUs !== null && response.processes.length > 0 && response.processes.length <= NAMED_MAX)
+        return [`${listed(response.processes)} restarted with it.`];
       return [`What had stopped with it ${atUs === null ? "is not all back yet" : "came back too"}.`];
     case "false_vote":
       return [atUs === null ? "It can do harm only in the next vote." : BALLOTS[response.ballot]];

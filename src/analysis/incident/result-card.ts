@@ -247,14 +247,16 @@ function endSentence(incident: Incident): string {
 
 function costSentences({ impact }: Incident, isOpen: boolean): readonly string[] {
   if (impact === null || !impact.isMeasured) return [];
-  const { harmedSeconds, later, isSilent, usesErrorBudget } = impact;
-  const own = harmedSeconds > 0 ? [`${harmText(impact, isOpen)}.`] : [];
+  const { harmedSeconds, failed, later, isSilent, usesErrorBudget } = impact;
+  const budget = harmedSeconds > 0 ? "" : ", within the error budget";
+  const own = harmedSeconds > 0 || failed > 0 ? [`${harmText(impact, isOpen)}${budget}.`] : [];
   if (later) {
     const totals = describeTotals(later.failed, later.late) || "answers came late";
     return [...own, `Later, ${totals}, the last at ${later.lastUs / SECOND_US} s.`];
   }
-  if (own.length > 0) return own;
-  if (isSilent) return [SILENCE];
+  if (harmedSeconds > 0) return own;
+  if (isSilent) return [SILENCE, ...own];
+  if (failed > 0) return own;
   if (usesErrorBudget) return [`The objective was met${isOpen ? " so far" : ""}.`];
   return [isOpen ? "No request has failed so far." : "No request failed."];
 }

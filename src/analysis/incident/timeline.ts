@@ -29,7 +29,11 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
   const fromS = Math.max(Math.floor(fromUs / SECOND_US), (clients?.seconds[0]?.atS ?? 0) - 1);
   const toUs = Math.min(overUs, run.world.nowUs);
   const seconds = clients ? listSeconds(clients, fromUs, overUs) : [];
-  const harmed = seconds.filter((one) => clients && isHarmed(clients, one));
+  const isBad = seconds.map((one) => clients && isHarmed(clients, one));
+  // The first and the last failures may be too few to exceed the error budget of their second.
+  const harmed = seconds.filter(
+    ({ failed }, at) => isBad[at] || (failed > 0 && (isBad[at - 1] || isBad[at + 1])),
+  );
   const { failed, late } = countCost(seconds);
   const owned = assignResponses(members, records);
   const ownedBy = (row: number) => owned.flatMap(({ at, one }) => (at === row ? one : []));
