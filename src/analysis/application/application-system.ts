@@ -7,7 +7,7 @@ import type { World } from "#beam/world/world.ts";
 import { isAboutOwnSystem, memberNodes } from "#mabeam/platform/index.ts";
 import type { PictureNode } from "../cluster/picture-data.ts";
 import { readOutageWindow } from "../faults/fault.ts";
-import { findResponse, type Incident } from "../incident/incident.ts";
+import type { Incident } from "../incident/incident.ts";
 import { readIncident } from "../incident/read-incident.ts";
 import type { Run } from "../run/run.ts";
 import { describeChanges, shortenName } from "./change-text.ts";
@@ -71,11 +71,13 @@ function listKillTargets(run: Run, now: ApplicationStates): readonly KillTarget[
   });
 }
 
-/** The responses to a kill or a hang already tell what was restarted, and what became of that process. */
-function isToldAsResponse(incident: Incident, { kind, line }: StateChange): boolean {
-  const restart = findResponse(incident, "restart");
-  return (
-    restart !== undefined && (kind === "restart" || (kind === "status" && line.label === restart.process))
+/** The responses to a kill or a hang already tell what became of that process, and may tell what was restarted with it. */
+function isToldAsResponse({ responses }: Incident, { kind, line }: StateChange): boolean {
+  return responses.some((one) =>
+    one.kind === "restart"
+      ? (kind === "restart" && line.kind === "pool") ||
+        (/^(restart|status)$/.test(kind) && line.label === one.process)
+      : one.kind === "dependants" && kind === "restart",
   );
 }
 

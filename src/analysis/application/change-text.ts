@@ -68,9 +68,10 @@ export function describeChanges(changes: readonly StateChange[], nodeCount: numb
       isJoined(one) && joined.length > 1
         ? `${listedUpTo(2, joined.toReversed())} were restarted`
         : describeChange(one);
-    const isEverywhere = one.nodes.length === nodeCount;
-    return `${text}${isEverywhere ? "" : ` on ${places[at]}`}.`;
+    if (one.nodes.length < nodeCount) return `${text} on ${places[at]}.`;
+    const isCount = one.kind === "number" || one.kind === "size";
+    return `${text}${isCount && nodeCount > 1 ? " per node" : ""}.`;
   });
   const isEverywhere = isShared && nodeCount > 1 && told[0]?.nodes.length === nodeCount;
-  return isEverywhere ? [...sentences, `On ${places[0]}.`] : sentences;
+  return isEverywhere ? [...sentences, `That happened on ${places[0]}.`] : sentences;
 }

@@ -83,7 +83,10 @@ it("tells what has changed and where, without a cause", () => {
     describeChanges(compareStates(before, onNodes(...now)), 3).join(" ");
   const [up, down] = [server("atom", ":up"), server("atom", ":down")];
   expect(tell(steady("atom", ":up"), down, down, down)).toBe(
-    "In App.Server, level went from :up to :down. On all 3 nodes.",
+    "In App.Server, level went from :up to :down. That happened on all 3 nodes.",
+  );
+  expect(tell(steady("size", 0), server("size", 40), server("size", 45), server("size", 50))).toMatch(
+    /^In App.Server, level went from 0 to 40–50 per node\./,
   );
   expect(tell(steady("atom", ":up"), up, down, up)).toBe(
     "In App.Server, level went from :up to :down on n2.",

@@ -24,8 +24,8 @@ const SETTLED_US = SECOND_US / 2;
 const RISE_MIN = 10;
 /** An atom with more usual values, such as the name of the latest client, is data and no state. */
 const USUAL_ATOMS_MAX = 3;
-/** Of overlapping faults, the states are read at the ends of this many of the newest. */
-const ENDS_MAX = 3;
+/** The states are read at this many of the newest ends of faults, and before as many faults and restarts. */
+const READINGS_MAX = 3;
 
 type Value = StateField["value"];
 type Series = readonly (Value | null)[];
@@ -271,20 +271,42 @@ export function findChanges(run: Run, incident: Incident, { atUs, states }: Read
   });
 }
 
-/** The changes that the cards tell. They keep the states that a fault had at its end, also where other faults go on. */
+/**
+ * The changes that the cards tell. They keep the states that a fault had at its end, also where other faults go on, and those that
+ * a restart or a later fault has wiped out.
+ */
 export function findToldChanges(
   run: Run,
   incident: Incident,
   readNow: () => Reading,
 ): readonly StateChange[] {
-  const endsUs = incident.timeline?.bars.flatMap(({ toUs }) => toUs ?? []).slice(-ENDS_MAX) ?? [];
-  const all = [...new Set([...endsUs, findOverUs(incident)])].flatMap((us) =>
+  const { bars = [] } = incident.timeline ?? {};
+  const endsUs = bars.flatMap(({ toUs }) => toUs ?? []).slice(-READINGS_MAX);
+  const atEnds = [...new Set([...endsUs, findOverUs(incident)])].flatMap((us) =>
     findChanges(run, incident, findReading(run, us) ?? readNow()),
   );
+  const resetsUs = [
+    ...atEnds.flatMap(({ kind, nodes }) => (kind === "restart" ? nodes.map(({ to }) => Number(to)) : [])),
+    ...bars.map(({ fromUs }) => fromUs),
+  ];
+  const beganUs = listUsual(run, incident).at(-1)?.atUs ?? Infinity;
+  const readings = resetsUs
+    .flatMap((us) => findReadingBefore(run, us) ?? [])
+    .filter(({ atUs }) => atUs > beganUs);
+  const wiped = [...new Map(readings.map((one) => [one.atUs, one])).values()]
+    .slice(-READINGS_MAX)
+    .flatMap((one) => findChanges(run, incident, one))
+    .filter(({ kind }) => kind !== "status" && kind !== "restart");
   const isState = ({ kind }: StateChange): number => Number(kind === "status" || kind === "atom");
-  return [...groupBy(all, ({ line, field }) => `${line.id}\n${field}`).values()]
-    .map((same) => same.reduce((widest, one) => (one.nodes.length > widest.nodes.length ? one : widest)))
+  return [...groupBy([...atEnds, ...wiped], ({ line, field }) => `${line.id}\n${field}`).values()]
+    .map((same) => same.reduce(addNodes))
     .sort((a, b) => isState(b) - isState(a));
+}
+
+/** Adds the nodes on which only another reading shows the change. */
+function addNodes(change: StateChange, other: StateChange): StateChange {
+  const added = other.nodes.filter(({ node }) => change.nodes.every((one) => one.node !== node));
+  return { ...change, nodes: [...change.nodes, ...added].sort((a, b) => a.node - b.node) };
 }
 
 /** When the incident's fault was cured, or else when it was over. It is infinite until then. */
@@ -295,6 +317,15 @@ export function findOverUs({ cause, cure, endUs, timeline }: Incident): number {
   const stands = cause.role === "fault" && cause.endedUs === null && cause.effect !== "strain";
   if (stands || endUs === null) return Infinity;
   return (Math.floor(Math.max(endUs, cause.endedUs ?? 0) / SECOND_US) + 1) * SECOND_US;
+}
+
+/** The last reading that the run has kept up to that time. The sample of an action's own instant already has its effects. */
+function findReadingBefore({ samples, actionEffects }: Run, toUs: number): Reading | undefined {
+  const sample = samples.findLast(({ atUs }) => atUs <= toUs);
+  const action = actionEffects.findLast(({ note }) => note.record.atUs <= toUs);
+  if (action?.statesBefore && action.note.record.atUs >= (sample?.atUs ?? 0))
+    return { atUs: action.note.record.atUs, states: action.statesBefore };
+  return sample?.states && { atUs: sample.atUs, states: sample.states };
 }
 
 /** The first reading that the run has kept from that time on. */
