@@ -8,7 +8,7 @@
  * |---|---|
  * | `workload/0` | Runs in the process `:workload` on each node, once the application has started. After a crash or a failed call it starts again in 100 ms. An exception before any fault breaks `application_runs`. So does a second one on a node while `healthy_for?(2000)` holds. Repeated exits break it too, such as those of failed calls, unless they stop within 6 s of a fault. Neither rule applies after a console entry, or after a fault of a disk or a process other than a kill. |
  * | `request/0` | Makes one request, if `platform_feature/0` has `per_second`. Otherwise it is an ordinary function. |
- * | `children/0` | Child specifications, which each node starts under the supervisor `:root`, after any application of `mix.exs`. |
+ * | `children/0` | Child specifications, which each node starts under the supervisor `:root` (`:application_root` on the platform), after any application of `mix.exs`. |
  * | `invariant_NAME/0` | Holds if it returns `:ok`, `true` or `nil`. `{:error, message}`, `false` and an exception break it. |
  * | `invariant_NAME/1` | The same with a memory. It gets `nil` at first, and returns `{:ok, memory}` to change it. |
  *

@@ -127,11 +127,15 @@ function Tree({ layout, onUnfold }: TreeProps): ReactNode {
     const above = rows.find(({ id }) => id === parent);
     return above ? `M${(above.x + x) / 2} ${above.y}V${y}H${x}` : [];
   });
+  // One strategy alone would be taken for that of the whole tree.
+  const hasStrategies = rows.every(
+    (row) => row.kind !== "supervisor" || !row.note || fitRow(row, layout).note,
+  );
   return (
     <>
       <path className="application-edges" d={edges.join("")} />
       {rows.map((row) => (
-        <RowLabel key={row.id} {...{ row, layout, onUnfold }} />
+        <RowLabel key={row.id} {...{ row, layout, onUnfold, hasStrategies }} />
       ))}
     </>
   );
@@ -143,18 +147,33 @@ function lookOf(row: PlacedRow): readonly [Tone, Fill] {
   return ["accent", row.depth === 0 && row.kind === "supervisor" ? "solid" : "tint"];
 }
 
-function RowLabel({ row, layout, onUnfold }: TreeProps & { readonly row: PlacedRow }): ReactNode {
-  const { label, note, kind, x, y, room, folded } = row;
+/** A row's name and note, as far as they fit. The name gives up its namespaces to make room for the note. */
+function fitRow(row: PlacedRow, { isStacked }: Layout): { text: string; width: number; note: string } {
+  const { label, room, folded } = row;
+  const isBold = lookOf(row)[0] !== "neutral";
+  const count = folded.length > 0 ? ` +${folded.length}` : "";
+  const measure = (name: string): number => measureText(name + count, isBold) + LABEL_PADDING;
+  // Above the cells, a note would cross the borders of the nodes' columns.
+  const notes = isStacked ? [] : listShortNames(row.note);
+  const findNote = (name: string): string =>
+    notes.find((one) => measure(name) + NOTE_GAP + measureText(one) <= room) ?? "";
+  const names = listShortNames(label);
+  const name =
+    (row.kind === "supervisor" && names.find(findNote)) ||
+    chooseText(names, room - LABEL_PADDING - measureText(count, true), isBold);
+  return { text: name + count, width: measure(name), note: findNote(name) };
+}
+
+function RowLabel(
+  props: TreeProps & { readonly row: PlacedRow; readonly hasStrategies: boolean },
+): ReactNode {
+  const { row, layout, onUnfold, hasStrategies } = props;
+  const { label, kind, x, y, folded } = row;
   const { labelHeight: height, columns, isStacked } = layout;
   const [tone, fill] = lookOf(row);
   const isBold = tone !== "neutral";
-  const count = folded.length > 0 ? ` +${folded.length}` : "";
-  const text =
-    chooseText(listShortNames(label), room - LABEL_PADDING - measureText(count, true), isBold) + count;
-  const width = measureText(text, isBold) + LABEL_PADDING;
-  // Above the cells, a note would cross the borders of the nodes' columns.
-  const notes = isStacked ? [] : listShortNames(note);
-  const shortNote = notes.find((one) => width + NOTE_GAP + measureText(one) <= room) ?? "";
+  const { text, width, note } = fitRow(row, layout);
+  const shortNote = hasStrategies || kind !== "supervisor" ? note : "";
   const end = x + width + (shortNote === "" ? 0 : NOTE_GAP + measureText(shortNote)) + NOTE_GAP;
   const box = (
     <Box
