@@ -86,7 +86,7 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
   const { features } = driver.run.world.scenario;
   const topicOf = await loadTopic(spec.page, { ...spec, features });
   const find = (params = spec.params): FigureReading | undefined => {
-    const { page, button } = spec;
+    const { page, button, startUs } = spec;
     const driving = { ...driver.driving(), ...inputFacts(driver.run) };
     const run = createView("run")?.render(driver.run, driving, {}, driver.timeline) as RunAssigns;
     const assigns = createView(page)?.render(
@@ -96,7 +96,7 @@ export async function openFigure(options: FigureOptions): Promise<HeadlessFigure
       driver.timeline,
     ) as FigureReading["assigns"];
     const topic = topicOf?.({
-      ...{ run, params, selection, playing: false, drawTimeUs: () => run.nowUs },
+      ...{ run, params, selection, startUs, playing: false, drawTimeUs: () => run.nowUs },
       ...commandsTo((effect) => effects.push(effect)),
       assigns,
       select: (target) => (selection = target),

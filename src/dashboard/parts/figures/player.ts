@@ -102,7 +102,14 @@ export class Player implements Holder {
     const { playing } = frame.run;
     const { drawTimeUs } = this.#clock;
     const own = { params: spec.params, setParams: this.setParams, selection, select: this.#select };
-    const parts = topicOf({ ...frame, ...this.#commands, ...own, playing, drawTimeUs });
+    const parts = topicOf({
+      ...frame,
+      ...this.#commands,
+      ...own,
+      playing,
+      drawTimeUs,
+      startUs: spec.startUs,
+    });
     if (parts === null || spec.button === undefined) return parts;
     return { ...parts, action: { label: spec.button, onPress: () => undefined } };
   }

@@ -63,6 +63,8 @@ export interface TopicCommands {
 export interface TopicInput<V extends ViewName> extends Omit<PageProps<V>, "theme" | "act">, TopicCommands {
   /** Time, speed, parameters, narration and inputs, at the same moment as `assigns`. */
   readonly run: RunAssigns;
+  /** Where a figure starts. What was over by then is not its outcome. The dashboard has none. */
+  readonly startUs?: number;
 }
 
 export interface TopicParts {

@@ -66,14 +66,31 @@ function findLeaderCrash({ crash, faults }: Offers): Offer {
   return faults.find(({ leader, action }) => leader !== undefined && action?.kind === "crash_node") ?? crash;
 }
 
+/** When the last thing that an incident tells happened. It is infinite while the incident, its fault or a breach goes on. */
+function findLastUs({
+  cause,
+  endUs,
+  cure,
+  impact,
+  responses,
+  remaining,
+  breaches,
+  timeline,
+}: Incident): number {
+  if (endUs === null || remaining.length + breaches.length > 0) return Infinity;
+  const isFault = !timeline && cause.kind === "action" && cause.role === "fault";
+  const timesUs = [...responses, ...(cure?.responses ?? [])].map(({ atUs }) => atUs ?? Infinity);
+  return Math.max(endUs, impact?.later?.lastUs ?? 0, isFault ? (cause.endedUs ?? Infinity) : 0, ...timesUs);
+}
+
 /** The parameter `action` chooses the button: `crash`, `traffic` or `handwriting`. By default it is the first that suits the picture. */
 export function topicOf(input: TopicInput<"overview">): TopicParts | null {
-  const { assigns, params, run, act, playing, drawTimeUs } = input;
+  const { assigns, params, run, act, playing, drawTimeUs, startUs = 0 } = input;
   const { data, requests, tuning } = assigns;
   if (data === null) return null;
   const showsTuning = params["picture"] === "tuning" || params["picture"] === "search";
   // A figure is about its own action, however long it runs.
-  const newest = run.incident?.previous ?? run.incident;
+  const newest = [run.incident?.previous, run.incident].find((one) => one && findLastUs(one) >= startUs);
   const incident = showsTuning || newest?.status !== "routine" ? newest : null;
   // A decision cannot be seen without its trials and votes.
   const hasMarks =

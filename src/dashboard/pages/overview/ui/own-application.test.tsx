@@ -5,10 +5,14 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import { isTroubled, type PictureRow } from "#analysis/application/states.ts";
 import { readClusterPicture } from "#analysis/cluster/read-picture.ts";
+import { readTrafficSeconds } from "#analysis/cluster/traffic.ts";
+import { incidentText } from "#analysis/incident/cards.ts";
+import { findResponse, type Incident } from "#analysis/incident/incident.ts";
 import { readIncident } from "#analysis/incident/read-incident.ts";
 import { actionText } from "#analysis/narration/action-descriptions.ts";
 import type { Run } from "#analysis/run/run.ts";
 import { playTeam } from "#api/user-code/elixir/testkit/play-team.ts";
+import { sum } from "#beam/numeric/index.ts";
 import { incidentLines } from "#cli/summary-brief.ts";
 import { openFigure } from "#course/chapters/checker/figure-run.ts";
 import type { FigureBlock } from "#course/chapters/model/chapter.ts";
@@ -98,7 +102,8 @@ it("tells a job queue's new states, also after a rewind, after the cure and in t
 
 it("names the new states in the card and the summary of overlapping faults, also once both have ended", async () => {
   const run = await play(JOBS, "at 3 s: fault mail_provider_down for 3 s\nat 5 s: crash n2 for 2 s", 5.9);
-  const breaker = /Jobs\.Breaker went from :closed to :open on n1\./;
+  // It had opened on n2 too, before that node crashed.
+  const breaker = /Jobs\.Breaker went from :closed to :open\./;
   expect(readIncident(run)?.timeline?.bars).toHaveLength(2);
   expect(incidentLines(run).join("\n")).toMatch(breaker);
   expect(incidentLines(advance(run, 12)).join("\n")).toMatch(new RegExp(`Back to normal.*${breaker.source}`));
@@ -108,9 +113,7 @@ it("names the new states in the card and the summary of overlapping faults, also
 });
 
 async function openJobsFigure(code: string, ...lines: readonly string[]) {
-  const figure = ["```figure jobs", "title: Jobs", "page: overview", "until: 5 s", ...lines, "```"].join(
-    "\n",
-  );
+  const figure = ["```figure jobs", "title: Jobs", "page: overview", ...lines, "```"].join("\n");
   const chapter = readChapter(
     "1-jobs.md",
     `# Jobs\n\n## One\n\n${figure}\n\n\`\`\`elixir run\n${code}\`\`\`\n`,
@@ -118,21 +121,26 @@ async function openJobsFigure(code: string, ...lines: readonly string[]) {
   const [block] = chapter.ok ? figuresOf(chapter.value) : [];
   const options = await approvedOptions(block as FigureBlock, false);
   if (!options.ok) throw new Error(options.error.cause);
-  const reading = (await openFigure(options.value)).seek(5_000_000);
+  const opened = await openFigure(options.value);
+  const reading = opened.seek(opened.endUs());
   const markup = renderToStaticMarkup(<PictureWidth value={720}>{reading.picture}</PictureWidth>);
-  return { ...reading, markup };
+  return { ...reading, markup, opened };
 }
 
 it("is a chapter's figure, whose plan names a fault function and whose text also tells the platform", async () => {
   const code = readFileSync(JOBS, "utf8");
-  const { markup, outcome } = await openJobsFigure(code, "plan: at 3 s: fault mail_provider_down");
+  const { markup, outcome } = await openJobsFigure(
+    code,
+    "until: 5 s",
+    "plan: at 3 s: fault mail_provider_down",
+  );
   expect(markup).toMatch(/Jobs\.Mailer: :down \(new\).* leader, agents running: 2.*Links cut: 0/);
   expect(outcome?.text).toContain("Jobs.Breaker went from :closed to :open.");
 });
 
 it("leaves the figure of a service without fault functions its queues, and its crash of the leader", async () => {
   const code = readFileSync(JOBS, "utf8").replace(/ *def (fault|cure)_.*/g, "");
-  const { markup, action } = await openJobsFigure(code, "show: action = crash");
+  const { markup, action } = await openJobsFigure(code, "until: 5 s", "show: action = crash");
   expect(markup).toContain('aria-label="Nodes and agents"');
   expect(action.label).toBe("Crash the leader");
 });
@@ -190,4 +198,58 @@ it("keeps the queues' picture for a single server, and is about a service withou
   expect(readPicture(run)?.rows).toEqual([]);
   expect(isAboutOwnSystem(run.world.nodes)).toBe(true);
   expect(readOffers(run).handwriting).toBeNull();
+});
+
+const listFailures = (run: Run): number[] => readTrafficSeconds(run).flatMap(({ failed }) => failed || []);
+
+it("counts an outage's last failures, which are within the error budget of their second", async () => {
+  const run = await play(fixture("labels"), "at 8 s: fault token_expired for 2 s", 12, 3);
+  const failures = listFailures(run);
+  expect(failures).toHaveLength(3);
+  expect(failures[2]).toBeLessThan(5);
+  expect(readIncident(run)?.impact).toMatchObject({ failed: sum(failures), harmedSeconds: 2 });
+});
+
+it("names the few requests that a kill made fail, and the process that restarted with it", async () => {
+  const run = await play(fixture("labels"), "at 8 s: kill n2:Labels.Carrier", 10, 3);
+  const [incident, failed] = [readIncident(run) as Incident, sum(listFailures(run))];
+  expect(incident.impact).toMatchObject({ failed, harmedSeconds: 0 });
+  expect(findResponse(incident, "dependants")?.processes).toEqual(["Labels.Batcher"]);
+  expect(incidentText(incident)).toMatch(
+    new RegExp(
+      `Labels.Batcher restarted with it\\. .* ${failed} requests failed, within the error budget\\.$`,
+    ),
+  );
+});
+
+it("never shows the wrapper's strategy without that of the user's supervisor", async () => {
+  const run = await play(fixture("labels"), "", 0.5, 3);
+  const listStrategies = (widthPx: number): string =>
+    drawTexts(run, widthPx)
+      .filter((text) => text.includes("_for_"))
+      .join();
+  const all = Array.from({ length: 30 }, (_, at) => listStrategies(350 + 20 * at));
+  expect(new Set(all)).toEqual(new Set(["", "one_for_one,rest_for_one"]));
+});
+
+it("keeps a state that a restart has reset during the fault, and gives its timeline one total", async () => {
+  const plan = "at 8 s: fault token_expired for 3 s\nat 9 s: kill n2:Labels.Carrier";
+  const run = await play(fixture("labels"), plan, 13, 3);
+  const { states, timeline } = readIncident(run) as Incident;
+  expect(states?.changes[0]).toMatchObject({
+    name: "token",
+    nodes: [0, 1, 2].map((node) => ({ node, from: ":valid", to: ":expired" })),
+  });
+  expect(timeline?.seconds.flatMap(({ failed }) => failed || [])).toEqual(listFailures(run));
+  expect(timeline?.failed).toBe(sum(listFailures(run)));
+});
+
+it("does not open a figure on an incident that was over before its start", async () => {
+  const code = readFileSync(fixture("labels"), "utf8");
+  const plan = "plan: at 8 s: fault token_expired";
+  const { outcome, opened } = await openJobsFigure(code, "from: 7 s", "until: 9 s", plan);
+  expect(outcome).toMatchObject({ text: expect.stringMatching(/^Token expired/) });
+  const start = opened.seek(7_000_000);
+  expect(start.run.incident).toMatchObject({ cause: { kind: "unknown" }, status: "fixed" });
+  expect([start.outcome.tone, start.steps]).toEqual(["neutral", []]);
 });
