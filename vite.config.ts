@@ -4,6 +4,7 @@
 // dist/.vite/manifest.json exists, because e2e/start-up.spec.ts finds the page's chunks in it.
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vitest/config";
+import manifest from "./package.json" with { type: "json" };
 import * as outlines from "./src/catalog/outlines.ts";
 import { DEFAULT_SCENARIO } from "./src/catalog/provided.ts";
 import { firstPageOf } from "./src/dashboard/shell/navigation/index.ts";
@@ -56,6 +57,7 @@ const testOptions = {
 
 export default defineConfig(({ isSsrBuild, mode }) => ({
   base: "./",
+  define: { MABEAM_VERSION: JSON.stringify(manifest.version) },
   ...(mode !== "test" && { tsconfig }),
   plugins: [
     react(),

@@ -118,6 +118,33 @@ test("a new version comes when asked for and outlasts the HTTP cache; another ta
   await expectRunning(other, "new");
 });
 
+test("an update names its version once, in place of the note on a landing run that was only watched", async ({
+  page,
+}) => {
+  const { version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
+  const notices = page.locator(".notice-info");
+  deploy("old");
+  await firstVisit(page);
+  deploy("new");
+  await update(page);
+  await skipOfflineDelay(page);
+  // The tab of an earlier version has that version in its address.
+  await page.evaluate(() => {
+    history.replaceState(null, "", "#/run/platform?v=6&t=1");
+    addEventListener("pagehide", () => sessionStorage.removeItem("mabeam.resume"));
+  });
+  await useIt(page);
+  await expectRunning(page, "new");
+  await expect(notices).toContainText([`You now have version ${version}.`]);
+  await expect(notices).toHaveCount(1);
+  const opened = page.context().waitForEvent("page");
+  await notices.getByRole("button", { name: "What changed" }).click();
+  await expect((await opened).getByRole("heading", { name: version })).toBeVisible();
+  await page.reload();
+  await expectRunning(page, "new");
+  await expect(page.getByText("You now have version")).toBeHidden();
+});
+
 test("after a deploy, a lab's link opens in a new tab, and the editor in an open one with its run", async ({
   page,
   context,

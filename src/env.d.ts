@@ -1,5 +1,8 @@
 // Declarations for untyped modules, for the layers that are compiled with the browser's types.
 
+/** The version in package.json, which the build fills in. */
+declare const MABEAM_VERSION: string;
+
 /** The part of the QR code library that is used, so that types can be checked before packages are installed. */
 declare module "qr" {
   /** Rows of modules, true where one is dark. */

@@ -64,7 +64,7 @@ const OFFLINE_AFTER_MS = 10_000;
 export async function startPage(element: HTMLElement | null): Promise<void> {
   const root = ensure(element, "index.html must hold an element with the id root");
   await nextTask();
-  recoverFromLoadFailures();
+  const wasUpdated = recoverFromLoadFailures();
   if (import.meta.env.PROD) setTimeout(() => keepOffline(uiStore, update), OFFLINE_AFTER_MS);
   const wasPlaying = restoreAfterReload();
   const bar = createAddressBar(window);
@@ -85,6 +85,10 @@ export async function startPage(element: HTMLElement | null): Promise<void> {
   await nextTask();
   const opening = holdLink(() => session.begin(wasPlaying));
   void listenForDrops(session, opening);
+  if (wasUpdated)
+    void opening.then(async () =>
+      (await prefetchCode(() => import("./updated.ts")))?.announceUpdate(session),
+    );
   saveOnLeaving(() => (isHoldingLink() ? undefined : session.resumePoint()));
   await nextTask();
   // Fetched while the worker starts. `begin` has set the page of the link.

@@ -15,6 +15,8 @@ import { activateNewest, offerUpdate } from "./offline.ts";
 
 const LEFT_KEY = "mabeam.left-versions";
 const PANELS_KEY = "mabeam.reopen-panels";
+/** It stands among the panels after a reload that only tries a download again. */
+const SAME_VERSION = "same";
 const PANELS = [
   "editorOpen",
   "consoleOpen",
@@ -36,7 +38,8 @@ let diagnosis: Promise<LoadProblem> | undefined;
 let heldLink: { readonly hash: string } | undefined;
 let isRefusedLinkKept = (): boolean => false;
 
-export function recoverFromLoadFailures(): void {
+/** Returns whether this page is the result of an update. */
+export function recoverFromLoadFailures(): boolean {
   setLoadRecovery({ diagnose });
   addEventListener("online", retryWaiting);
   addEventListener("online", () => isRefusedLinkKept() && updateForLink(isRefusedLinkKept));
@@ -48,6 +51,7 @@ export function recoverFromLoadFailures(): void {
   const panels = stored(() => sessionStorage.getItem(PANELS_KEY));
   stored(() => sessionStorage.removeItem(PANELS_KEY));
   for (const panel of PANELS) if (panels?.includes(panel)) uiStore.setState({ [panel]: true });
+  return panels?.includes(SAME_VERSION) === false;
 }
 
 /** The address may show a stand-in run while a link opens. */
@@ -91,7 +95,7 @@ async function findProblem(): Promise<LoadProblem> {
     return "new-version";
   }
   // Many browsers remember a failed import() until the page is reloaded.
-  if (isTryingAgain() && (await probe(script, "HEAD"))?.ok) await reload();
+  if (isTryingAgain() && (await probe(script, "HEAD"))?.ok) await reload(SAME_VERSION);
   return publishedVersion() === undefined ? "failed" : "left-out";
 }
 
@@ -118,9 +122,9 @@ export function update(): Promise<void> {
   });
 }
 
-async function reload(): Promise<void> {
+async function reload(mark = ""): Promise<void> {
   const open = PANELS.filter((panel) => uiStore.getState()[panel]);
-  stored(() => sessionStorage.setItem(PANELS_KEY, open.join()));
+  stored(() => sessionStorage.setItem(PANELS_KEY, [...open, mark].join()));
   if (heldLink?.hash && heldLink.hash !== location.hash) history.replaceState(null, "", heldLink.hash);
   location.reload();
   await new Promise((resolve) => setTimeout(resolve, RELOAD_DEADLINE_MS));
