@@ -3,7 +3,7 @@
 import { expect, type Page } from "playwright/test";
 import { axeFindingsInBothThemes } from "./axe.ts";
 import { listLabelFaults } from "./labels.ts";
-import { goTo, readRun, waitForRun } from "./page.ts";
+import { goTo, openPage, readRun, waitForRun } from "./page.ts";
 import { test } from "./test.ts";
 import { advance, advanceUntil, openPaused, pressToPlay, seek } from "./virtual-time.ts";
 
@@ -59,7 +59,7 @@ test("on the day the agents beat every fixed size, and the visitor's line races 
   expect((await readRun(page))?.nowUs).toBe(80_000_000);
 
   await plot.getByRole("button", { name: /^At \d\.\d s: tried \d sizes/ }).press("Enter");
-  await expect(evidence(page)).toContainText(/^Why \d+, at \d\ss\?.*was 2/);
+  await expect(evidence(page)).toContainText(/^Why \d+, at \d\ss\?.*the bigger step\..*was 2/);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect.poll(() => listLabelFaults(plot)).toEqual([]);
 });
@@ -81,6 +81,15 @@ test("the visitor's own surge is repeated with fixed values, and one of them is 
   await expect(page.getByRole("region", { name: "Tune it yourself" })).toBeVisible();
 });
 
+test("while the other runs follow a playing run, the headline says up to which second it counts", async ({
+  page,
+}) => {
+  await openPage(page, "#/run/platform?lens=tuning");
+  await expect(headline(page)).toHaveText(/^Up to \d+\ss: /, { timeout: 60_000 });
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await expect(headline(page)).not.toContainText("Up to");
+});
+
 test("a value that is forced by keys is rolled back, and a frozen variable refuses a proposal", {
   tag: "@gate",
 }, async ({ page }) => {
@@ -99,6 +108,7 @@ test("a value that is forced by keys is rolled back, and a frozen variable refus
   await goTo(page, "Tuning");
   await choose(page, /^Freeze/);
   await advanceUntil(evidence(page), { text: "Frozen: nobody can", stepSeconds: 0.2 });
+  await expect(headline(page)).not.toContainText(/agents/i);
   await choose(page, /^Propose 32/);
   await advanceUntil(evidence(page), { text: "Refused: the batch size is frozen", stepSeconds: 0.2 });
 });

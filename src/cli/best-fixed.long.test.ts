@@ -46,6 +46,20 @@ test("on a service with a surge, no value that was tried loses less in a run of 
   expect(bestFixed.lost.fixed).toBeLessThan(bestFixed.lost.untuned);
 }, 600_000);
 
+test("the verdict is that of the Tuning page, and calls no gain harm", async () => {
+  const plan = join(mkdtempSync(join(tmpdir(), "best-fixed-")), "plan.txt");
+  writeFileSync(plan, "at 3 s: configure app.traffic = 5\n");
+  const tell = async (option: string) =>
+    (await run(`${RUN.replace(" --json", "")} --faults ${plan} ${option}`)).stdout;
+  const [plain, searched] = [await tell("--compare-untuned"), await tell("--best-fixed")];
+  const counts = /^The agents lost ([\d ]+) requests, against ([\d ]+) without tuning\.$/m.exec(plain) ?? [];
+  expect(searched).toContain(`${counts[1]} with tuning, ${counts[2]} without\n`);
+  expect(searched).toMatch(
+    new RegExp(`^A fixed value of \\d+ is enough here\\. It lost .* ${counts[1]}\\.$`, "m"),
+  );
+  expect(plain + searched).not.toContain("did harm");
+}, 600_000);
+
 test.each([
   ["platform", "this run has no live variable"],
   ["tuning-day --until 2s", "the run must last at least 3 s"],

@@ -274,7 +274,7 @@ function offerSearch({ world }: Run, comparison: UntunedComparison, command: str
   });
   return hasRangesParameter(world.scenario.features ?? []) &&
     isTuningUnhelpful(sideOf("tuned"), sideOf("untuned"), "ranges" in world.parameters)
-    ? ["Tuning did harm or helped little. Find good values before the run:", `  ${command}`, ""]
+    ? ["Find good values before the run:", `  ${command}`, ""]
     : [];
 }
 

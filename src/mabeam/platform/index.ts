@@ -122,6 +122,7 @@ export { castDeferredVotes } from "../agents/votes.ts";
 export { votingPolicyModule } from "../agents/voting-policy.ts";
 export { MEASURED } from "../tuning/processes/agent/contribute.ts";
 export { TUNING_CHECKERS } from "../tuning/processes/checkers/index.ts";
+export type { DecisionFact } from "../tuning/processes/evidence-log.ts";
 export { readFacts, type SoloFact, soloLog } from "../tuning/processes/evidence-log.ts";
 export { type Forecast, forecastProposal } from "../tuning/processes/forecast.ts";
 export { TUNING_MESSAGES } from "../tuning/processes/messages.ts";
@@ -305,7 +306,13 @@ export {
   readTuning,
   type TrialRow,
 } from "./readings/trials.ts";
-export { readTrialsOf, readTriedValues, type TriedValue, type TriedValues } from "./readings/tried-values.ts";
+export {
+  readDecisionFact,
+  readTrialsOf,
+  readTriedValues,
+  type TriedValue,
+  type TriedValues,
+} from "./readings/tried-values.ts";
 export {
   hidesModel,
   isHiddenMetric,

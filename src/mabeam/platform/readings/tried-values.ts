@@ -78,6 +78,13 @@ export function readTrialsOf(nodes: readonly Node[], proposal: string): readonly
   return [...new Map(own.map((one) => [one.number, one])).values()].sort((a, b) => a.number - b.number);
 }
 
+/** The first trial of a proposal, with what its study knew when the value was proposed. */
+export function readDecisionFact(nodes: readonly Node[], proposal: string): DecisionFact | undefined {
+  return readFacts<DecisionFact>(nodes, DECISION_LOG).find(
+    ([, { trial }]) => trial.proposal === proposal,
+  )?.[1];
+}
+
 /** With a proposal's `trials`, it is the study as it was when the first of them ended. Undefined for training, and without the loop. */
 export function readTriedValues(
   nodes: readonly Node[],

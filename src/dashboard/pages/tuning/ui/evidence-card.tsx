@@ -10,7 +10,7 @@ import { quantityText } from "../../../parts/picture/search/search-layout.ts";
 import { SearchPlot } from "../../../parts/picture/search/search-plot.tsx";
 import { openPage } from "../../shared/ui/page-elements.tsx";
 import { capitalisedName } from "../../shared/view/messages.ts";
-import type { DecisionEvidence, Step, TuningData } from "../view/assigns.ts";
+import type { DecisionEvidence, TuningData } from "../view/assigns.ts";
 
 interface EvidenceCardProps {
   readonly data: TuningData;
@@ -20,30 +20,20 @@ interface EvidenceCardProps {
 }
 
 const ROWS_MAX = 5;
-const REMEMBERED =
-  "An objective was missed, so the agents went back to a value that had worked, without a trial.";
 
-/** The sentence above the picture. The bars explain a choice of the agents, and any other step needs its status. */
-function describeEvidence(
-  { search, status }: DecisionEvidence,
-  step: Step | undefined,
-  hasBars: boolean,
-): string {
-  const { quantity, target } = search;
-  if (!hasBars) return `${status.text} Below: the ${quantityText(search)}.`;
+/** What the bars measure. */
+function describeBars({ quantity, target }: SearchData): string {
   const objective =
     target === null ? "" : ` (objective: ${figureText(target, quantity.unit).replace(" ", NBSP)})`;
-  const figures = `${capitalisedName(quantity.name)}${objective}:`;
-  if (step?.cause === "agents" || step?.cause === "return") return figures;
-  return listTriedRows(search, ROWS_MAX).length > 0 ? `${status.text} ${figures}` : status.text;
+  return `${capitalisedName(quantity.name)}${objective}:`;
 }
 
 export function EvidenceCard({ data: { path, variable }, evidence, note }: EvidenceCardProps): ReactNode {
-  const { search, status, proposal, isUsersRequest } = evidence;
+  const { search, status, reason, proposal, isUsersRequest } = evidence;
   const step = path.find(({ version }) => version === evidence.version);
   const hasBars = variable.isLive === true;
   const isRemembered = step?.cause === "return" && search.evidence[0]?.pooled == null;
-  const text = isRemembered ? REMEMBERED : describeEvidence(evidence, step, hasBars);
+  const text = hasBars ? (reason ?? status.text) : `${status.text} Below: the ${quantityText(search)}.`;
   const title = step
     ? `Why ${placeText([step.value])}, at ${Math.floor(step.atS)}\u00a0s?`
     : isUsersRequest
@@ -63,13 +53,16 @@ export function EvidenceCard({ data: { path, variable }, evidence, note }: Evide
           </button>
         )}
       </header>
-      <p className="hint" data-trouble={status.isTrouble && text.startsWith(status.text)}>
+      <p className="tuning-reason" data-trouble={status.isTrouble && text.startsWith(status.text)}>
         {note ?? text}
       </p>
       {/* The agents' own trials would interrupt a screen reader every few seconds. */}
       <p className="visually-hidden" role="status">
         {note ?? (isUsersRequest ? status.text : "")}
       </p>
+      {hasBars && !isRemembered && listTriedRows(search, ROWS_MAX).length > 0 && (
+        <p className="hint">{describeBars(search)}</p>
+      )}
       {isRemembered ? null : hasBars ? <TriedBars search={search} /> : <SearchPlot search={search} />}
     </section>
   );

@@ -38,7 +38,8 @@ export function compareRuns({ seconds, goals, variable }: TuningData, band: Band
     untuned?.goals.some((one) => one.id === id && !one.isCounted) === true;
   return {
     unit,
-    sent: untuned?.sent ?? sumBy(own, ({ sent }) => sent),
+    // Each run draws its own requests, so the total is the open run's, until that has forgotten its first seconds.
+    sent: (seconds[0]?.atS === 1 ? null : untuned?.sent) ?? sumBy(own, ({ sent }) => sent),
     agents: {
       ...{ value: null, seconds, goals, problem: null },
       lost: sumBy(own, ({ lost }) => lost),

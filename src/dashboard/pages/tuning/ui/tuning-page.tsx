@@ -1,11 +1,12 @@
 /** The Tuning page: the verdict, one variable against time, the totals, and the evidence of one decision. */
 
-import type { CSSProperties, ReactNode } from "react";
+import { type CSSProperties, type ReactNode, useState } from "react";
 import { formatCount } from "#analysis/figures/numbers.ts";
 import { labelVariable } from "#analysis/narration/variable-wording.ts";
 import type { Band } from "#analysis/variants/band.ts";
 import { DAY } from "#analysis/variants/day.ts";
-import { pluralize } from "#beam/base/index.ts";
+import { TUNER_TITLES } from "#analysis/variants/verdict.ts";
+import { listed, pluralize } from "#beam/base/index.ts";
 import type { Forecast } from "#mabeam/platform/index.ts";
 import type { PageProps } from "../../../page.ts";
 import { Page } from "../../../parts/page.tsx";
@@ -25,8 +26,8 @@ import { EvidenceCard } from "./evidence-card.tsx";
 import { TuningPicture } from "./plot/tuning-picture.tsx";
 import { buildScene, findSuggestion, findVisitorsValue } from "./scene.ts";
 import { compareGoals, type Standing, type Standings } from "./standings.ts";
-import { describeTrialLosses, type Headline } from "./verdict.ts";
-import { formatValue, nameValue, TUNER_TITLES } from "./words.ts";
+import { describeTrialLosses, findTuner, type Headline, isBehind } from "./verdict.ts";
+import { formatValue, nameValue } from "./words.ts";
 import "./tuning-page.css";
 
 export { loadTopicOf } from "./tuning-topic.tsx";
@@ -57,6 +58,14 @@ export function PageComponent(props: PageProps<"tuning">): ReactNode {
   );
 }
 
+/** "Up to 3 s", while the other runs are behind. It then stays until a pause, because it would otherwise flash every second. */
+function useReach(headline: Headline, data: TuningData, playing: boolean): string | undefined {
+  const [wasShown, setShown] = useState(false);
+  const isShown = isBehind(headline, data) || (wasShown && playing);
+  if (isShown !== wasShown) setShown(isShown);
+  return isShown && headline.untilS !== undefined ? `Up to ${headline.untilS}\u00a0s` : undefined;
+}
+
 function Tuning(props: PageProps<"tuning"> & { readonly data: TuningData }): ReactNode {
   const { data, params, act, select, playing } = props;
   const { variable, variables, evidence } = data;
@@ -66,10 +75,11 @@ function Tuning(props: PageProps<"tuning"> & { readonly data: TuningData }): Rea
   const others = useBand(variable.isLive ? variable.name : null, fixed, Math.floor(data.spanS[1]));
   const { scene, headline } = buildScene(data, others, fixed, scenario);
   const { standings, band } = scene;
+  const reach = useReach(headline, data, playing);
   return (
     <Page label="Tuning">
       <div className="tuning">
-        <Intro {...{ data, headline, scenario, act }} />
+        <Intro {...{ data, headline, reach, scenario, act }} />
         <section className="part-card tuning-plot" aria-label="Plot">
           <select
             aria-label="Variable"
@@ -91,7 +101,7 @@ function Tuning(props: PageProps<"tuning"> & { readonly data: TuningData }): Rea
           />
         </section>
         <div className="tuning-side">
-          {standings && band && <TotalsCard {...{ data, standings, band }} />}
+          {standings && band && <TotalsCard {...{ data, standings, band, reach }} />}
           {variable.isLive && others?.problem != null && (
             <p className="error-text" role="alert">{`The other runs have failed: ${others.problem}`}</p>
           )}
@@ -107,12 +117,14 @@ function Tuning(props: PageProps<"tuning"> & { readonly data: TuningData }): Rea
 interface IntroProps extends Pick<PageProps<"tuning">, "act"> {
   readonly data: TuningData;
   readonly headline: Headline;
+  readonly reach: string | undefined;
   readonly scenario: string;
 }
 
 function Intro({
   data: { offers, isOwnService },
   headline: { sentences, tone },
+  reach,
   scenario,
   act,
 }: IntroProps): ReactNode {
@@ -122,6 +134,7 @@ function Intro({
   return (
     <div className="page-intro tuning-intro" data-tone={tone}>
       <p>
+        {reach && `${reach}: `}
         {sentences[0]} <strong>{sentences[1]}</strong>
       </p>
       {/* The figures change with every second, so a screen reader hears only the verdict. */}
@@ -158,6 +171,7 @@ interface TotalsCardProps {
   readonly data: TuningData;
   readonly standings: Standings;
   readonly band: Pick<Band, "progress" | "isComplete" | "problem" | "untilS">;
+  readonly reach: string | undefined;
 }
 
 interface Row {
@@ -168,21 +182,24 @@ interface Row {
   readonly hint?: string;
 }
 
-/** On a busy machine the other runs fall behind a playing run. From this lag on, the card says how far its totals reach. */
-const LAG_S = 3;
-
 function nameTotals({ standings, data: { objectives } }: TotalsCardProps): string {
   if (standings.unit === "requests") return "Late or failed requests";
   return objectives.length === 1 ? `Misses of “${objectives[0]}”` : "Misses of the objectives";
 }
 
-function listRows({ data: { variable, tuner }, standings, band }: TotalsCardProps): readonly Row[] {
+function listRows({ data, standings, band }: TotalsCardProps): readonly Row[] {
+  const { variable, wasFrozen, alsoTuned } = data;
   const { agents, best, chosen, untuned, builtIn } = standings;
   const noun = nameValue(variable);
   const formatFixed = (run: Standing | null): string =>
     run?.value == null ? "" : formatValue(variable, run.value);
   return [
-    { id: "agents", title: TUNER_TITLES[tuner], run: agents },
+    {
+      id: "agents",
+      title: TUNER_TITLES[findTuner(data)],
+      run: agents,
+      ...(wasFrozen && alsoTuned.length > 0 && { note: `tunes ${listed(alsoTuned)}` }),
+    },
     ...(builtIn ? [{ id: "built-in", title: "Built-in tuner", run: builtIn }] : []),
     {
       id: "best",
@@ -205,9 +222,8 @@ function listRows({ data: { variable, tuner }, standings, band }: TotalsCardProp
 }
 
 function TotalsCard(props: TotalsCardProps): ReactNode {
-  const { standings, band } = props;
+  const { standings, band, reach } = props;
   const { sent, rule } = standings;
-  const isLagging = props.data.spanS[1] - band.untilS >= LAG_S;
   const rows = listRows(props);
   const trialLosses = describeTrialLosses(props.data, standings, band.untilS);
   const most = Math.max(1, ...rows.map(({ run }) => run?.lost ?? 0));
@@ -219,7 +235,7 @@ function TotalsCard(props: TotalsCardProps): ReactNode {
     >
       <header>
         <h3>{nameTotals(props)}</h3>
-        <span className="hint">{isLagging ? `up to ${band.untilS}\u00a0s` : `of ${formatCount(sent)}`}</span>
+        <span className="hint">{reach?.toLowerCase() ?? `of ${formatCount(sent)}`}</span>
       </header>
       <dl>
         {rows.map(({ id, title, run, note, hint }) => (

@@ -1,8 +1,9 @@
 // The headline says who is ahead, whoever that is, and claims nothing that the runs have not shown.
 
 import { expect, test } from "vitest";
+import { judgeTuning } from "#analysis/variants/verdict.ts";
 import { compareRuns } from "./standings.ts";
-import { describePath, describeTrialLosses, describeVerdict, judgeTuning, writeHeadline } from "./verdict.ts";
+import { describePath, describeTrialLosses, describeVerdict, isBehind, writeHeadline } from "./verdict.ts";
 
 const run = (lost, more = {}) => ({ lost, value: null, breaksConstraint: false, goals: [], ...more });
 const standingsOf = (agents, best, untuned) => ({
@@ -60,12 +61,65 @@ test.each([
     "A fixed batch size of 12 is enough here. It lost 1 request, and the agents 2 729.",
   ],
   [
+    "fixed is enough",
+    [0, 0, 900],
+    "A fixed batch size of 12 is enough here. It lost no requests, and neither did the agents.",
+  ],
+  [
+    "fixed is enough",
+    [70, 0, 900],
+    "A fixed batch size of 12 is enough here. It lost no requests, but the agents lost 70.",
+  ],
+  [
+    "tie",
+    [0, 9, 900],
+    "A fixed batch size of 12 does about as well. It lost 9 requests, and the agents lost none.",
+  ],
+  [
+    "pending",
+    [0, null, 0],
+    "The agents lost no requests, and neither did the run without tuning. Fixed values are being tried…",
+  ],
+  [
     "tuning harms",
     [1_190, 0, 0],
     "Tuning did harm here. The agents lost 1 190 requests, against none without tuning.",
   ],
 ])("the headline for “%s”", (verdict, [agents, best, untuned], text) => {
   expect(tell(verdict, standingsOf(agents, best, untuned))).toBe(text);
+});
+
+test("the agents are not charged with a run in which their variable was frozen, but harm is still named", () => {
+  const [released, frozen] = [false, true].map((isFrozen) => ({ ...DATA, wasFrozen: true, isFrozen }));
+  expect(tell("fixed is enough", standingsOf(2_220, 0, 2_694), frozen)).toBe(
+    "The batch size is frozen at 16. This run lost 2 220 requests, and a fixed 12 lost no requests.",
+  );
+  expect(tell("fixed is ahead", standingsOf(2_000, 500, 2_694), released)).toMatch(/ than this run\.$/);
+  expect(tell("tuning harms", standingsOf(900, 0, 0), frozen)).toMatch(/^Tuning did harm here\. This run /);
+});
+
+test("a headline knows when it counts only up to an earlier second", () => {
+  const isBehindAt = (nowS, untilS, sent = 90) => {
+    const data = { ...DATA, spanS: [0, nowS], path: [], trials: [] };
+    const standings = { ...standingsOf(0, null, 0), sent };
+    return isBehind(writeHeadline(data, standings, { ...SUITED, untilS, problem: null }, "run"), data);
+  };
+  expect([isBehindAt(12.6, 3), isBehindAt(4, 3), isBehindAt(3.9, 3), isBehindAt(4, 0, 0)]).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ]);
+});
+
+test("the total of requests is the open run's, unless that has forgotten its first seconds", () => {
+  const untuned = run(0, { sent: 303, seconds: [] });
+  const sentIn = (ends) =>
+    compareRuns(
+      { ...DATA, goals: [], seconds: ends.map((atS) => ({ atS, sent: 100, lost: 0 })) },
+      { unit: "requests", variables: ["size"], untilS: 3, untuned },
+    ).sent;
+  expect([sentIn([1, 2, 3]), sentIn([2, 3])]).toEqual([300, 303]);
 });
 
 test("where nothing is lost, the headline gives what tuning did to the tuned metric", () => {

@@ -1,51 +1,30 @@
-/** Judges the agents against no tuning and the best fixed value, and writes the headline from that verdict. */
+/** Writes the page's headline: the verdict on the agents, or else the variable's path. */
 
 import { formatCount } from "#analysis/figures/numbers.ts";
 import { labelVariable } from "#analysis/narration/variable-wording.ts";
 import type { Band } from "#analysis/variants/band.ts";
-import { isClearlyMore } from "#analysis/variants/chance.ts";
+import {
+  describeTuning,
+  judgeTuning,
+  TUNER_TITLES,
+  type Tuner,
+  type Verdict,
+  type VerdictText,
+} from "#analysis/variants/verdict.ts";
 import { pluralize } from "#beam/base/index.ts";
 import { sumBy } from "#beam/numeric/index.ts";
-import type { TopicOutcome } from "../../../parts/picture/contract.ts";
 import type { TuningData } from "../view/assigns.ts";
 import { compareGoals, losesMoreThanUntuned, type Standings } from "./standings.ts";
-import { formatValue, nameSubject, TUNER_TITLES } from "./words.ts";
+import { formatValue } from "./words.ts";
 
-export type Verdict =
-  | "pending"
-  | "tuning harms"
-  | "agents break a constraint"
-  | "agents keep a constraint"
-  | "fixed keeps a constraint"
-  | "fixed is enough"
-  | "fixed is ahead"
-  | "tie"
-  | "agents are ahead"
-  | "no fixed value suits";
-
-/** Invariant: harm is named as soon as the run without tuning shows it. Every other verdict waits for the best fixed value. */
-export function judgeTuning({ agents, untuned, best }: Standings, band: Pick<Band, "rows">): Verdict {
-  if (untuned?.lost == null) return "pending";
-  if (agents.breaksConstraint && !untuned.breaksConstraint) return "agents break a constraint";
-  const isKeeping = untuned.breaksConstraint && !agents.breaksConstraint;
-  if (isClearlyMore(agents.lost, untuned.lost) && !isKeeping) return "tuning harms";
-  if (best?.lost == null) return "pending";
-  if (best.breaksConstraint && !agents.breaksConstraint) return "agents keep a constraint";
-  if (agents.breaksConstraint && !best.breaksConstraint) return "fixed keeps a constraint";
-  // A period without events has no verdict for any value. Otherwise a blank means that this value's run did not get there.
-  const suits = ({ works }: Band["rows"][number]): boolean =>
-    works.every((one, at) => one ?? band.rows.every((row) => row.works[at] === null));
-  if (isClearlyMore(best.lost, agents.lost))
-    return band.rows.some(suits) ? "agents are ahead" : "no fixed value suits";
-  if (!best.breaksConstraint && band.rows.some((row) => row.value === best.value && suits(row)))
-    return "fixed is enough";
-  return isClearlyMore(agents.lost, best.lost) ? "fixed is ahead" : "tie";
+export interface Headline extends VerdictText {
+  /** The second up to which it counts; absent if it counts nothing. */
+  readonly untilS?: number;
 }
 
-export interface Headline {
-  /** The verdict, and then the figures behind it. */
-  readonly sentences: readonly [string, string];
-  readonly tone: TopicOutcome["tone"];
+/** Who answers for the open run's losses. The agents do not, once their variable has been frozen. */
+export function findTuner({ tuner, wasFrozen }: TuningData): Tuner {
+  return wasFrozen ? "off" : tuner;
 }
 
 /** For a run or a variable without totals. */
@@ -72,20 +51,6 @@ export function describePath({ path, trials, variable, tuner }: TuningData): Hea
   };
 }
 
-const LOSS_WORDS = { requests: ["lost", "request", "requests"], events: ["had", "miss", "misses"] } as const;
-
-/** "lost 1 190 requests". */
-function describeLoss(unit: Standings["unit"], count: number): string {
-  const [verb, one, many] = LOSS_WORDS[unit];
-  return `${verb} ${pluralize(count, one, many).replace(/^\d+/, count === 0 ? "no" : formatCount(count))}`;
-}
-
-/** "lost 48% fewer requests". It says 100% only of a run that lost nothing. */
-function describeLead(unit: Standings["unit"], less: number, more: number): string {
-  const [verb, , many] = LOSS_WORDS[unit];
-  return `${verb} ${less === 0 ? 100 : Math.min(99, Math.round(100 * (1 - less / more)))}% fewer ${many}`;
-}
-
 /**
  * Where the agents lost clearly more than no tuning: how much of their loss fell in the seconds of live trials. It names no cause,
  * and is left out once the run has forgotten its first trials.
@@ -110,70 +75,23 @@ export function describeTrialLosses(
 export function describeVerdict(
   verdict: Verdict,
   standings: Standings,
-  { variable, tuner }: TuningData,
+  data: TuningData,
   period: "day" | "run",
 ): Headline {
-  const { agents, best, untuned, unit } = standings;
-  const [who, subject] = [TUNER_TITLES[tuner], nameSubject(variable)];
-  const fixed = `A fixed ${subject} of ${formatValue(variable, best?.value ?? variable.value)}`;
-  const [own, ofBest, ofUntuned] = [agents.lost, best?.lost ?? 0, untuned?.lost ?? 0];
-  const lost = (count: number): string => describeLoss(unit, count);
-  const fewer = (less: number, more: number): string => describeLead(unit, less, more);
-  const both = `It ${lost(ofBest)}, and ${who.toLowerCase()} ${own === 0 ? "none" : formatCount(own)}.`;
-  const againstUntuned = `${who} ${lost(own)}, against ${ofUntuned === 0 ? "none" : formatCount(ofUntuned)} without tuning.`;
-  // Where a user's service loses nothing either way, the agents' work shows only in the tuned metric.
-  const tuned =
-    own + ofUntuned === 0 && standings.rule == null
-      ? compareGoals(standings).find(({ isTuned }) => isTuned)
-      : undefined;
-  const headlines: Readonly<Record<Verdict, readonly [Headline["tone"], string, string]>> = {
-    pending: [
-      "pending",
-      untuned?.lost == null ? `${who} ${lost(own)}.` : againstUntuned,
-      "Fixed values are being tried…",
-    ],
-    "tuning harms": ["bad", "Tuning did harm here.", againstUntuned],
-    "agents break a constraint": [
-      "bad",
-      "Tuning did harm here.",
-      `${who} broke a constraint that holds without tuning.`,
-    ],
-    "agents keep a constraint": [
-      "good",
-      `The best fixed ${subject} breaks a constraint.`,
-      `${who} kept it, and ${lost(own)}.`,
-    ],
-    "fixed keeps a constraint": [
-      "warning",
-      `${fixed} is ahead so far.`,
-      `It keeps a constraint that ${who.toLowerCase()} broke.`,
-    ],
-    "fixed is enough": tuned
-      ? [
-          "neutral",
-          `${fixed} meets the objectives too.`,
-          `${who}${who.endsWith("s") ? "'" : "'s"} ${tuned.text}.`,
-        ]
-      : ["neutral", `${fixed} is enough here.`, both],
-    "fixed is ahead": [
-      "warning",
-      `${fixed} is ahead so far.`,
-      ofBest === 0 ? both : `It ${fewer(ofBest, own)} than ${who.toLowerCase()}.`,
-    ],
-    tie: ["neutral", `${fixed} does about as well.`, both],
-    "agents are ahead": [
-      "good",
-      `${who} ${tuner === "off" ? "is" : "are"} ahead.`,
-      `${tuner === "off" ? "It" : "They"} ${fewer(own, ofBest)} than the best fixed ${subject}.`,
-    ],
-    "no fixed value suits": [
-      "good",
-      `No fixed ${subject} suits this ${period}.`,
-      `${who} ${fewer(own, ofBest)} than the best one.`,
-    ],
-  };
-  const [tone, ...sentences] = headlines[verdict];
-  return { tone, sentences };
+  const { agents, best, untuned, rule } = standings;
+  const { variable, isFrozen } = data;
+  const losesNothing = agents.lost + (untuned?.lost ?? 0) === 0 && rule == null;
+  return describeTuning(verdict, standings, {
+    ...{ variable, period, tuner: findTuner(data) },
+    best: formatValue(variable, best?.value ?? variable.value),
+    frozenAt: isFrozen ? formatValue(variable, variable.value) : undefined,
+    tunedMetric: losesNothing ? compareGoals(standings).find(({ isTuned }) => isTuned)?.text : undefined,
+  });
+}
+
+/** Whether the headline counts only up to an earlier second than the page shows, because the other runs are behind. */
+export function isBehind({ untilS }: Headline, { spanS }: TuningData): boolean {
+  return untilS !== undefined && untilS < Math.floor(spanS[1]);
 }
 
 /** The verdict, or else the variable's path: before the first request, and where the other runs are missing or have failed. */
@@ -187,5 +105,6 @@ export function writeHeadline(
     return describePath(data);
   const verdict = judgeTuning(standings, band);
   const hasFailed = verdict === "pending" && band.problem !== null;
-  return hasFailed ? describePath(data) : describeVerdict(verdict, standings, data, period);
+  if (hasFailed) return describePath(data);
+  return { ...describeVerdict(verdict, standings, data, period), untilS: band.untilS };
 }

@@ -1,14 +1,10 @@
 /** How the Tuning page names a variable, its values and the steps of its path. */
 
 import type { VariableWords } from "#analysis/narration/variable-wording.ts";
+import { nameSubject } from "#analysis/variants/verdict.ts";
 import type { VariableValue } from "#mabeam/variables/index.ts";
 import { placeText } from "../../../parts/picture/search/scales.ts";
-import type { Step, TuningData } from "../view/assigns.ts";
-
-/** "batch size". A variable whose title is no noun, as a user's often is not, is called "value". */
-export function nameSubject({ title, isLabel }: VariableWords): string {
-  return title === undefined || isLabel ? "value" : title;
-}
+import type { Step } from "../view/assigns.ts";
 
 /** The one word for a value of the variable. */
 export function nameValue(words: VariableWords): "size" | "value" {
@@ -19,12 +15,6 @@ export function nameValue(words: VariableWords): "size" | "value" {
 export function formatValue({ unit }: VariableWords, value: VariableValue): string {
   return `${placeText([value])}${unit === undefined ? "" : `\u00a0${unit}`}`;
 }
-
-export const TUNER_TITLES: Readonly<Record<TuningData["tuner"], string>> = {
-  "built-in": "The agents",
-  "own team": "Your agents",
-  off: "This run",
-};
 
 /** What led to a step, as a label beside it. */
 export function describeStep(words: VariableWords, { cause, value, triedCount }: Step): string {

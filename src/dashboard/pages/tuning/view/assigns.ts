@@ -1,6 +1,7 @@
 /** The assigns of the Tuning page. They describe the open run; what other runs gave is in `Band`. */
 
 import type { SearchData } from "#analysis/trials/search-data.ts";
+import type { Tuner } from "#analysis/variants/verdict.ts";
 import type { GoalLevel } from "#mabeam/platform/index.ts";
 import type { VariableRange } from "#mabeam/tuning/model/index.ts";
 import type { VariableValue } from "#mabeam/variables/index.ts";
@@ -59,6 +60,8 @@ export interface DecisionEvidence {
   readonly proposal: string | null;
   readonly search: SearchData;
   readonly status: SearchStatus;
+  /** Why the agents chose the value. Null for any other change, and if no trial of it is on record. */
+  readonly reason: string | null;
   /** It is about a request that the user has just made. */
   readonly isUsersRequest: boolean;
 }
@@ -70,8 +73,12 @@ export interface TuningData {
   readonly variable: Variable;
   readonly range: VariableRange | undefined;
   readonly isFrozen: boolean;
+  /** Whether it has been frozen at any time. */
+  readonly wasFrozen: boolean;
+  /** The other live variables that have had a trial, as in "the timeout". */
+  readonly alsoTuned: readonly string[];
   /** Who changes the variables. */
-  readonly tuner: "built-in" | "own team" | "off";
+  readonly tuner: Tuner;
   /** Oldest first. The first is the initial value. */
   readonly path: readonly Step[];
   readonly trials: readonly TrialMark[];

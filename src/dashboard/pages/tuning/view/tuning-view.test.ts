@@ -31,6 +31,19 @@ test("a forced value and its rollback each have their cause and their evidence",
   });
 });
 
+test("a freeze is remembered after its release, and only for its own variable", async () => {
+  const tuned = await openTuned([workFeature()], {
+    faults: "at 2 s: freeze size\nat 3 s: release size",
+    parameters: { nodes: 3 },
+  });
+  const read = (variable = "size") =>
+    createTuningView().render(tuned.run, { playing: false }, { variable }).data;
+  tuned.at(1);
+  expect(read().wasFrozen).toBe(false);
+  tuned.at(4);
+  expect([read().isFrozen, read().wasFrozen, read("momentum").wasFrozen]).toEqual([false, true, false]);
+});
+
 test("the times of live trials are the same on every variable's plot, and leave out probations", async () => {
   const tuned = await openTuned([workFeature()], {
     faults: "at 3 s: force size = 90\nat 9 s: propose size = 30",

@@ -3,12 +3,13 @@
 import { readLosses, readLossSeconds } from "#analysis/cluster/losses.ts";
 import { readSurge } from "#analysis/cluster/surge.ts";
 import { joinFaults, listRecent } from "#analysis/faults/fault.ts";
-import { variableWords } from "#analysis/narration/variable-wording.ts";
+import { variableNames, variableWords } from "#analysis/narration/variable-wording.ts";
 import { observedSpec } from "#analysis/run/action-role.ts";
 import { isScripted } from "#analysis/run/input-note.ts";
 import type { Run } from "#analysis/run/run.ts";
 import { isTrainingBesideService, readSearchedVariables } from "#analysis/trials/in-play.ts";
 import { readSearch } from "#analysis/trials/read-search.ts";
+import { wasFrozen } from "#analysis/variants/frozen.ts";
 import { SECOND_US } from "#beam/base/index.ts";
 import {
   listServiceObjectives,
@@ -16,10 +17,13 @@ import {
   ownTeamOf,
   type PlatformParameters,
   readClientFigures,
+  readDecisionFact,
   readFeatureVariable,
   readGoalLevels,
+  readProposals,
   readTeam,
   readTrialsOf,
+  readTuning,
   readVariableValues,
 } from "#mabeam/platform/index.ts";
 import { findProposal, variableOf } from "#mabeam/variables/index.ts";
@@ -30,6 +34,7 @@ import { createSearchReading, type SearchReading } from "../../shared/view/searc
 import { readSearchStatus } from "../../shared/view/search-status.ts";
 import type { Condition, DecisionEvidence, Step, TuningData, Variable } from "./assigns.ts";
 import { readLiveTrials, readPath } from "./path.ts";
+import { describeReason } from "./reason.ts";
 
 /** The present is rounded down to this, so that a playing run sends no more differences than it has to. */
 const AXIS_STEP_US = 100_000;
@@ -64,6 +69,12 @@ function readConditions({ faults, world }: Run, hasTraffic: boolean): readonly C
     fromS: fromUs / SECOND_US,
     toS: toUs && toUs / SECOND_US,
   }));
+}
+
+function listAlsoTuned({ world: { nodes, scenario } }: Run, name: string): readonly string[] {
+  const tried = readTuning(nodes).trials.flatMap(({ source, changes }) => (source === "live" ? changes : []));
+  const others = new Set(tried.flatMap(({ variable }) => (variable === name ? [] : variable)));
+  return [...others].map(variableNames(scenario).subject);
 }
 
 function readTuningData(
@@ -111,6 +122,8 @@ function readTuningData(
     ],
     range: readFeatureVariable(nodes, name)?.range,
     isFrozen: variableOf(readTeam(nodes), name)?.isFrozen === true,
+    wasFrozen: wasFrozen(run, name),
+    alsoTuned: listAlsoTuned(run, name),
     tuner: (parameters as PlatformParameters).tuning === "off" ? "off" : team,
     conditions: readConditions(run, hasTraffic),
     goals: readGoalLevels(nodes),
@@ -150,12 +163,18 @@ function readDecision(
   const focus = decided && { variable, proposal: decided, trial: readTrialsOf(nodes, decided.id).at(-1) };
   const past = focus && readSearch(run, focus);
   if (step === undefined || !focus || !past)
-    return { version: null, proposal, search, status, isUsersRequest };
+    return { version: null, proposal, search, status, isUsersRequest, reason: null };
+  const [fact, [vote]] = [
+    readDecisionFact(nodes, focus.proposal.id),
+    readProposals(nodes, 1, focus.proposal.id),
+  ];
+  const isAgents = step.cause === "agents" || step.cause === "return";
   return {
     version: step.version,
     proposal: step.proposal,
     search: past,
     status: readSearchStatus(run, focus),
     isUsersRequest: false,
+    reason: isAgents && fact?.trial.source === "live" && vote ? describeReason(fact, vote) : null,
   };
 }
