@@ -59,7 +59,7 @@ test("on the day the agents beat every fixed size, and the visitor's line races 
   expect((await readRun(page))?.nowUs).toBe(80_000_000);
 
   await plot.getByRole("button", { name: /^At \d\.\d s: tried \d sizes/ }).press("Enter");
-  await expect(evidence(page)).toContainText(/^Why \d+, at \d\ss\?.*the bigger step\..*was 2/);
+  await expect(evidence(page)).toContainText(/^Why \d+, at \d\ss\?.*within all error budgets.*was 2/);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect.poll(() => listLabelFaults(plot)).toEqual([]);
 });
@@ -84,7 +84,9 @@ test("the visitor's own surge is repeated with fixed values, and one of them is 
 test("while the other runs follow a playing run, the headline says up to which second it counts", async ({
   page,
 }) => {
-  await openPage(page, "#/run/platform?lens=tuning");
+  await openPage(page, "#/run/platform?lens=tuning&t=3");
+  await expect(headline(page)).toHaveText(/^The agents lost /, { timeout: 60_000 });
+  await page.getByRole("button", { name: "Play", exact: true }).click();
   await expect(headline(page)).toHaveText(/^Up to \d+\ss: /, { timeout: 60_000 });
   await page.getByRole("button", { name: "Pause", exact: true }).click();
   await expect(headline(page)).not.toContainText("Up to");

@@ -26,7 +26,7 @@ import { EvidenceCard } from "./evidence-card.tsx";
 import { TuningPicture } from "./plot/tuning-picture.tsx";
 import { buildScene, findSuggestion, findVisitorsValue } from "./scene.ts";
 import { compareGoals, type Standing, type Standings } from "./standings.ts";
-import { describeTrialLosses, findTuner, type Headline, isBehind } from "./verdict.ts";
+import { describeTrialLosses, findTuner, type Headline } from "./verdict.ts";
 import { formatValue, nameValue } from "./words.ts";
 import "./tuning-page.css";
 
@@ -59,11 +59,11 @@ export function PageComponent(props: PageProps<"tuning">): ReactNode {
 }
 
 /** "Up to 3 s", while the other runs are behind. It then stays until a pause, because it would otherwise flash every second. */
-function useReach(headline: Headline, data: TuningData, playing: boolean): string | undefined {
+function useReach(band: Band | null, { spanS }: TuningData, playing: boolean): string | undefined {
   const [wasShown, setShown] = useState(false);
-  const isShown = isBehind(headline, data) || (wasShown && playing);
+  const isShown = (band !== null && band.untilS < Math.floor(spanS[1])) || (wasShown && playing);
   if (isShown !== wasShown) setShown(isShown);
-  return isShown && headline.untilS !== undefined ? `Up to ${headline.untilS}\u00a0s` : undefined;
+  return isShown && band ? `Up to ${band.untilS}\u00a0s` : undefined;
 }
 
 function Tuning(props: PageProps<"tuning"> & { readonly data: TuningData }): ReactNode {
@@ -75,7 +75,7 @@ function Tuning(props: PageProps<"tuning"> & { readonly data: TuningData }): Rea
   const others = useBand(variable.isLive ? variable.name : null, fixed, Math.floor(data.spanS[1]));
   const { scene, headline } = buildScene(data, others, fixed, scenario);
   const { standings, band } = scene;
-  const reach = useReach(headline, data, playing);
+  const reach = useReach(band, data, playing);
   return (
     <Page label="Tuning">
       <div className="tuning">
@@ -123,7 +123,7 @@ interface IntroProps extends Pick<PageProps<"tuning">, "act"> {
 
 function Intro({
   data: { offers, isOwnService },
-  headline: { sentences, tone },
+  headline: { sentences, tone, hasTotals },
   reach,
   scenario,
   act,
@@ -134,7 +134,7 @@ function Intro({
   return (
     <div className="page-intro tuning-intro" data-tone={tone}>
       <p>
-        {reach && `${reach}: `}
+        {hasTotals && reach && `${reach}: `}
         {sentences[0]} <strong>{sentences[1]}</strong>
       </p>
       {/* The figures change with every second, so a screen reader hears only the verdict. */}

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { judgeTuning } from "#analysis/variants/verdict.ts";
 import { compareRuns } from "./standings.ts";
-import { describePath, describeTrialLosses, describeVerdict, isBehind, writeHeadline } from "./verdict.ts";
+import { describePath, describeTrialLosses, describeVerdict, writeHeadline } from "./verdict.ts";
 
 const run = (lost, more = {}) => ({ lost, value: null, breaksConstraint: false, goals: [], ...more });
 const standingsOf = (agents, best, untuned) => ({
@@ -96,20 +96,6 @@ test("the agents are not charged with a run in which their variable was frozen, 
   );
   expect(tell("fixed is ahead", standingsOf(2_000, 500, 2_694), released)).toMatch(/ than this run\.$/);
   expect(tell("tuning harms", standingsOf(900, 0, 0), frozen)).toMatch(/^Tuning did harm here\. This run /);
-});
-
-test("a headline knows when it counts only up to an earlier second", () => {
-  const isBehindAt = (nowS, untilS, sent = 90) => {
-    const data = { ...DATA, spanS: [0, nowS], path: [], trials: [] };
-    const standings = { ...standingsOf(0, null, 0), sent };
-    return isBehind(writeHeadline(data, standings, { ...SUITED, untilS, problem: null }, "run"), data);
-  };
-  expect([isBehindAt(12.6, 3), isBehindAt(4, 3), isBehindAt(3.9, 3), isBehindAt(4, 0, 0)]).toEqual([
-    true,
-    true,
-    false,
-    false,
-  ]);
 });
 
 test("the total of requests is the open run's, unless that has forgotten its first seconds", () => {

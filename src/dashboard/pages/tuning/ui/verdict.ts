@@ -18,8 +18,8 @@ import { compareGoals, losesMoreThanUntuned, type Standings } from "./standings.
 import { formatValue } from "./words.ts";
 
 export interface Headline extends VerdictText {
-  /** The second up to which it counts; absent if it counts nothing. */
-  readonly untilS?: number;
+  /** It rests on the totals, and so reaches only as far as they do. */
+  readonly hasTotals?: true;
 }
 
 /** Who answers for the open run's losses. The agents do not, once their variable has been frozen. */
@@ -89,11 +89,6 @@ export function describeVerdict(
   });
 }
 
-/** Whether the headline counts only up to an earlier second than the page shows, because the other runs are behind. */
-export function isBehind({ untilS }: Headline, { spanS }: TuningData): boolean {
-  return untilS !== undefined && untilS < Math.floor(spanS[1]);
-}
-
 /** The verdict, or else the variable's path: before the first request, and where the other runs are missing or have failed. */
 export function writeHeadline(
   data: TuningData,
@@ -106,5 +101,5 @@ export function writeHeadline(
   const verdict = judgeTuning(standings, band);
   const hasFailed = verdict === "pending" && band.problem !== null;
   if (hasFailed) return describePath(data);
-  return { ...describeVerdict(verdict, standings, data, period), untilS: band.untilS };
+  return { ...describeVerdict(verdict, standings, data, period), hasTotals: true };
 }

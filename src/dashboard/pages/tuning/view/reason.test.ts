@@ -23,7 +23,7 @@ const factOf = (rows, followsLoad, trial = { finding: { kind: "slo" } }) => ({
 });
 
 test.each([
-  ["Of the values tried, it alone met the objectives.", [0, 105], [8, 0.2, 74], true],
+  ["Only this value ended its trial within all error budgets and constraints.", [0, 105], [8, 0.2, 74], true],
   ["Of the values tried, it came closest to the objectives.", [0.1, 105], [8, 0.2, 74], true],
   ["Of the values that met the objectives, it measured best.", [0, 105], [8, 0, 120], false],
   [HELPED, [0, 105], [8, 0, 74], false],

@@ -29,7 +29,9 @@ function describeChoiceOfRepair({ trial, study, agreed }: DecisionFact): string 
   const { excess = 0 } = own;
   const peers = others.filter((one) => (one.excess ?? 0) <= excess);
   if (peers.length === 0)
-    return `Of the values tried, it ${excess === 0 ? "alone met" : "came closest to"} the objectives.`;
+    return excess === 0
+      ? "Only this value ended its trial within all error budgets and constraints."
+      : "Of the values tried, it came closest to the objectives.";
   if (excess > 0) return undefined;
   if (!study.memory?.misses.followsLoad)
     return peers.every(({ loss }) => loss.mean > own.loss.mean)

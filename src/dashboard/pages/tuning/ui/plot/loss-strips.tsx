@@ -7,6 +7,7 @@ import { Label } from "../../../../parts/picture/shapes.tsx";
 import type { Tone } from "../../../../parts/picture/tone.ts";
 import type { LiveTrials } from "../../view/assigns.ts";
 import { losesMoreThanUntuned, type Standing } from "../standings.ts";
+import { findTuner } from "../verdict.ts";
 import type { Layout, Scene } from "./layout.ts";
 
 /** A run's losses, or the times of trials. */
@@ -32,7 +33,7 @@ export function listStrips({ standings, data }: Scene): readonly Strip[] {
   const trials = { title: "on trial", tone: "vote", trials: data.liveTrials, nowS: data.spanS[1] } as const;
   return [
     ...(data.tuner === "built-in" && losesMoreThanUntuned(standings) ? [trials] : []),
-    { title: data.tuner === "off" ? "this run" : "agents", tone: "vote", run: agents },
+    { title: findTuner(data) === "off" ? "this run" : "agents", tone: "vote", run: agents },
     ...(builtIn ? [{ title: "built-in", tone: "neutral", run: builtIn } as const] : []),
     {
       title: best?.value == null ? "best fixed" : `fixed ${placeText([best.value])}`,
