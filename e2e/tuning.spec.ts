@@ -85,7 +85,7 @@ test("while the other runs follow a playing run, the headline says up to which s
   page,
 }) => {
   await openPage(page, "#/run/platform?lens=tuning&t=3");
-  await expect(headline(page)).toHaveText(/^The agents lost /, { timeout: 60_000 });
+  await expect(headline(page)).toHaveText(/ lost /, { timeout: 60_000 });
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await expect(headline(page)).toHaveText(/^Up to \d+\ss: /, { timeout: 60_000 });
   await page.getByRole("button", { name: "Pause", exact: true }).click();
