@@ -52,6 +52,8 @@ test("two runs become slides, of which a page without a picture is shown whole a
 
   await expect(page).toHaveURL(/#\/course\/my-chapter-\w+$/);
   await page.reload();
+  await expect(page.getByText("Saved in this browser.")).toBeVisible();
+  await expect(page.getByText("0 of 10 chapters done")).toBeVisible();
   await button(page, "Present").click();
   await expect(slide(page)).toContainText("My chapter");
   await page.keyboard.press("PageDown");

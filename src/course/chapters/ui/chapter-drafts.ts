@@ -14,7 +14,7 @@ import { mergeEdits } from "../model/edit-chapter.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
 import { findAddedChapter, setAddedChapter } from "./chapter-library.ts";
 import { dismissChapterNotice, showChapterNotice } from "./chapter-notice.ts";
-import { nameChapterFile } from "./my-chapter.ts";
+import { createChapter } from "./my-chapter.ts";
 
 export interface ChapterDraft {
   /** The chapter as it was when the editing began. */
@@ -44,7 +44,7 @@ export function discardDraft(id: string, draft: ChapterDraft): void {
     setDraft(id, draft);
     openCourse({ chapter: id });
   };
-  showChapterNotice(id, `Your changes to ${draft.base.file} were discarded.`, { label: "Undo", press });
+  showChapterNotice(id, "Your changes were discarded.", { label: "Undo", press });
 }
 
 /** Returns the chapter that is now stored, or the draft's mistakes. Figures that were added meanwhile stay at its end. */
@@ -54,7 +54,7 @@ export function saveDraft(id: string, { base, text }: ChapterDraft): ReturnType<
   const stored = findAddedChapter(id) ?? base;
   const merged = text === base.text ? stored.text : mergeEdits(base.text, text, stored.text);
   const isMerged = merged !== undefined && readOwnChapter({ ...stored, text: merged }).ok;
-  const source = isMerged ? { ...stored, text: merged } : { file: nameChapterFile(), text };
+  const source = isMerged ? { ...stored, text: merged } : createChapter(text);
   setAddedChapter(chapterIdOf(source), source);
   setDraft(id, undefined);
   if (!isMerged)

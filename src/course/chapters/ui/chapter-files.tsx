@@ -20,7 +20,7 @@ import { setDraft } from "./chapter-drafts.ts";
 import { assembleCourse, placeInCourse, setAddedChapter } from "./chapter-library.ts";
 import { packChapter } from "./chapter-link.ts";
 import { showChapterNotice } from "./chapter-notice.ts";
-import { type CourseChapter, chaptersStore } from "./course-chapters.ts";
+import { type ChapterSource, type CourseChapter, chaptersStore } from "./course-chapters.ts";
 import { PublishButton } from "./publish-button.tsx";
 
 async function readFile(file: File): Promise<Result<string>> {
@@ -144,14 +144,20 @@ export async function downloadChapter({ file, text, source }: CourseChapter): Pr
   saveFile(file.replace(/.*\//, ""), new Blob([content], { type: "text/markdown" }));
 }
 
-export function AddedNote({ id, source }: { readonly id: string; readonly source: ChapterFile }): ReactNode {
+export function AddedNote({
+  id,
+  source,
+}: {
+  readonly id: string;
+  readonly source: ChapterSource;
+}): ReactNode {
   const remove = (): void => {
     openCourse();
     setAddedChapter(id, undefined);
-    showChapterNotice(id, `${source.file} was removed. Your progress in it is kept.`, {
-      label: "Undo",
-      press: () => setAddedChapter(id, source),
-    });
+    const text = source.isAuthored
+      ? "Your chapter was removed."
+      : `${source.file} was removed. Your progress in it is kept.`;
+    showChapterNotice(id, text, { label: "Undo", press: () => setAddedChapter(id, source) });
   };
   const hidden = CHAPTERS.find((chapter) => chapter.id === id);
   const keepBoth = (): void => {
@@ -162,7 +168,9 @@ export function AddedNote({ id, source }: { readonly id: string; readonly source
   const place = hidden ? `, in place of the built-in chapter “${hidden.title}”` : "";
   return (
     <div className="control-row course-actions">
-      <span className="hint">{`Added to this browser from ${source.file}${place}.`}</span>
+      <span className="hint">
+        {source.isAuthored ? "Saved in this browser." : `Added to this browser from ${source.file}${place}.`}
+      </span>
       <div className="control-row course-actions">
         {hidden && <Button onPress={keepBoth}>Keep both</Button>}
         <Button onPress={() => setDraft(id, { base: source, text: source.text })}>Edit</Button>

@@ -7,9 +7,14 @@ import type { ChapterEntry } from "#catalog/chapter-entry.ts";
 import { CHAPTERS } from "#catalog/chapters.ts";
 import { decodeAddress } from "../model/hosted-files.ts";
 
+export interface ChapterSource extends ChapterFile {
+  /** The user has written it in this browser, so the name of its file means nothing to them, and they do not study it. */
+  readonly isAuthored?: true;
+}
+
 export interface CourseChapter extends ChapterEntry {
   /** Absent from a built-in chapter. Any other's code is not trusted. */
-  readonly source?: ChapterFile;
+  readonly source?: ChapterSource;
   /** It came from a file or a link, so only this browser has it. */
   readonly isAdded?: boolean;
 }
@@ -41,6 +46,11 @@ export const chaptersStore: StoreApi<Course> = createStore<Course>(() => ({
 
 export function useChapters(): readonly CourseChapter[] {
   return useStore(chaptersStore, ({ chapters }) => chapters);
+}
+
+/** The chapters that count towards the reader's progress. */
+export function useStudiedChapters(): readonly CourseChapter[] {
+  return useChapters().filter(({ source }) => !source?.isAuthored);
 }
 
 /** Links also lead to the built-in chapters that the course leaves out. */

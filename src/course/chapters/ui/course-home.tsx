@@ -17,7 +17,7 @@ import { swapAddedChapters } from "./chapter-library.ts";
 import { Mistakes } from "./chapter-offer.tsx";
 import { lengthOf } from "./chapter-page.tsx";
 import { FULL_MARKS, useStandings } from "./chapter-progress.ts";
-import { type CourseChapter, chaptersStore, useChapters } from "./course-chapters.ts";
+import { type CourseChapter, chaptersStore, useStudiedChapters } from "./course-chapters.ts";
 import { withMaths } from "./maths-view.tsx";
 import { ProgressActions } from "./progress-actions.tsx";
 import { PublishButton } from "./publish-button.tsx";
@@ -81,7 +81,7 @@ function MoveEarlier({
 /** The first open section of the furthest chapter with a finished section or a met goal, or else the first chapter that is not done. */
 function GoOn(): ReactNode {
   const standingIn = useStandings();
-  const open = useChapters().filter((chapter) => !standingIn(chapter).isDone);
+  const open = useStudiedChapters().filter((chapter) => !standingIn(chapter).isDone);
   const begun = open.findLast((chapter) => {
     const { doneSections, sectionsWithGoalsMet } = standingIn(chapter);
     return doneSections.length + sectionsWithGoalsMet.length > 0;

@@ -23,7 +23,13 @@ import { readLinkedChapter } from "./chapter-link.ts";
 import { ChapterOffer } from "./chapter-offer.tsx";
 import { ChapterPage } from "./chapter-page.tsx";
 import { useStandings } from "./chapter-progress.ts";
-import { type CourseChapter, chaptersStore, findChapter, useChapters } from "./course-chapters.ts";
+import {
+  type CourseChapter,
+  chaptersStore,
+  findChapter,
+  useChapters,
+  useStudiedChapters,
+} from "./course-chapters.ts";
 import { CourseHome } from "./course-home.tsx";
 import { withMaths } from "./maths-view.tsx";
 import { migrateLinkedTalk, migrateStoredTalk } from "./migrate-talks.ts";
@@ -169,7 +175,7 @@ function Outline({ place, section, isHome }: OutlineProps): ReactNode {
   // On a phone the list is folded, and folds again at each new place.
   const [unfoldedAt, setUnfoldedAt] = useState<CoursePlace>();
   const isUnfolded = unfoldedAt === place;
-  const chapters = useChapters().map((chapter) => ({ ...chapter, ...standingIn(chapter) }));
+  const chapters = useStudiedChapters().map((chapter) => ({ ...chapter, ...standingIn(chapter) }));
   return (
     <nav
       className="course-outline dark-frame"

@@ -82,7 +82,11 @@ function addChapters(talk: readonly (Slide | null)[], title: string) {
   const { parts, isWhole } = writeParts(talk);
   const chapters = parts.map((part) => {
     const id = `talk-${hashText(part.text).slice(0, 6)}`;
-    return { id, slides: part.slides, source: { file: `${id}.md`, text: part.text } };
+    return {
+      id,
+      slides: part.slides,
+      source: { file: `${id}.md`, text: part.text, isAuthored: true as const },
+    };
   });
   const readable = chapters.filter(({ source }) => readOwnChapter(source).ok);
   const fresh = readable.filter(({ id }) => findAddedChapter(id) === undefined);

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 // Chapters that are written in the browser, and the talks of earlier releases that become such chapters.
 import { readFileSync } from "node:fs";
+import { renderHook } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
 import { migratePageId } from "#analysis/retired-pages.ts";
 import { uiStore } from "#dashboard/shell/state/hooks.ts";
@@ -16,6 +17,8 @@ import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
 import { discardDraft, draftsStore, saveDraft } from "./chapter-drafts.ts";
 import { addChapter } from "./chapter-files.tsx";
 import { setAddedChapter, swapAddedChapters } from "./chapter-library.ts";
+import { packChapter, unpackChapter } from "./chapter-link.ts";
+import { useStudiedChapters } from "./course-chapters.ts";
 import { figureOptions, listFigureMistakes } from "./figure-options.ts";
 import { migrateLinkedTalk, migrateStoredTalk } from "./migrate-talks.ts";
 import { addToMyChapter, chooseTarget } from "./my-chapter.ts";
@@ -115,6 +118,21 @@ test.each(["0e92253", "44ec04b5f"])(
     expect([place, stored()]).toEqual([{ chapter: chapterIdOf(source), section: "slide.3" }, [edited]]);
   },
 );
+
+test("a talk and an edited chapter of the user's are no part of the course to study, unless someone else's link brings them", () => {
+  benchStore.setState({ talk: talkOf("44ec04b5f") });
+  migrateStoredTalk();
+  chooseTarget("");
+  addToMyChapter("a", LINK);
+  const [talk, base] = stored();
+  saveDraft(chapterIdOf(base), { base, text: base.text.replace("title: a", "title: b") });
+  addChapter({ ...unpackChapter(packChapter(talk)), id: "received" });
+  const studied = renderHook(useStudiedChapters).result.current;
+  expect([stored().length, studied.filter(({ isAdded }) => isAdded).map(({ id }) => id)]).toEqual([
+    3,
+    ["received"],
+  ]);
+});
 
 test("the figures of a talk's link have the runs, pages and code of its slides", async () => {
   const { link, slides: expected } = released("44ec04b5f/links.json").find((one) => one.slides);

@@ -1,7 +1,6 @@
 /** The chapters that the user writes in this browser: which one gets the next figure, and adding that figure. */
 
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { ChapterFile } from "#analysis/chapter-file.ts";
 import { findCatalogId } from "#catalog/folders.ts";
 import { SCENARIO_OUTLINES } from "#catalog/outlines.ts";
 import { SPAN_US } from "#dashboard/parts/figures/spec.ts";
@@ -17,7 +16,7 @@ import { appendFigure, type LinkedFigure } from "../model/edit-chapter.ts";
 import { chapterIdOf, readOwnChapter } from "../model/own-course.ts";
 import { findAddedChapter, setAddedChapter } from "./chapter-library.ts";
 import { showChapterNotice } from "./chapter-notice.ts";
-import { STORAGE_KEYS } from "./course-chapters.ts";
+import { type ChapterSource, STORAGE_KEYS } from "./course-chapters.ts";
 
 const readTarget = (): string => readText(STORAGE_KEYS.target) ?? "";
 
@@ -31,8 +30,8 @@ export function chooseTarget(id: string): void {
 }
 
 /** The name is random, so that neither another tab's chapter nor a colleague's file is taken for a new version of it. */
-export function nameChapterFile(): string {
-  return `my-chapter-${randomId().slice(0, 5)}.md`;
+export function createChapter(text: string): ChapterSource {
+  return { file: `my-chapter-${randomId().slice(0, 5)}.md`, text, isAuthored: true };
 }
 
 /** It opens at the link's moment. Unless the link has an end, it plays for ten seconds, and for less at a low speed. */
@@ -47,10 +46,7 @@ export function describeLinkedFigure(title: string, link: string): LinkedFigure 
 }
 
 export function addToMyChapter(title: string, link: string): void {
-  const earlier: ChapterFile = findAddedChapter(readTarget()) ?? {
-    file: nameChapterFile(),
-    text: "# My chapter",
-  };
+  const earlier = findAddedChapter(readTarget()) ?? createChapter("# My chapter");
   const source = { ...earlier, text: appendFigure(earlier.text, describeLinkedFigure(title, link)) };
   const chapter = readOwnChapter(source);
   const figures = chapter.ok ? figuresOf(chapter.value) : [];
