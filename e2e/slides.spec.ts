@@ -32,11 +32,13 @@ async function playFigure(page: Page): Promise<void> {
   const hasEnded = slide(page).evaluate(
     (element) =>
       new Promise<void>((resolve) => {
-        let hasPlayed = false;
+        let [hasPlayed, hasSkipped] = [false, false];
         const observer = new MutationObserver(() => {
           const isPlaying = element.querySelector('[aria-label="Pause"]') !== null;
-          if (isPlaying && !hasPlayed) dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown" }));
           hasPlayed ||= isPlaying;
+          if (element.ariaBusy === "true") return;
+          if (isPlaying && !hasSkipped) dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown" }));
+          hasSkipped ||= isPlaying;
           if (!hasPlayed || isPlaying || element.querySelector(".figure-computing") !== null) return;
           observer.disconnect();
           resolve();
@@ -49,20 +51,27 @@ async function playFigure(page: Page): Promise<void> {
   await hasEnded;
 }
 
-/** Presses until what is too long for the slide has been scrolled through. */
-async function scrollThrough(page: Page): Promise<void> {
+/** Presses until what is too long for the slide has been scrolled through. Code that has run is not scrolled again. */
+async function scrollThrough(page: Page, hasRun: boolean): Promise<void> {
   const hasMore = (parts: Element[]): boolean =>
     parts.some(
       (one) =>
         one.scrollHeight - one.clientHeight - one.scrollTop >=
         Number.parseFloat(getComputedStyle(one).fontSize),
     );
-  while (
-    await slide(page)
-      .locator(".slide-body, .program-code, .program-picture, details[open]")
-      .evaluateAll(hasMore)
-  )
-    await page.keyboard.press("PageDown");
+  const parts = `.slide-body, .program-output > pre, .program-picture, details[open]${hasRun ? "" : ", .program-code"}`;
+  await expect(slide(page)).toHaveAttribute("aria-busy", "false");
+  while (await slide(page).locator(parts).evaluateAll(hasMore)) await page.keyboard.press("PageDown");
+}
+
+/** The page sends them in one task, so that no result can arrive between them. */
+async function bounce(page: Page, count: number): Promise<void> {
+  await page.evaluate(async (presses) => {
+    for (let press = 0; press < presses; press++) {
+      dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown" }));
+      await Promise.resolve();
+    }
+  }, count);
 }
 
 for (const file of ["02-supervision.md", "06-raft.md", "08-tuning.md"])
@@ -79,7 +88,7 @@ for (const file of ["02-supervision.md", "06-raft.md", "08-tuning.md"])
       const kind = await slide(page).getAttribute("data-kind");
       // Only code may be too long for its slide.
       if (kind === "elixir" || kind === "exercise" || (await slide(page).locator(".program").count()) > 0)
-        await scrollThrough(page);
+        await scrollThrough(page, false);
       if (kind === "figure") {
         seen.figures++;
         await playFigure(page);
@@ -103,7 +112,7 @@ for (const file of ["02-supervision.md", "06-raft.md", "08-tuning.md"])
         await expect(slide(page).locator("details[open]")).toBeVisible();
       } else expect.soft(await listLabelFaults(slide(page)), `slide ${number}`).toEqual([]);
       if (kind === "exercise" || (await slide(page).locator(".program").count()) > 0)
-        await scrollThrough(page);
+        await scrollThrough(page, true);
       await expect(slide(page).getByRole("alert")).toHaveCount(0);
       await page.keyboard.press("PageDown");
     }
@@ -148,6 +157,7 @@ test("the next figure is ready, a slider leaves Page Down to the clicker, and th
   await editor.press("Backspace");
   await editor.press("PageDown");
   await expect(slide(page).locator(".program-output")).toHaveText("no notes");
+  await expect(slide(page)).toHaveAttribute("aria-busy", "false");
   await editor.press("PageDown");
   await expect(counter(page)).toHaveText("12 / 14");
   await page.keyboard.press("PageUp");
@@ -157,6 +167,93 @@ test("the next figure is ready, a slider leaves Page Down to the clicker, and th
   await expect(counter(page)).toHaveText("11 / 14");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("heading", { name: "A supervisor in Elixir" })).toBeFocused();
+});
+
+test("quick presses skip neither a prediction's answer nor a program's output", async ({ page }) => {
+  await open(page, "#/course/supervision/slide.8");
+  await expect(counter(page)).toHaveText("8 / 14");
+  await bounce(page, 4);
+  await expect(counter(page)).toHaveText("9 / 14");
+  await expect(slide(page).locator(".slide-answer .callout")).toHaveText("Its supervisor ends too");
+  await page.evaluate(() => location.assign("#/course/supervision/slide.11"));
+  await expect(counter(page)).toHaveText("11 / 14");
+  await bounce(page, 3);
+  await expect(slide(page).locator(".program-output")).toHaveText("1 2 1");
+  await expect(counter(page)).toHaveText("11 / 14");
+});
+
+test("the clicker runs a program that was edited after its run, and reaches the end of its diagram and of its output", async ({
+  page,
+}) => {
+  await open(page, "#/course/supervision/slide.11");
+  const [editor, output] = [slide(page).getByRole("textbox"), slide(page).locator(".program-output")];
+  await editor.press("PageDown");
+  await expect(output).toHaveText("1 2 1");
+  await scrollThrough(page, true);
+  await expect(slide(page).locator(".sequence-row").last()).toBeInViewport({ ratio: 0.9 });
+  await expect(slide(page).locator(".sequence-participants")).toBeInViewport({ ratio: 0.9 });
+  await editor.fill((await editor.inputValue()).replace("max_restarts: 3", "max_restarts: 0"));
+  await editor.press("PageDown");
+  await expect(output).toContainText("shutdown");
+  await editor.fill("Enum.each(1..30, &IO.puts/1)");
+  await editor.press("PageDown");
+  await expect(output).toContainText("29 30");
+  await scrollThrough(page, true);
+  await expect(counter(page)).toHaveText("11 / 14");
+  await editor.press("PageDown");
+  await expect(counter(page)).toHaveText("12 / 14");
+});
+
+test("code fills its box, a wrapped line hangs, and a solution's changes are marked and in view", async ({
+  page,
+}) => {
+  await open(page, "#/course/supervision/slide.13");
+  const code = slide(page).locator(".program-code");
+  await expect(code).toHaveCSS("font-size", /^24\./);
+  await page.evaluate(() => location.assign("#/course/tuning/slide.15"));
+  await expect(code).toContainText("Autoscaler");
+  const hangs = await code.locator(".code-line").evaluateAll((lines) =>
+    lines.flatMap((line) => {
+      const range = new Range();
+      range.selectNodeContents(line);
+      const [first, ...pieces] = [...range.getClientRects()] as [DOMRect, ...DOMRect[]];
+      const below = pieces.find(({ top }) => top >= first.bottom);
+      const indentPx =
+        line.textContent.search(/\S/) * 0.6 * Number.parseFloat(getComputedStyle(line).fontSize);
+      return below === undefined ? [] : below.left - first.left > indentPx;
+    }),
+  );
+  expect(new Set(hangs)).toEqual(new Set([true]));
+  // A click below wrapped lines puts the caret where it points.
+  await code
+    .getByText('"app.queue"')
+    .first()
+    .click({ position: { x: 1, y: 5 } });
+  await page.keyboard.type("@");
+  await expect(code.getByRole("textbox")).toHaveValue(/queue = metric\(@"app\.queue"/);
+  await page.keyboard.press("Backspace");
+  await page.keyboard.press("Escape");
+  await scrollThrough(page, false);
+  await playFigure(page);
+  await playFigure(page);
+  for (const rule of ["min(2 * workers, 64)", "max(div(workers, 2), 3)"])
+    await expect(code.locator("mark", { hasText: rule })).toBeInViewport({ ratio: 0.99 });
+  await expect(slide(page)).toContainText("Goal met.");
+  await page.keyboard.press("PageDown");
+  await expect(counter(page)).toHaveText(/^16 /);
+});
+
+test("long notes scroll between the clock and the next step", async ({ page }) => {
+  await open(page, "#/course/supervision/slide.2");
+  await expect(counter(page)).toHaveText("2 / 14");
+  const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
+  await notes.setViewportSize({ width: 640, height: 600 });
+  for (const next of [/^The next press plays the figure/, /The next figure, 2\.2,/]) {
+    for (const part of [notes.getByText("2 / 14"), notes.getByRole("timer"), notes.getByText(next)])
+      await expect(part).toBeInViewport({ ratio: 1 });
+    await expect(notes.getByRole("heading", { name: "Now" })).toBeInViewport();
+    await notes.keyboard.press("PageDown");
+  }
 });
 
 const OWN = `# My talk
@@ -221,6 +318,8 @@ test("in a live class, one press asks the phones, and the press that plays the f
     await expect(slide(page).locator(".slide-answer")).toContainText("Those of b and c");
     expect(await listLabelFaults(page.locator(".slide-show"))).toEqual([]);
     await phone.context().close();
+    // Otherwise the page would try to reach the relay again after it has stopped.
+    await page.goto("about:blank");
   } finally {
     await relay.stop();
   }

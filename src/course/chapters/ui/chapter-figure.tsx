@@ -12,7 +12,7 @@ import {
 } from "react";
 import { useStore } from "zustand";
 import { Choice } from "#dashboard/parts/choice.tsx";
-import { Presses, useCue } from "#dashboard/parts/figures/clicker.ts";
+import { Presses, useCue, useHold } from "#dashboard/parts/figures/clicker.ts";
 import { Figure } from "#dashboard/parts/figures/figure.tsx";
 import { FigureOutcome, FigureTitle } from "#dashboard/parts/figures/figure-parts.tsx";
 import type { FigureHandle } from "#dashboard/parts/figures/handle.ts";
@@ -161,7 +161,7 @@ function LinkFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
   // The figure and the frame ask for the approval only later, when they open the run.
   useLayoutEffect(() => void (code && !isWaiting && approveCode(code)), [code, isWaiting]);
   if (failure !== undefined) return <LoadFailure subject="The figure" failure={failure} />;
-  if (run === undefined) return <div className="chapter-figure-waiting" />;
+  if (run === undefined) return <FigureLoading />;
   if (!run.ok) return <MistakeNote line={block.lines.scenario} cause={run.error} />;
   if (isWaiting && code !== undefined && !isApproved(code)) return <ApprovalCard block={block} />;
   if (run.value.needsPage || lacksPicture)
@@ -176,6 +176,11 @@ function LinkFigure({ block, onEnd }: ChapterFigureProps): ReactNode {
       <LiveFigure {...{ block, onEnd }} onNoPicture={() => setLacksPicture(true)} />
     </>
   );
+}
+
+function FigureLoading(): ReactNode {
+  useHold(true);
+  return <div className="chapter-figure-waiting" />;
 }
 
 /** In the place of a live figure. */
@@ -316,7 +321,7 @@ export function LiveFigure(props: LiveFigureProps): ReactNode {
   }, [handle, isOutdated]);
   const label = isUnnumbered ? undefined : `Figure ${figureNumber(chapter, block.id)}`;
   if (failure !== undefined) return <LoadFailure subject={label ?? "The figure"} failure={failure} />;
-  if (options === undefined) return <div className="chapter-figure-waiting" />;
+  if (options === undefined) return <FigureLoading />;
   if (!options.ok) return <MistakeNote {...options.error} />;
   const ref = (given: FigureHandle | null): void => void (given && give(given));
   const origin = ownText === undefined ? undefined : `${chapter.file}:${block.line}`;

@@ -1,9 +1,18 @@
 /** Code that the reader can change and run in place. A script's output and processes are shown below it. */
 
-import { type CSSProperties, type ReactNode, use, useEffect, useRef, useState } from "react";
+import {
+  type CSSProperties,
+  type ReactNode,
+  use,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { Presses, useCue } from "#dashboard/parts/figures/clicker.ts";
+import { OnSlide, Presses, useCue, useHold } from "#dashboard/parts/figures/clicker.ts";
 import { Button } from "#dashboard/parts/widgets/button.tsx";
 import { ErrorBoundary } from "#dashboard/shell/error-boundary.tsx";
 import { lazyComponent } from "#dashboard/shell/loading/lazy-component.tsx";
@@ -15,13 +24,20 @@ import { publishedVersion } from "#worker/published.ts";
 import type { FigureBlock } from "../model/chapter.ts";
 import { hasAgents, joinFile } from "../model/figure-code.ts";
 import { useChapter } from "./chapter-context.ts";
-import { ElixirCode } from "./elixir-code.tsx";
+import { findChapter, useChapters } from "./course-chapters.ts";
+import { CodeLines } from "./elixir-code.tsx";
 import { Listing } from "./prose-view.tsx";
 import { isPublishedChapter } from "./published-course.ts";
 
 const ProgramPicture = lazyComponent(async () => (await import("./program-picture.tsx")).ProgramPicture, {
   subject: "The picture",
+  placeholder: () => <PictureLoading />,
 });
+
+function PictureLoading(): ReactNode {
+  useHold(true);
+  return null;
+}
 
 interface EditorProps {
   readonly original: string;
@@ -33,9 +49,11 @@ interface EditorProps {
   readonly figure?: FigureBlock;
   /** On each approved Run, it gets the code if that runs in a figure, and undefined if it is a script. */
   readonly onModel: (code: string | undefined) => void;
+  /** The code that the figure runs, if there is one. */
+  readonly modelCode?: string | undefined;
   /** Why the figure's code did not compile, if that is still the code in the editor. */
   readonly problem?: string | undefined;
-  /** On a slide, the first press of the clicker runs it. */
+  /** On a slide, the first press of the clicker runs it, and so does the first after an edit. */
   readonly runsOnPress?: boolean;
 }
 
@@ -49,7 +67,7 @@ interface ModelRun {
 
 interface Model extends ModelRun {
   /** The props that connect the editor and its figure. */
-  readonly editor: Pick<EditorProps, "onModel" | "problem">;
+  readonly editor: Pick<EditorProps, "onModel" | "modelCode" | "problem">;
   readonly figure: { readonly isOutdated: boolean; readonly onCompileError: (problem: string) => void };
 }
 
@@ -62,6 +80,7 @@ export function useModelRun(code: string, startsAtOnce = false): Model {
     ...run,
     editor: {
       onModel: (text) => setRun(({ count }) => ({ text, count: count + 1 })),
+      modelCode: run.text,
       problem: run.text === code ? run.problem : undefined,
     },
     figure: {
@@ -91,7 +110,10 @@ async function runOwnCode(code: string, signal: AbortSignal): Promise<ProgramRes
   return sandbox.ok ? sandbox.value.runInSandbox(code, signal) : { output: sandbox.error, isOk: false };
 }
 
-function useProgram({ code, judge, figure, onModel, runsOnPress }: EditorProps) {
+/** Why a run is aborted when the presenter goes back, which leaves no output. */
+const TAKEN_BACK = "taken back";
+
+function useProgram({ code, judge, figure, onModel, modelCode, runsOnPress }: EditorProps) {
   const { ownText } = useChapter();
   const [result, setResult] = useState<
     ProgramResult & { readonly code: string; readonly verdict: string | undefined }
@@ -112,25 +134,37 @@ function useProgram({ code, judge, figure, onModel, runsOnPress }: EditorProps) 
     const hasWorker = ownText === undefined && publishedVersion() === undefined;
     const answer = await (hasWorker ? runInWorker : runOwnCode)(code, controller.signal);
     setRunning(undefined);
-    setResult({ ...answer, code, verdict: judge?.(answer) });
+    if (controller.signal.reason !== TAKEN_BACK) setResult({ ...answer, code, verdict: judge?.(answer) });
   };
   useCue(
     use(Presses) > 0,
     () => void (runsOnPress && run()),
-    () => setResult(undefined),
+    () => {
+      running?.abort(TAKEN_BACK);
+      setResult(undefined);
+    },
   );
-  return { result, running, isAsking, run };
+  useHold(running !== undefined);
+  const isOutdated = (result?.code ?? modelCode ?? code) !== code;
+  const slide = use(OnSlide);
+  const runEdits = useEffectEvent(() => void run());
+  useLayoutEffect(
+    () => (runsOnPress && isOutdated ? slide?.offerRun(() => runEdits()) : undefined),
+    [slide, runsOnPress, isOutdated],
+  );
+  return { result, running, isAsking, isOutdated, run };
 }
 
 export function Approval({ onApproved }: { readonly onApproved: () => void }): ReactNode {
   const { chapter, ownText = "" } = useChapter();
+  const isAuthored = findChapter(useChapters(), chapter.id)?.source?.isAuthored;
   const approve = (): void => {
     approvedChapters.setState((texts) => [...texts, ownText], true);
     onApproved();
   };
   return (
     <div className="control-row course-actions">
-      <span>{`This code comes from ${chapter.file}. It would run in a sandbox without access to the network or to your browser’s storage.`}</span>
+      <span>{`This code comes from ${isAuthored ? "this chapter" : chapter.file}. It would run in a sandbox without access to the network or to your browser’s storage.`}</span>
       <Button onPress={approve}>Allow this chapter’s code</Button>
     </div>
   );
@@ -154,7 +188,7 @@ export function FoldedCode({
   return (
     <details className="program-folded" open={isPrinting}>
       <summary>{title}</summary>
-      <Listing text={<ElixirCode code={code} />} />
+      <Listing text={<CodeLines code={code} />} />
     </details>
   );
 }
@@ -167,10 +201,24 @@ function findErrorLine(problem: string | undefined, lineCount: number): number |
   return line <= lineCount ? line : undefined;
 }
 
+/** On a slide, the coloured text wraps unlike the field until that has the focus, so the text takes the first click. */
+function moveSelection(text: HTMLElement, field: HTMLTextAreaElement | null): void {
+  const { anchorNode, anchorOffset = 0, focusNode, focusOffset = 0 } = getSelection() ?? {};
+  const countBefore = (node: Node | null | undefined, offset: number): number => {
+    const range = new Range();
+    range.selectNodeContents(text);
+    if (node && text.contains(node)) range.setEnd(node, offset);
+    return range.toString().length;
+  };
+  const ends = [countBefore(anchorNode, anchorOffset), countBefore(focusNode, focusOffset)];
+  field?.focus({ preventScroll: true });
+  field?.setSelectionRange(Math.min(...ends), Math.max(...ends));
+}
+
 export function CodeEditor(props: EditorProps): ReactNode {
   const { original, code, onChange, figure } = props;
   const language = figure?.code?.language === "ts" ? "TypeScript" : "Elixir";
-  const { result, running, isAsking, run } = useProgram(props);
+  const { result, running, isAsking, isOutdated, run } = useProgram(props);
   const [replaced, setReplaced] = useState<string>();
   const field = useRef<HTMLTextAreaElement>(null);
   const actions = useRef<HTMLDivElement>(null);
@@ -188,15 +236,15 @@ export function CodeEditor(props: EditorProps): ReactNode {
   const ofScript = result?.isOk === false && result.code === code ? result.output : undefined;
   const errorLine = findErrorLine(props.problem ?? ofScript, numbers.length);
   return (
-    <div className="program">
+    <div className="program" data-is-outdated={isOutdated}>
       <div
         className="program-code"
         data-lines={numbers.join("\n")}
         data-error-line={errorLine}
         style={{ "--error-line": errorLine } as CSSProperties}
       >
-        <pre aria-hidden="true">
-          <ElixirCode code={`${code}\n`} />
+        <pre aria-hidden="true" onClick={({ currentTarget }) => moveSelection(currentTarget, field.current)}>
+          <CodeLines code={`${code}\n`} original={original} />
         </pre>
         <textarea
           ref={field}

@@ -4,7 +4,7 @@ import { type ReactNode, use, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { Parameters } from "#beam/world/scenario.ts";
 import { ChallengeStatus, type Status } from "#dashboard/parts/challenge-status.tsx";
-import { Presses, useCue } from "#dashboard/parts/figures/clicker.ts";
+import { Presses, useCue, useHold } from "#dashboard/parts/figures/clicker.ts";
 import type { Player } from "#dashboard/parts/figures/player.ts";
 import { type FigureSpec, figureSpec } from "#dashboard/parts/figures/spec.ts";
 import type { VariableAxis } from "#dashboard/parts/picture/search/scales.ts";
@@ -147,9 +147,14 @@ export function GoalPanel({ block, goal, player, isEdited = false }: PanelProps)
     setRefusal(options.ok ? undefined : `${chapter.file}:${options.error.line}: ${options.error.cause}`);
     if (options.ok) await player.playInstead(figureSpec(options.value));
   };
+  const [isOpeningSolution, setIsOpeningSolution] = useState(false);
+  useHold(isOpeningSolution || (attempt.hasBegun && pending.length > 0));
   useCue(
     use(Presses) >= SOLUTION_PRESS && goal.controls.length > 0,
-    () => void choose(goal.solution),
+    () => {
+      setIsOpeningSolution(true);
+      void choose(goal.solution).finally(() => setIsOpeningSolution(false));
+    },
     () => void choose(goal.start),
   );
   const hasChosen = values !== goal.start || isEdited;

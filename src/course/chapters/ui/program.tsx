@@ -13,7 +13,7 @@ import { useChapter } from "./chapter-context.ts";
 import { LiveFigure } from "./chapter-figure.tsx";
 import { changeChapter, courseStore, progressIn } from "./chapter-progress.ts";
 import { CodeEditor, useModelRun } from "./code-editor.tsx";
-import { ElixirCode } from "./elixir-code.tsx";
+import { CodeLines } from "./elixir-code.tsx";
 import { BlockLine, withMaths } from "./maths-view.tsx";
 import { Listing, Words } from "./prose-view.tsx";
 
@@ -107,7 +107,7 @@ export function Exercise({
         <p>
           <Words parts={answer} />
         </p>
-        {coding && <Listing text={<ElixirCode code={coding.solution.code} />} />}
+        {coding && <Listing text={<CodeLines code={coding.solution.code} original={coding.starter} />} />}
       </details>
     </section>
   );

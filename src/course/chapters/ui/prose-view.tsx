@@ -14,6 +14,7 @@ import { directionOf, wordsOf } from "../model/prose.ts";
 import { sectionAt } from "../model/section-ids.ts";
 import { ChapterContext, useChapter } from "./chapter-context.ts";
 import { findChapter, useChapters } from "./course-chapters.ts";
+import { CodeLines } from "./elixir-code.tsx";
 import { Maths } from "./maths-view.tsx";
 import { addressInCourse } from "./published-course.ts";
 import "./prose.css";
@@ -87,7 +88,7 @@ function LinkWords({ href, parts }: Extract<Inline, { readonly kind: "link" }>):
 
 export function Listing({ text }: { readonly text: ReactNode }): ReactNode {
   // biome-ignore lint/a11y/noNoninteractiveTabindex: code that scrolls must be reached by keys
-  return <pre tabIndex={0}>{text}</pre>;
+  return <pre tabIndex={0}>{typeof text === "string" ? <CodeLines code={text} isPlain /> : text}</pre>;
 }
 
 function Table(table: Extract<Prose, { readonly kind: "table" }>): ReactNode {

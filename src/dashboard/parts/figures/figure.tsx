@@ -23,7 +23,7 @@ import { prefetchPage } from "../../shell/navigation/use-page.tsx";
 import { Pace, paceOf } from "../picture/pace.ts";
 import { IsEnlarged, PictureWidth } from "../picture/picture.tsx";
 import { useContainerSize } from "../widgets/use-container-size.ts";
-import { OnSlide, Presses, usePlayCue } from "./clicker.ts";
+import { OnSlide, Presses, useHold, usePlayCue } from "./clicker.ts";
 import { connect } from "./connection.ts";
 import { FigureBar, FigureComputing, FigureOutcome, FigureProblem, FigureTitle } from "./figure-parts.tsx";
 import type { FigureHandle } from "./handle.ts";
@@ -135,6 +135,7 @@ function Contents(
   const width = useContainerSize(ruler, true)?.width;
   const isOnSlide = use(OnSlide) !== null;
   const problem = problemOf(state, topic !== null, origin);
+  useHold(topic === null && problem === undefined);
   // Controls give their own verdict, which the colour of the outcome could contradict.
   const outcome = topic && props.controls ? { ...topic.outcome, tone: "neutral" as const } : topic?.outcome;
   const compileError = hasCompileError(state) ? state.problem : undefined;

@@ -14,6 +14,9 @@ const STYLE = `:root { color-scheme: dark; background: #181c33; color: #eef0fb; 
 body { margin: 0; font: 20px/1.4 system-ui, sans-serif; }
 main { display: grid; grid-template-rows: minmax(0, 1fr) auto; height: 100vh; }
 main > div { padding: 1em; overflow: auto; overflow-wrap: break-word; }
+main > div:has(> .notes-text) { display: grid; grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr); padding-block: 0.6em 0; }
+.notes-text { margin-top: 0.3em; overflow: auto; border-block: 1px solid #282d55; }
+.notes-text + div > * { margin: 0.3em 0 0; }
 header { display: flex; justify-content: space-between; }
 h1, [role=timer] { margin: 0; font-size: 1.2em; font-weight: 600; font-variant-numeric: tabular-nums; }
 h2 { margin: 1em 0 0; color: #6ea2ff; font-size: 0.8em; }

@@ -57,6 +57,30 @@ test("a press waits while the result of a played figure is being computed", () =
   expect(press(deck, "next", 1)).toBe("3.0");
 });
 
+test("a slide that was played waits for each of its results, and Back still works", () => {
+  const deck = new Deck(SLIDES, 2);
+  const releases = [deck.connect(2).hold(), deck.connect(2).hold()];
+  deck.connect(3).hold();
+  expect([press(deck, "next", 2), press(deck, "back", 1), press(deck, "next", 1)]).toEqual([
+    "2.1 2.1",
+    "2.0",
+    "2.1",
+  ]);
+  const places = releases.map((release) => {
+    release();
+    return press(deck, "next", 1);
+  });
+  expect(places).toEqual(["2.1", "3.0"]);
+});
+
+test("a press runs edited code before it plays the solution", () => {
+  const deck = new Deck(SLIDES, 3);
+  deck.next();
+  const run = vi.fn(() => withdraw());
+  const withdraw = deck.connect(3).offerRun(run);
+  expect([press(deck, "next", 2), run.mock.calls.length]).toEqual(["3.1 3.2", 1]);
+});
+
 test("an address beyond the last slide opens that slide, and the next figure is found past other slides", () => {
   const deck = new Deck(SLIDES, 99);
   expect(placeOf(deck)).toBe("3.0");

@@ -11,6 +11,10 @@ export interface DeckState {
   readonly presses: Readonly<Record<number, number>>;
   /** By slide, the player of its figure. */
   readonly players: Readonly<Record<number, Player | undefined>>;
+  /** The index of a slide, once for each result that it waits for. */
+  readonly holds: readonly number[];
+  /** By slide, what runs its code, if that was edited after its last run. */
+  readonly reruns: Readonly<Record<number, (() => void) | undefined>>;
   /** By prediction, the guess that the presenter has entered for the room. */
   readonly guesses: Readonly<Record<string, string>>;
   /** A live class is there. */
@@ -27,6 +31,8 @@ export class Deck {
       index: 0,
       presses: {},
       players: {},
+      holds: [],
+      reruns: {},
       guesses: {},
       canAsk: false,
     }));
@@ -49,12 +55,21 @@ export class Deck {
     return this.slides.findIndex(({ blocks }, at) => at > index && blocks[0]?.kind === "figure");
   }
 
-  /** A figure that still plays goes to its end first, and is awaited there, so that the room never misses a result. */
+  /** The slide has been played or run, and cannot show the result yet. */
+  isWaiting(index: number): boolean {
+    const { presses, holds } = this.store.getState();
+    return (presses[index] ?? 0) > 0 && holds.includes(index);
+  }
+
+  /** A figure that still plays goes to its end first, and each result is awaited, so that the room never misses one. */
   next(): void {
-    const { index, presses, players } = this.store.getState();
-    const [player, given = 0] = [players[index], presses[index]];
-    if (given > 0 && player?.store.getState().targetUs !== undefined) return;
-    if (player?.store.getState().isPlaying) void player.seek(player.store.getState().spec.endUs);
+    const { index, presses, players, reruns } = this.store.getState();
+    const [player, rerun, given = 0] = [players[index], reruns[index], presses[index]];
+    const isComputing =
+      this.isWaiting(index) || (given > 0 && player?.store.getState().targetUs !== undefined);
+    if (given > 0 && rerun !== undefined) rerun();
+    else if (isComputing) return;
+    else if (player?.store.getState().isPlaying) void player.seek(player.store.getState().spec.endUs);
     else if (given < this.listCues(index).length) this.#setPresses(index, given + 1);
     else this.show(index + 1);
   }
@@ -81,16 +96,27 @@ export class Deck {
     this.show(at);
   }
 
-  /** What the figures of a slide are given. */
+  /** What the figures and programs of a slide are given. */
   connect(index: number): FigureSlide {
     const setPlayer = (player: Player | undefined): void =>
       this.store.setState(({ players }) => ({ players: { ...players, [index]: player } }));
+    const setRerun = (run: (() => void) | undefined): void =>
+      this.store.setState(({ reruns }) => ({ reruns: { ...reruns, [index]: run } }));
     return {
       attach(player) {
         setPlayer(player);
         return () => setPlayer(undefined);
       },
       onPlayedByHand: () => this.#setPresses(index, 1),
+      hold: () => {
+        this.store.setState(({ holds }) => ({ holds: [...holds, index] }));
+        return () =>
+          this.store.setState(({ holds }) => ({ holds: holds.toSpliced(holds.indexOf(index), 1) }));
+      },
+      offerRun(run) {
+        setRerun(run);
+        return () => setRerun(undefined);
+      },
     };
   }
 

@@ -47,41 +47,46 @@ export function SlideNotes({
   readonly startedMs: number;
 }): ReactNode {
   const { chapter } = useChapter();
-  const { index, presses, players } = useStore(deck.store);
+  const { index, presses, players, reruns } = useStore(deck.store);
   const { before, after } = deck.slides[index] as Slide;
   const [cues, given] = [deck.listCues(index), presses[index] ?? 0];
-  const cue = cues[given];
+  const cue = reruns[index] === undefined ? cues[given] : "run";
   const nextFigure = deck.findNextFigure(index);
   const [figure, player] = [deck.slides[nextFigure]?.blocks[0], players[nextFigure]];
   const [earlier, later] =
     cues[0] === "play" ? ["Before it plays", "After it plays"] : ["Before", "Afterwards"];
-  const header = useRef<HTMLElement>(null);
+  const text = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each press brings the notes that are due into view
   useEffect(() => {
-    header.current?.scrollIntoView({ block: "nearest" });
-    header.current?.parentElement?.querySelector("[data-is-now=true]")?.scrollIntoView({ block: "nearest" });
+    text.current?.scrollTo(0, 0);
+    text.current?.querySelector("[data-is-now=true]")?.scrollIntoView({ block: "nearest" });
   }, [index, given]);
   return (
     <>
-      <header ref={header}>
+      <header>
         <h1>{`${index + 1} / ${deck.slides.length}`}</h1>
         <Clock startedMs={startedMs} />
       </header>
-      {cues.length === 0 ? (
-        <Notes title="Now" notes={[...before.notes, ...after.notes]} isNow />
-      ) : (
-        <>
-          <Notes title={earlier} notes={before.notes} isNow={given === 0 || after.notes.length === 0} />
-          <Notes title={later} notes={after.notes} isNow={given > 0} />
-        </>
-      )}
-      <h2>Next</h2>
-      <p>
-        {cue === undefined ? describeSlide(deck.slides[index + 1]) : CUES[cue]}{" "}
-        {figure?.kind === "figure" && player && (
-          <Readiness player={player} name={`The next figure, ${figureNumber(chapter, figure.id)},`} />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: notes that scroll must be reached by keys */}
+      <div ref={text} className="notes-text" tabIndex={0}>
+        {cues.length === 0 ? (
+          <Notes title="Now" notes={[...before.notes, ...after.notes]} isNow />
+        ) : (
+          <>
+            <Notes title={earlier} notes={before.notes} isNow={given === 0 || after.notes.length === 0} />
+            <Notes title={later} notes={after.notes} isNow={given > 0} />
+          </>
         )}
-      </p>
+      </div>
+      <div>
+        <h2>Next</h2>
+        <p>
+          {cue === undefined ? describeSlide(deck.slides[index + 1]) : CUES[cue]}{" "}
+          {figure?.kind === "figure" && player && (
+            <Readiness player={player} name={`The next figure, ${figureNumber(chapter, figure.id)},`} />
+          )}
+        </p>
+      </div>
     </>
   );
 }

@@ -23,6 +23,7 @@ import { takeOverStaticPage } from "../static-page.ts";
 import { useTeachOnCourseHome } from "../teach-figure.ts";
 import { Deck } from "./deck.ts";
 import { SlideNotes } from "./slide-notes.tsx";
+import { scrollSlide } from "./slide-overflow.ts";
 import { SlideView } from "./slide-view.tsx";
 import "./slides.css";
 
@@ -44,23 +45,6 @@ function listOfflineParts(chapter: Chapter): readonly string[] {
     ...(needsSandbox(chapter) ? ["elixir", "sandbox", "sandbox_elixir"] : []),
     ...(formulasOf(chapter).length > 0 ? ["maths"] : []),
   ];
-}
-
-/** Scrolls what is too long for the slide, and returns whether there was more of it. */
-function scrollSlide(by: 1 | -1): boolean {
-  const parts = [
-    ...document.querySelectorAll(
-      `${CURRENT} :is(.slide-body, .program-code, .program-picture, details[open])`,
-    ),
-  ];
-  return (by > 0 ? parts : parts.toReversed()).some((part) => {
-    const { scrollTop, scrollHeight, clientHeight } = part;
-    const hiddenPx = by > 0 ? scrollHeight - clientHeight - scrollTop : scrollTop;
-    // Less than a line is only padding.
-    if (hiddenPx < Number.parseFloat(getComputedStyle(part).fontSize)) return false;
-    part.scrollBy(0, by * 0.85 * clientHeight);
-    return part.scrollTop !== scrollTop;
-  });
 }
 
 const focusSlide = (): void => document.querySelector<HTMLElement>(CURRENT)?.focus({ preventScroll: true });
@@ -89,8 +73,11 @@ function useControls(deck: Deck, chapter: Chapter) {
   const [notesPlace, toggleNotes] = useNotesPlace();
   const [usesMouse, setUsesMouse] = useState(true);
   const turn = (by: 1 | -1): void => {
-    const { index, presses } = deck.store.getState();
-    if (by > 0 ? scrollSlide(by) : presses[index] === 0 && scrollSlide(by)) return;
+    const { index, presses, reruns } = deck.store.getState();
+    const [slide, hasRun] = [document.querySelector(CURRENT), presses[index] !== 0];
+    // The output of code that was edited since is not worth scrolling through.
+    const canScroll = by > 0 ? reruns[index] === undefined : !hasRun;
+    if (slide !== null && canScroll && scrollSlide(slide, by, hasRun)) return;
     if (by > 0) deck.next();
     else deck.back();
   };

@@ -5,7 +5,6 @@ import { type CSSProperties, type ReactNode, useEffect, useMemo, useState } from
 import { useStore } from "zustand";
 import { OnSlide, Presses } from "#dashboard/parts/figures/clicker.ts";
 import type { Player } from "#dashboard/parts/figures/player.ts";
-import type { Block } from "../../model/chapter.ts";
 import { directionOf, wordsOf } from "../../model/prose.ts";
 import { countWords, type Slide } from "../../model/slides.ts";
 import { BlockView } from "../block-view.tsx";
@@ -13,6 +12,7 @@ import { useChapter } from "../chapter-context.ts";
 import { BlockLine, withMaths } from "../maths-view.tsx";
 import { Words } from "../prose-view.tsx";
 import type { Deck } from "./deck.ts";
+import { fitCode } from "./slide-overflow.ts";
 import { QuestionSlide, SlideAnswer } from "./slide-prediction.tsx";
 
 interface SlideProps {
@@ -23,25 +23,9 @@ interface SlideProps {
   readonly isNext: boolean;
 }
 
-function findCode(block: Block | undefined): string | undefined {
-  if (block?.kind === "elixir") return block.code;
-  if (block?.kind === "listing") return block.text;
-  if (block?.kind === "exercise")
-    return [block.coding?.starter ?? "", block.coding?.solution.code ?? ""].sort(
-      (a, b) => b.length - a.length,
-    )[0];
-  return block?.kind === "figure" ? block.code?.text : undefined;
-}
-
-/** The style sheet sizes a slide's code and text by these. */
+/** The style sheet sizes a long list by its words. */
 function measureSlide({ blocks, leadIn }: Slide): CSSProperties {
-  const words = Math.max(1, countWords(leadIn ? [leadIn, ...blocks] : blocks));
-  const lengths = (findCode(blocks[0]) ?? "").split("\n").map(({ length }) => length);
-  return {
-    "--lines": lengths.length,
-    "--columns": Math.max(1, ...lengths),
-    "--words": words,
-  } as CSSProperties;
+  return { "--words": Math.max(1, countWords(leadIn ? [leadIn, ...blocks] : blocks)) } as CSSProperties;
 }
 
 /** Whether the figure has shown its result since the presenter played it. */
@@ -62,6 +46,7 @@ export function SlideView({ deck, index, isCurrent, isNext }: SlideProps): React
   const slide = deck.slides[index] as Slide;
   const presses = useStore(deck.store, (state) => state.presses[index] ?? 0);
   const player = useStore(deck.store, (state) => state.players[index]);
+  const isWaiting = useStore(deck.store, () => deck.isWaiting(index));
   const figureSlide = useMemo(() => deck.connect(index), [deck, index]);
   const isReserved = isCurrent || isNext;
   useEffect(() => (isReserved ? player?.reserve() : undefined), [player, isReserved]);
@@ -72,7 +57,9 @@ export function SlideView({ deck, index, isCurrent, isNext }: SlideProps): React
   const title = isFigure ? block.title : wordsOf(slide.heading);
   return (
     <section
+      ref={fitCode}
       className="chapter slide"
+      aria-busy={isWaiting}
       aria-label={`Slide ${index + 1}`}
       data-kind={kind}
       style={measureSlide(slide)}
