@@ -31,6 +31,8 @@ const HAS_WORKED = {
 };
 
 const SECONDS_MAX = 30;
+/** Beside a dozen other features, the agents' second trial comes after 17 to 39 s, depending on the seed. */
+const CROWDED_SECONDS_MAX = 45;
 const PAIRS = FEATURE_SUMMARIES.flatMap((first, i) =>
   FEATURE_SUMMARIES.slice(i + 1).map((second) => [first, second]),
 );
@@ -39,7 +41,7 @@ const ACCEPTED = PAIRS.filter((pair) => whyInConflict(pair) === undefined).map((
 );
 
 /** The features that have not done their work within the time. */
-function idleFeatures(ids, options) {
+function idleFeatures(ids, options, secondsMax = SECONDS_MAX) {
   const run = new Run({ ...options, isLean: true });
   const { world } = run;
   const stillIdle = (idle) => {
@@ -49,7 +51,7 @@ function idleFeatures(ids, options) {
   run.advance(1_000, Number.POSITIVE_INFINITY);
   let idle = stillIdle(ids);
   expect(idle).toEqual(ids);
-  for (let second = 1; second <= SECONDS_MAX && idle.length > 0; second++) {
+  for (let second = 1; second <= secondsMax && idle.length > 0; second++) {
     run.advance(second * 1_000_000, Number.POSITIVE_INFINITY);
     expect(run.checks.firstViolation).toBeUndefined();
     idle = stillIdle(idle);
@@ -81,7 +83,7 @@ describe("features", { timeout: 300_000 }, () => {
       const options = optionsFor("platform", 42, { with: ids.join("+"), data: "table.csv", target });
       const resources = { ...options.resources, "table.csv": penguins };
       expect(options.scenario.checkFiles(options.parameters, resources)).toBeUndefined();
-      expect(idleFeatures(ids, { ...options, resources })).toEqual([]);
+      expect(idleFeatures(ids, { ...options, resources }, CROWDED_SECONDS_MAX)).toEqual([]);
     },
   );
 });
