@@ -65,7 +65,8 @@ export const PLATFORM_PLACES: readonly Place[] = [
   platformPage("Registry"),
   platformPage("Consensus"),
   platformPage("Events"),
-  platformPage("Tuning"),
+  // The plot is drawn after the rest of the page.
+  { ...platformPage("Tuning"), sign: (page) => page.getByRole("button", { name: /^At [\d.]+\ss: chose/ }) },
   {
     name: "Type a value",
     async open(page) {
