@@ -69,13 +69,14 @@ export function noticeConnect(world: Connected, a: number, b: number, inputSeq: 
   peerUp(right, a, INPUT_NODE, inputSeq);
 }
 
-/** Schedules the other nodes' reconnection to a restarted node. */
+/** Schedules the other nodes' reconnection to a restarted node. A peer that has not noticed its crash yet does so now. */
 export function scheduleConnects(world: Connected, node: Node, inputSeq: number): void {
   world.outages.add({ atUs: world.nowUs, node: node.index, peer: null, isOver: true, inputSeq });
   if (world.distribution !== undefined) return;
-  everyOther(world, node, (b) =>
-    world.controls.schedule(world.nowUs + CONNECT_US, { kind: "connect", a: node.index, b, inputSeq }),
-  );
+  everyOther(world, node, (b) => {
+    peerDown(world.nodes[b] as Node, node.index, INPUT_NODE, inputSeq);
+    world.controls.schedule(world.nowUs + CONNECT_US, { kind: "connect", a: node.index, b, inputSeq });
+  });
 }
 
 /** Cuts or heals one direction of a link. The two ends notice it later. */

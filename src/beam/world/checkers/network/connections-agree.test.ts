@@ -13,8 +13,8 @@ function violationAfter(plan: string, defects: string[] = []) {
   return run.checks.firstViolation?.checker;
 }
 
-it("two crashes that are each noticed in time are no violation", () => {
-  expect(violationAfter("at 1 s: crash n2 for 60 ms\nat 1.3 s: crash n2")).toBeUndefined();
+it.each([10, 60])("a crash of %i ms and a later one are no violation", (ms) => {
+  expect(violationAfter(`at 1 s: crash n2 for ${ms} ms\nat 1.3 s: crash n2`)).toBeUndefined();
 });
 
 it("a crash that nobody notices is one", () => {

@@ -13,7 +13,7 @@ import type { ChangeDetector } from "../subscriptions.ts";
 import { watch } from "../watch.ts";
 
 const LOOK_EVERY_US = 100_000;
-/** A node that is back before its crash was noticed is connected on one side only until then. */
+/** The peers of a crashed node stay connected to it until they notice. */
 const GRACE_US = 200_000;
 
 export const connectionsAgree: Checker = {
