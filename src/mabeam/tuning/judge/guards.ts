@@ -9,6 +9,7 @@ import {
   type Estimate,
   eventsIn,
   excessOf,
+  excessOverBudgets,
   hasMoreBad,
   isClearlyMissed,
   isMissed,
@@ -33,6 +34,9 @@ const RATES_ALIKE = 0.15;
 
 /** The standard deviations by which too many events must be beyond the limit of a quantile. */
 const SHARE_Z = 3;
+
+/** So many windows show the state in which a node began a trial. */
+const LAST_WINDOWS = 2;
 
 /** A node counts as cured once it would have had so many bad events at its earlier rate. */
 const AVOIDED_MIN = 4;
@@ -118,6 +122,30 @@ export function repairedSlo(
   return slo && findingOf(slo, outcomesIn(slo, control), outcomesIn(slo, tested));
 }
 
+/** Whether the tested nodes met every SLO just before their values changed, and did clearly better than the others even then. */
+export function hadRecovered(
+  slos: readonly Slo[],
+  before: readonly Reading[],
+  tested: readonly Reading[],
+): boolean {
+  const last = byNode(before).flatMap((own) => own.slice(-LAST_WINDOWS));
+  const own = last.filter(({ node }) => tested.some((one) => one.node === node));
+  const others = last.filter((one) => !own.includes(one));
+  return excessOverBudgets(slos, own) === 0 && repairedSlo(slos, own, others) !== undefined;
+}
+
+/** A leased node that has just recovered is compared with its time since then. Otherwise its recovery would count as a gain. */
+export function sinceRecovery(
+  slos: readonly Slo[],
+  before: readonly Reading[],
+  leased: readonly number[],
+): readonly Reading[] {
+  const outdated = byNode(before.filter(({ node }) => leased.includes(node)))
+    .filter((own) => excessOverBudgets(slos, own) > 0 && hadRecovered(slos, before, own))
+    .flatMap((own) => own.slice(0, -LAST_WINDOWS));
+  return before.filter((one) => !outdated.includes(one));
+}
+
 /**
  * An SLO that one of the tested nodes missed while the others met it, and has met since its values changed. The other nodes
  * cannot show such harm, so the node is compared with its own past.
@@ -133,7 +161,7 @@ export function curedOnOneNode(
     for (const own of byNode(tested)) {
       const past = before.filter(({ node }) => node === own[0]?.node);
       const [old, next] = [outcomesIn(slo, past), outcomesIn(slo, own)];
-      const wasOngoing = isMissed(slo, old) && isOverBudget(slo, outcomesIn(slo, past.slice(-2)));
+      const wasOngoing = isMissed(slo, old) && isOverBudget(slo, outcomesIn(slo, past.slice(-LAST_WINDOWS)));
       const stoodOut = hasMoreBad(old, outcomesIn(slo, [...usual, ...readingsIn(rounds, "control")]));
       const isCured = !isOverBudget(slo, next) && badShare(old) * eventsIn(next) >= AVOIDED_MIN;
       if (wasOngoing && stoodOut && isCured) return findingOf(slo, old, next);

@@ -20,6 +20,7 @@ export {
   shownRounds,
   UNDECIDED,
 } from "./evidence.ts";
+export { sinceRecovery } from "./guards.ts";
 export { judgeHoldback } from "./holdback.ts";
 export { judgeProbation } from "./probation.ts";
 export { isCure, judgeReturn, judgeWide } from "./rescue.ts";

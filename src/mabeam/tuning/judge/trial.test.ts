@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { ANSWERED, caseOf, firstVerdict, roundsOf, STUDY } from "../testkit/index.ts";
+import { ANSWERED, caseOf, firstVerdict, roundsOf, STUDY, windowsOf } from "../testkit/index.ts";
 import { judgeAftermath } from "./aftermath.ts";
+import { sinceRecovery } from "./guards.ts";
 import { isCure, judgeReturn, judgeWide } from "./rescue.ts";
 import { judgeTrial } from "./trial.ts";
 
@@ -100,6 +101,25 @@ test.each([
   ],
 ])("%s", (_what, before, course, expected) => {
   expect(firstVerdict((rounds) => judgeTrial(caseOf(before, rounds, course), true))).toMatchObject(expected);
+});
+
+/** All nodes were overloaded, and the trial's two have been at `level` for the last so many windows before it. */
+function afterRecovery(windows, level, rounds, course) {
+  const before = windowsOf(8, OVERLOAD).map((one, at) =>
+    one.node < 2 && at >= 5 * (8 - windows) ? windowsOf(8, level)[at] : one,
+  );
+  return caseOf(OVERLOAD, rounds, course, { before: sinceRecovery([ANSWERED], before, [0, 1]) });
+}
+
+test.each([
+  ["search", (given) => judgeTrial(given, true)],
+  ["wide trial", (given) => judgeWide(given, STUDY, false)],
+  ["return", (given) => judgeReturn(given, STUDY, { patienceUs: 0 })],
+])("a %s gets no credit for nodes that had recovered before it began", (_what, judge) => {
+  const verdictAfter = (windows, level) =>
+    firstVerdict((rounds) => judge(afterRecovery(windows, level, rounds, () => [100, OVERLOAD])));
+  for (const windows of [2, 4, 7]) expect(verdictAfter(windows, 100).verdict).not.toBe("better");
+  expect(verdictAfter(4, { ms: 100, bad: 10 })).toMatchObject({ verdict: "better", ...slo(false) });
 });
 
 /** All nodes are twice as slow in the first two seconds, under this load. The candidate is a little slower than that. */

@@ -38,6 +38,7 @@ import {
 } from "./evidence.ts";
 import {
   breaksConstraint,
+  hadRecovered,
   harmedSlo,
   isFurtherBeyond,
   lacksMargin,
@@ -140,6 +141,7 @@ function slosMetOnlyOnTrial(given: Case, rounds: readonly Round[]): readonly Slo
 /** Whether the candidate improves a missed SLO. A small share of few requests shows only over all rounds and the time before. */
 export function repairOf(given: Case): Repair | undefined {
   const rounds = settledRounds(given.during, given.delayUs, 0);
+  if (hadRecovered(given.slos, given.before, readingsIn(rounds, "trial"))) return undefined;
   const recent = recentRepair(given);
   if (recent !== undefined || rounds.length < ROUNDS_MIN.harmless) return recent;
   const usual = [...given.before, ...readingsIn(rounds, "control")];

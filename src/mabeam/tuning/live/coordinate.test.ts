@@ -109,3 +109,23 @@ test("a return to the good values starts before the nodes of earlier trials have
   const loop = { ...LOOP, nodes: 3, studies: [LOOP.studies[0]] };
   expect(stepTrial(ctx, loop, situation)?.kind).toBe("launch");
 });
+
+test("a leased node that has just recovered keeps only its windows since then", () => {
+  const heard = [0, 1, 2].map((node) => ({
+    node,
+    windows: [0, 1, 2, 3, 4, 5].map((at) => {
+      const bad = node === 0 && at >= 4 ? 0 : 30;
+      return {
+        ...{ startUs: 7_000_000 + at * 500_000, endUs: 7_500_000 + at * 500_000 },
+        ...{ point: { size: 8, pool: 1 }, changedUs: {}, values: { ms: 100 } },
+        outcomes: { answered: { good: 40 - bad, bad } },
+      };
+    }),
+  }));
+  const changes = [{ variable: "size", baseValue: 8, value: 12 }];
+  const trial = { number: 1, study: "size", purpose: "vote", startedUs: null, leased: [0], changes };
+  const view = { variables: { size: SIZE, pool: POOL }, [TUNING]: NO_TUNING };
+  const ctx = { systemTimeUs: () => 10_000_000, draw: () => 1, hasDefect: () => false };
+  const { before } = stepTrial(ctx, { ...LOOP, slos: [ANSWERED] }, { view, trial, heard, waitedUs: 0 });
+  expect([0, 1, 2].map((node) => before.filter((one) => one.node === node).length)).toEqual([2, 6, 6]);
+});
