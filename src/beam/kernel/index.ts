@@ -64,6 +64,7 @@ export { NODE_NAMES, Node } from "./node.ts";
 export {
   breakLinksTo,
   crashNode,
+  dropSignalsFrom,
   exitFromOutside,
   pauseNode,
   peerDown,

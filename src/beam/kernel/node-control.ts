@@ -55,6 +55,13 @@ export function peerDown(node: Node, peer: number, causeNode: number, causeSeq: 
   tellWatchers(node, ["nodedown", node.peerName(peer)], seq);
 }
 
+/** Drops the signals under way from `peer`, which must not arrive after the loss of their connection has been reported. */
+export function dropSignalsFrom(node: Node, peer: number): void {
+  const kept = node.inbound.entries().filter(({ fromNode }) => fromNode !== peer);
+  node.lostInCrash += node.inbound.size - kept.length;
+  node.inbound.load(kept);
+}
+
 /** Ends the links and monitors between this node and `peer` with `noconnection`, because of the event `seq`. */
 export function breakLinksTo(node: Node, peer: number, seq: number): void {
   for (const process of node.processes()) {

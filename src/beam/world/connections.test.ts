@@ -1,46 +1,59 @@
 import { expect, test } from "vitest";
-import { receive } from "../kernel/index.ts";
+import { receive, receiveWithin } from "../kernel/index.ts";
 import { scriptOf } from "./fault-script.ts";
 import { World } from "./world.ts";
 
-/** The first node watches the second, and its process. */
+/** The second node sends the others a message at 990 ms, and they watch it. */
 function* main(ctx) {
   ctx.register("main", ctx.self);
-  if (ctx.node === 0) {
+  if (ctx.node !== 1) {
     ctx.monitorNodes(true);
     ctx.monitor({ name: "main", node: 1 });
+  } else if (ctx.nodeIncarnation === 1) {
+    yield* receiveWithin(990_000, () => false);
+    for (const node of [0, 2]) ctx.send({ name: "main", node }, ["last", "words"]);
   }
   for (;;) ctx.emit("heard", yield* receive());
 }
 
-function heardAfter(plan) {
+/** What the first and the third node hear. */
+function heardAfter(plan, latencyUs = 1_000) {
   const scenario = {
-    ...{ id: "watch", title: "", summary: "", defaultSpeed: 1, nodes: 2, schedulers: 1, handlerCostUs: 0 },
-    link: { latencyUs: { kind: "constant", value: 1_000 }, minUs: 1_000, lossPpm: 0 },
+    ...{ id: "watch", title: "", summary: "", defaultSpeed: 1, nodes: 3, schedulers: 1, handlerCostUs: 0 },
+    link: { latencyUs: { kind: "constant", value: latencyUs }, minUs: 1_000, lossPpm: 0 },
     ...{ parameters: [], resources: [], checkers: [], script: scriptOf(plan) },
     code: () => [{ name: "t", functions: { main } }],
     boot: () => ["t", "main", []],
   };
   const world = new World({ scenario, seed: 1, parameters: {}, resources: {} });
-  const heard = [];
-  world.nodes[0].onEmit = (...event) => heard.push(event.find(Array.isArray));
+  const heard = [0, 2].map((node) => {
+    const own = [];
+    world.nodes[node].onEmit = (...event) => own.push(event.find(Array.isArray));
+    return own;
+  });
   world.runUntil(3_000_000, 1_000);
-  return heard.map((message) => `${message[0]} ${message.at(-1)}`);
+  return heard.map((own) => own.map((message) => `${message[0]} ${message.at(-1)}`));
 }
 
+const RESTART = ["DOWN noconnection", "nodedown n2", "nodeup n2"];
+
 test.each([1, 29, 30, 40, 50, 60, 500])("peers notice a crash that lasts %i ms", (ms) => {
-  expect(heardAfter(`at 1 s: crash n2 for ${ms} ms`)).toEqual([
-    "DOWN noconnection",
-    "nodedown n2",
-    "nodeup n2",
-  ]);
+  const expected = ["last words", ...RESTART];
+  expect(heardAfter(`at 1 s: crash n2 for ${ms} ms`)).toEqual([expected, expected]);
 });
 
 test("peers notice each of two quick restarts", () => {
-  expect(heardAfter("at 1 s: crash n2 for 5 ms\nat 1.03 s: crash n2 for 5 ms").slice(1)).toEqual([
-    "nodedown n2",
-    "nodeup n2",
-    "nodedown n2",
-    "nodeup n2",
-  ]);
+  const [heard] = heardAfter("at 1 s: crash n2 for 5 ms\nat 1.03 s: crash n2 for 5 ms");
+  expect(heard).toEqual(["last words", ...RESTART, "nodedown n2", "nodeup n2"]);
+});
+
+test.each([
+  [1, 30_000],
+  [500, 80_000],
+])("no message arrives after the notice of a crash of %i ms, at a latency of %i µs", (ms, latencyUs) => {
+  expect(heardAfter(`at 1 s: crash n2 for ${ms} ms`, latencyUs)).toEqual([RESTART, RESTART]);
+});
+
+test("a message that arrives before the notice is delivered", () => {
+  expect(heardAfter("at 1 s: crash n2 for 500 ms", 30_000)[0]).toEqual(["last words", ...RESTART]);
 });

@@ -5,7 +5,7 @@
  * that it can be watched). They notice a crash sooner, because the peer's host closes the connection.
  */
 
-import { crashNode, INPUT_NODE, type Node, peerDown, peerUp } from "../kernel/index.ts";
+import { crashNode, dropSignalsFrom, INPUT_NODE, type Node, peerDown, peerUp } from "../kernel/index.ts";
 import type { World } from "./world.ts";
 
 type Connected = Pick<World, "nodes" | "network" | "controls" | "nowUs" | "outages" | "distribution">;
@@ -57,8 +57,13 @@ export function noticeDisconnect(world: Connected, a: number, b: number, inputSe
   const left = world.nodes[a] as Node;
   const right = world.nodes[b] as Node;
   if (left.up && right.up && !world.network.isCut(a, b)) return;
-  if (left.up) peerDown(left, b, INPUT_NODE, inputSeq);
-  if (right.up && !right.defects.has(UNHEARD)) peerDown(right, a, INPUT_NODE, inputSeq);
+  if (left.up) losePeer(left, b, inputSeq);
+  if (right.up && !right.defects.has(UNHEARD)) losePeer(right, a, inputSeq);
+}
+
+function losePeer(node: Node, peer: number, inputSeq: number): void {
+  if (node.connected.has(peer)) dropSignalsFrom(node, peer);
+  peerDown(node, peer, INPUT_NODE, inputSeq);
 }
 
 export function noticeConnect(world: Connected, a: number, b: number, inputSeq: number): void {
@@ -74,7 +79,7 @@ export function scheduleConnects(world: Connected, node: Node, inputSeq: number)
   world.outages.add({ atUs: world.nowUs, node: node.index, peer: null, isOver: true, inputSeq });
   if (world.distribution !== undefined) return;
   everyOther(world, node, (b) => {
-    peerDown(world.nodes[b] as Node, node.index, INPUT_NODE, inputSeq);
+    losePeer(world.nodes[b] as Node, node.index, inputSeq);
     world.controls.schedule(world.nowUs + CONNECT_US, { kind: "connect", a: node.index, b, inputSeq });
   });
 }
