@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { ANSWERED, caseOf, firstVerdict, roundsOf, STUDY, windowsOf } from "../testkit/index.ts";
 import { judgeAftermath } from "./aftermath.ts";
 import { sinceRecovery } from "./guards.ts";
@@ -103,23 +103,46 @@ test.each([
   expect(firstVerdict((rounds) => judgeTrial(caseOf(before, rounds, course), true))).toMatchObject(expected);
 });
 
-/** All nodes were overloaded, and the trial's two have been at `level` for the last so many windows before it. */
-function afterRecovery(windows, level, rounds, course) {
-  const before = windowsOf(8, OVERLOAD).map((one, at) =>
-    one.node < 2 && at >= 5 * (8 - windows) ? windowsOf(8, level)[at] : one,
-  );
-  return caseOf(OVERLOAD, rounds, course, { before: sinceRecovery([ANSWERED], before, [0, 1]) });
-}
-
-test.each([
+const JUDGES = [
   ["search", (given) => judgeTrial(given, true)],
   ["wide trial", (given) => judgeWide(given, STUDY, false)],
   ["return", (given) => judgeReturn(given, STUDY, { patienceUs: 0 })],
-])("a %s gets no credit for nodes that had recovered before it began", (_what, judge) => {
-  const verdictAfter = (windows, level) =>
-    firstVerdict((rounds) => judge(afterRecovery(windows, level, rounds, () => [100, OVERLOAD])));
-  for (const windows of [2, 4, 7]) expect(verdictAfter(windows, 100).verdict).not.toBe("better");
-  expect(verdictAfter(4, { ms: 100, bad: 10 })).toMatchObject({ verdict: "better", ...slo(false) });
+];
+const [O, MILD, STRAY] = [OVERLOAD, { ms: 100, bad: 10 }, { ms: 100, bad: 1 }];
+
+describe.each(JUDGES)("in a %s", (_what, judge) => {
+  /** The five nodes' levels: at first, in the last so many windows before the trial, and during it. */
+  function verdictAfter(first, windows, last, during) {
+    const past = [...windowsOf(8, first).slice(0, -5 * windows), ...windowsOf(8, last).slice(-5 * windows)];
+    const before = sinceRecovery([ANSWERED], past);
+    const course = () => [during.slice(0, 2), during.slice(2)];
+    return firstVerdict((rounds) => judge(caseOf(first, rounds, course, { before })));
+  }
+
+  test.each([
+    ["both nodes have recovered", [100, 100, O, O, O]],
+    ["one node has recovered", [100, O, O, O, O]],
+    ["they have recovered but for a stray failure", [STRAY, STRAY, O, O, O]],
+  ])("a value that changes nothing does not win if %s", (_how, last) => {
+    for (const windows of [2, 4, 7]) expect(verdictAfter(O, windows, last, last).verdict).not.toBe("better");
+  });
+
+  test("recovered nodes that are a little faster than the others make no winner", () => {
+    const levels = [95, 95, 100, 100, 100];
+    expect(verdictAfter([O, O, 100, 100, 100], 6, levels, levels).verdict).not.toBe("better");
+  });
+
+  test("a recovery of all nodes makes no loser", () => {
+    const levels = [100, 100, 100, 100, 100];
+    expect(verdictAfter(O, 4, levels, levels).verdict).toBe("no_gain");
+  });
+
+  test.each([
+    ["had only improved", [MILD, MILD, O, O, O]],
+    ["had not both recovered", [100, O, O, O, O]],
+  ])("a cure wins on nodes that %s", (_how, last) => {
+    expect(verdictAfter(O, 4, last, [100, 100, O, O, O])).toMatchObject({ verdict: "better", ...slo(false) });
+  });
 });
 
 /** All nodes are twice as slow in the first two seconds, under this load. The candidate is a little slower than that. */

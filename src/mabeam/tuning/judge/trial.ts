@@ -38,7 +38,6 @@ import {
 } from "./evidence.ts";
 import {
   breaksConstraint,
-  hadRecovered,
   harmedSlo,
   isFurtherBeyond,
   lacksMargin,
@@ -49,6 +48,7 @@ import {
   repairsConstraint,
   requestRateOf,
   type SloFinding,
+  withoutHealthyNodes,
 } from "./guards.ts";
 
 /** The least gain that is worth a change. */
@@ -139,9 +139,9 @@ function slosMetOnlyOnTrial(given: Case, rounds: readonly Round[]): readonly Slo
 }
 
 /** Whether the candidate improves a missed SLO. A small share of few requests shows only over all rounds and the time before. */
-export function repairOf(given: Case): Repair | undefined {
+export function repairOf(whole: Case): Repair | undefined {
+  const given = { ...whole, during: withoutHealthyNodes(whole.slos, whole.before, whole.during) };
   const rounds = settledRounds(given.during, given.delayUs, 0);
-  if (hadRecovered(given.slos, given.before, readingsIn(rounds, "trial"))) return undefined;
   const recent = recentRepair(given);
   if (recent !== undefined || rounds.length < ROUNDS_MIN.harmless) return recent;
   const usual = [...given.before, ...readingsIn(rounds, "control")];

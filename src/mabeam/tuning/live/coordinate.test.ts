@@ -110,7 +110,7 @@ test("a return to the good values starts before the nodes of earlier trials have
   expect(stepTrial(ctx, loop, situation)?.kind).toBe("launch");
 });
 
-test("a leased node that has just recovered keeps only its windows since then", () => {
+test("a node that has just recovered keeps only its windows since then", () => {
   const heard = [0, 1, 2].map((node) => ({
     node,
     windows: [0, 1, 2, 3, 4, 5].map((at) => {

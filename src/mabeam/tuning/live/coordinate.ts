@@ -302,8 +302,7 @@ function launch(ctx: Context, loop: Loop, situation: TrialSituation): TuningComm
     trial: number,
     leased: order.slice(at * size, (at + 1) * size).toSorted((a, b) => a - b),
   }));
-  const leased = trials.flatMap((one) => one.leased);
-  return { kind: "launch", trials, before: sinceRecovery(loop.slos, before, leased), nodes };
+  return { kind: "launch", trials, before: sinceRecovery(loop.slos, before), nodes };
 }
 
 /** A probation or a holdback is never given up: without requests it waits for them. */
