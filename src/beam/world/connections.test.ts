@@ -48,12 +48,12 @@ test("peers notice each of two quick restarts", () => {
 });
 
 test.each([
-  [1, 30_000],
+  [1, 40_000],
   [500, 80_000],
 ])("no message arrives after the notice of a crash of %i ms, at a latency of %i µs", (ms, latencyUs) => {
   expect(heardAfter(`at 1 s: crash n2 for ${ms} ms`, latencyUs)).toEqual([RESTART, RESTART]);
 });
 
-test("a message that arrives before the notice is delivered", () => {
-  expect(heardAfter("at 1 s: crash n2 for 500 ms", 30_000)[0]).toEqual(["last words", ...RESTART]);
+test.each([1, 500])("a message that is nearly there comes before the notice of a crash of %i ms", (ms) => {
+  expect(heardAfter(`at 1 s: crash n2 for ${ms} ms`, 30_000)[0]).toEqual(["last words", ...RESTART]);
 });

@@ -56,7 +56,7 @@ export function connectAll(world: Pick<Connected, "nodes">): void {
 export function noticeDisconnect(world: Connected, a: number, b: number, inputSeq: number): void {
   const left = world.nodes[a] as Node;
   const right = world.nodes[b] as Node;
-  if (left.up && right.up && !world.network.isCut(a, b)) return;
+  if (left.connected.has(b) && right.connected.has(a) && !world.network.isCut(a, b)) return;
   if (left.up) losePeer(left, b, inputSeq);
   if (right.up && !right.defects.has(UNHEARD)) losePeer(right, a, inputSeq);
 }
@@ -70,18 +70,30 @@ export function noticeConnect(world: Connected, a: number, b: number, inputSeq: 
   const left = world.nodes[a] as Node;
   const right = world.nodes[b] as Node;
   if (!left.up || !right.up || world.network.isCut(a, b)) return;
+  // One end may still hold the connection that the other has lost in a crash.
+  noticeDisconnect(world, a, b, inputSeq);
   peerUp(left, b, INPUT_NODE, inputSeq);
   peerUp(right, a, INPUT_NODE, inputSeq);
 }
 
-/** Schedules the other nodes' reconnection to a restarted node. A peer that has not noticed its crash yet does so now. */
+/** Schedules the other nodes' reconnection to a restarted node. */
 export function scheduleConnects(world: Connected, node: Node, inputSeq: number): void {
   world.outages.add({ atUs: world.nowUs, node: node.index, peer: null, isOver: true, inputSeq });
   if (world.distribution !== undefined) return;
   everyOther(world, node, (b) => {
-    losePeer(world.nodes[b] as Node, node.index, inputSeq);
+    scheduleRestartNotice(world, node.index, world.nodes[b] as Node, inputSeq);
     world.controls.schedule(world.nowUs + CONNECT_US, { kind: "connect", a: node.index, b, inputSeq });
   });
+}
+
+/** A peer that has not noticed the crash of `a` yet does so between the last signal from before it and the first from after it. */
+function scheduleRestartNotice(world: Connected, a: number, peer: Node, inputSeq: number): void {
+  if (!peer.connected.has(a)) return;
+  const last = peer.inbound.entries().findLast(({ fromNode }) => fromNode === a);
+  const atUs = Math.max(world.nowUs, (last?.timeUs ?? 0) + 1);
+  if (atUs > world.nowUs + CONNECT_US) return;
+  if (last !== undefined) world.network.arrive(world.network.link(a, peer.index), atUs);
+  world.controls.schedule(atUs, { kind: "disconnect", a, b: peer.index, inputSeq });
 }
 
 /** Cuts or heals one direction of a link. The two ends notice it later. */

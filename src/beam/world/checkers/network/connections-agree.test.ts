@@ -17,6 +17,11 @@ it.each([10, 60])("a crash of %i ms and a later one are no violation", (ms) => {
   expect(violationAfter(`at 1 s: crash n2 for ${ms} ms\nat 1.3 s: crash n2`)).toBeUndefined();
 });
 
+it("nor is that if the nodes are looked at in the instant of the restart", () => {
+  const plan = "at 0.905 s: slow n1 by 2\nat 1 s: crash n2 for 10 ms\nat 1.3 s: crash n2";
+  expect(violationAfter(plan)).toBeUndefined();
+});
+
 it("a crash that nobody notices is one", () => {
   expect(violationAfter("at 1 s: crash n2\nat 1.3 s: slow n1 by 2", ["crash_unheard"])).toBe(
     "connections_agree",

@@ -29,10 +29,12 @@ interface Look {
   readonly other: number;
   /** The other node's incarnation, which tells two of its crashes apart even if no check ran between them. */
   readonly incarnation: number;
+  /** Tells a crash apart from the restart before it. */
+  readonly isUp: boolean;
   readonly sinceUs: number;
 }
 
-const NEVER: Look = { atUs: -LOOK_EVERY_US, other: -1, incarnation: 0, sinceUs: 0 };
+const NEVER: Look = { atUs: -LOOK_EVERY_US, other: -1, incarnation: 0, isUp: false, sinceUs: 0 };
 
 function createConnectionChecking(world: WorldView): RunningChecker {
   const { nodes } = world;
@@ -54,8 +56,10 @@ function createConnectionChecking(world: WorldView): RunningChecker {
       compared();
       const other = oneSided(node, nodes);
       const incarnation = nodes[other]?.incarnation ?? 0;
-      const sinceUs = other === last.other && incarnation === last.incarnation ? last.sinceUs : nowUs;
-      cell.value = { atUs: nowUs, other, incarnation, sinceUs };
+      const isUp = nodes[other]?.up ?? false;
+      const isSame = other === last.other && incarnation === last.incarnation && isUp === last.isUp;
+      const sinceUs = isSame ? last.sinceUs : nowUs;
+      cell.value = { atUs: nowUs, other, incarnation, isUp, sinceUs };
       if (other < 0 || nowUs - sinceUs <= GRACE_US) return undefined;
       return `${node.name} considers itself connected to ${nodeName(other)}, which is down or disagrees`;
     },
