@@ -224,7 +224,6 @@ export const NODE_ACTIONS: readonly ActionSpec[] = [
     keywords: ["slow", "throttle", "half speed"],
     fields: [numberField("factor", "Slowdown factor", [1, 2, 1_000])],
     phrases: [{ words: "slow every machine by {factor}" }],
-    describe: ({ factor }) => (factor === 1 ? "restore the speed of every machine" : undefined),
     samples: [],
     end: ({ target }) => ({ kind: "slow_machines", target, factor: 1 }),
     fault: ({ factor }, world) =>

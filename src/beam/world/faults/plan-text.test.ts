@@ -87,11 +87,12 @@ describe("a typed plan", () => {
     (typed, written) => expect(canonical(typed)).toBe(written),
   );
 
-  it("may use the description that the page prints of any action", async () => {
+  it("may use the description that the page prints of any action, or of its end", async () => {
     const actions = await Promise.all(
       ALL_ACTIONS.specs.map((spec) => fc.sample(actionOf(spec), { numRuns: 12 })),
     );
-    for (const one of actions.flat())
+    const ends = ALL_ACTIONS.specs.flatMap(({ end }, at) => (end === undefined ? [] : actions[at].map(end)));
+    for (const one of [...actions.flat(), ...ends])
       expect
         .soft(readPhrase(describeAction(one, ALL_ACTIONS), ALL_ACTIONS))
         .toEqual({ ok: true, value: one });
