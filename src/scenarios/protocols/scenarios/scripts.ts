@@ -10,11 +10,11 @@ import type { PlatformParameters } from "#mabeam/platform/index.ts";
 
 /**
  * The script that compares protocols. From a batch size of 16, each protocol ends at a different value: majority at 2,
- * negotiation at 16, and an auction at 6. The proposals are 5 s apart, because testing a proposed value on the running service
- * takes just over 4 s.
+ * negotiation at 16, and an auction at 6. The second proposal follows the deadline of the first, whose trial takes 4 s or
+ * more, because a variable can have only one open proposal.
  */
 export const COMPARISON_SCRIPT = `at 2.5 s: propose inference_batch_size = 2
-                                  at 7.5 s: propose inference_batch_size = 6`;
+                                  at 13 s: propose inference_batch_size = 6`;
 
 export function weightedScript(parameters: PlatformParameters): string {
   if (!hasContestedWeights(parameters))

@@ -11,8 +11,8 @@ const SEEDS = testSeeds([42, 1]);
 const batchSizeIn = ({ variables }) =>
   variables.find(({ spec }) => spec.name === "inference_batch_size").value;
 
-// On seed 1020001, the second trial takes longer under an auction.
-test.each(testSeeds([42, 1_020_001], 1))(
+// On the last two seeds, a trial takes longer under an auction.
+test.each(testSeeds([42, 1_020_001, 1_810_001], 1))(
   "seed %i: three protocols end at three batch sizes, as the recount says",
   LONG,
   async (seed) => {
@@ -20,10 +20,10 @@ test.each(testSeeds([42, 1_020_001], 1))(
     let protocol = "majority";
     let predicted: readonly { readonly verdicts: Record<string, string> }[] = [];
     for (const next of ["auction", "negotiation", "majority"]) {
-      const options = { scenario: "voting-protocols", seed, parameters: { protocol }, startUs: 13_000_000 };
+      const options = { scenario: "voting-protocols", seed, parameters: { protocol }, startUs: 18_000_000 };
       const figure = await openFigure(options);
       const isOpen = () => figure.read().assigns.data.proposals.some((one) => one.outcome === "Running");
-      for (let second = 14; second <= 20 && isOpen(); second++) figure.seek(second * 1_000_000);
+      for (let second = 19; second <= 25 && isOpen(); second++) figure.seek(second * 1_000_000);
       const { assigns, outcome, action } = figure.read();
       const { focus, proposals, agents } = assigns.data;
       const recounts = focus.votes.map(({ recount }) => recount);
@@ -36,9 +36,13 @@ test.each(testSeeds([42, 1_020_001], 1))(
       expect(agents.every(({ behaviour }) => behaviour === "correct")).toBe(true);
       ends[protocol] = batchSizeIn(assigns.data);
       expect(outcome.text).toContain(`the batch size is ${ends[protocol]};`);
+      // The bids on the first proposal are close, so its measurements decide whether an auction accepts it.
+      const byAuction = predicted[0].verdicts.auction === "accepted" ? "both" : "only the second";
       if (protocol === "majority")
         expect(outcome.text).toMatch(
-          /accepted only the first proposal, .* an auction would accept both, and negotiation neither\.$/,
+          RegExp(
+            `only the first proposal, .* an auction would accept ${byAuction}, and negotiation neither\\.$`,
+          ),
         );
       expect(action.label).toMatch(new RegExp(`^Replay under (an )?${next}$`));
       protocol = next;
@@ -52,15 +56,15 @@ test(
   LONG,
   async () => {
     const inputs = [
-      { atUs: 12_000_000, action: { kind: "set_limit", target: "network", interest: "speed", limit: 40 } },
-      { atUs: 12_300_000, action: { kind: "propose", target: "inference_batch_size", value: 8 } },
+      { atUs: 18_000_000, action: { kind: "set_limit", target: "network", interest: "speed", limit: 40 } },
+      { atUs: 18_300_000, action: { kind: "propose", target: "inference_batch_size", value: 8 } },
     ];
     const figure = await openFigure({ scenario: "voting-protocols", inputs, startUs: 9_000_000 });
     const during = figure.read().outcome;
     expect(during.text).toBe(
       "Under majority the agents accepted batch size 2; on the same ballots, an auction would accept it, and negotiation would reject it.",
     );
-    const { assigns, outcome } = figure.seek(18_000_000);
+    const { assigns, outcome } = figure.seek(24_000_000);
     expect([assigns.data.focus, outcome.text]).toEqual([null, expect.stringContaining("veto")]);
     expect(figure.seek(9_000_000).outcome).toEqual(during);
   },
