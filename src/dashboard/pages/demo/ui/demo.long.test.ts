@@ -315,15 +315,19 @@ test("a paused demo waits, and so does one that a speaker has turned", { timeout
   expect(await sceneAfter(14)).toBe("draw");
 });
 
-test("a press that meets the demo's own turn skips no scene, and the next one counts", async () => {
-  const { director, tick } = await openDemo(1);
-  // The demo opens another run for this scene, so its own turn takes a while.
-  while ((await tick())[0].id !== "draw");
-  expect(director.progress.getState().isOpening).toBe(true);
-  director.takeOver(1);
-  while (director.progress.getState().isOpening) await tick();
-  for (let ticks = 0; ticks < 6; ticks++) expect((await tick())[0].id).toBe("draw");
-  director.takeOver(1);
-  for (let ticks = 0; ticks < 6; ticks++) await tick();
-  expect((await tick())[0].id).toBe("answer");
-}, 600_000);
+test.each(["turn", "takeOver"])(
+  "a press that meets the demo's own turn skips no scene, and the next one counts: %s",
+  async (press) => {
+    const { director, tick } = await openDemo(1);
+    // The demo opens another run for this scene, so its own turn takes a while.
+    while ((await tick())[0].id !== "draw");
+    expect(director.progress.getState().isOpening).toBe(true);
+    director[press](1);
+    while (director.progress.getState().isOpening) await tick();
+    for (let ticks = 0; ticks < 6; ticks++) expect((await tick())[0].id).toBe("draw");
+    director[press](1);
+    for (let ticks = 0; ticks < 6; ticks++) await tick();
+    expect((await tick())[0].id).toBe("answer");
+  },
+  600_000,
+);

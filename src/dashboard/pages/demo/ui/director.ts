@@ -126,14 +126,13 @@ export function createDirector(session: Session, from?: Bookmark): Director {
   return {
     progress,
     turn(by) {
-      stage.turns.push(by);
+      press(stage, by);
       // Otherwise it would leave the step again by itself.
       if (by < 0) progress.setState({ isAutomatic: false });
     },
     takeOver(by) {
       progress.setState({ isAutomatic: false });
-      // A press that meets the demo's own turn would skip a scene.
-      if (by < 0 || !stage.isMovingOn) stage.turns.push(by);
+      press(stage, by);
     },
     togglePause: () => togglePause(stage),
     postpone: () => restartWait(stage),
@@ -163,6 +162,11 @@ export function createDirector(session: Session, from?: Bookmark): Director {
       if (progress.getState().waits === 0) void played.then(() => session.transport({ kind: "play" }));
     },
   };
+}
+
+function press(stage: Stage, by: 1 | -1): void {
+  // A press that meets the demo's own turn would skip a scene.
+  if (by < 0 || !stage.isMovingOn) stage.turns.push(by);
 }
 
 function restartWait({ progress }: Stage): void {
