@@ -75,6 +75,7 @@ const MEETING_US = 3_000_000;
 const ANSWER_US = 3_000_000;
 /** How long a node that takes time to start may wait before it begins to, as a pod does after four crashes in a row. */
 const BACK_OFF_US = 8_000_000;
+const NO_MAJORITY = "no majority";
 
 /** Tracks how long each complaint has persisted. */
 export class Convergence {
@@ -94,9 +95,13 @@ export class Convergence {
     this.#sinceUs = new Map();
     this.isUndecided = false;
     let worst: Complaint | undefined;
-    for (const complaint of [...complaintsOf(world), ...more]) {
+    const own = complaintsOf(world);
+    // No request can end while most servers are still starting, and that wait has its own deadline.
+    const isStarting = own.some(({ key }) => key === NO_MAJORITY);
+    for (const complaint of [...own, ...more]) {
+      const isPaused = complaint.isPaused || (isStarting && complaint.checker === "converges_requests");
       const key = `${complaint.checker} ${complaint.key}`;
-      const sinceUs = Math.min(nowUs, (before.get(key) ?? nowUs) + (complaint.isPaused ? passedUs : 0));
+      const sinceUs = Math.min(nowUs, (before.get(key) ?? nowUs) + (isPaused ? passedUs : 0));
       this.isUndecided ||= complaint.extendsPhase === true;
       this.#sinceUs.set(key, sinceUs);
       if (nowUs - sinceUs <= complaint.graceUs) continue;
@@ -208,7 +213,7 @@ function hasSlowLink({ nodes, network }: World, node: number): boolean {
 function awaitMajority(startUpUs: number): Complaint {
   return {
     checker: "converges_leader",
-    key: "no majority",
+    key: NO_MAJORITY,
     graceUs: BACK_OFF_US + startUpUs,
     extendsPhase: true,
     text: "there is no leader, because a majority of the servers has still not started",

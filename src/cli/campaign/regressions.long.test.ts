@@ -25,6 +25,10 @@ const REGRESSIONS = [
   "--scenario weighted-voting --first 1100001 --seeds 1 --preset",
   // A pod's crash is noticed in the step in which a rolling update has just replaced a lower ordinal.
   "--scenario kubernetes --first 48 --seeds 1",
+  // A request waits while most pods are starting.
+  "--scenario kubernetes --first 1810003 --seeds 1 --preset",
+  // A node restarts before its peers have noticed its crash, and then crashes again.
+  "--scenario torn-write --first 1800005 --seeds 1",
 ];
 
 afterEach(() => vi.restoreAllMocks());
