@@ -55,9 +55,9 @@ export function peerDown(node: Node, peer: number, causeNode: number, causeSeq: 
   tellWatchers(node, ["nodedown", node.peerName(peer)], seq);
 }
 
-/** Drops the signals under way from `peer`, which must not arrive after the loss of their connection has been reported. */
-export function dropSignalsFrom(node: Node, peer: number): void {
-  const kept = node.inbound.entries().filter(({ fromNode }) => fromNode !== peer);
+/** Drops the signals from `peer` that would arrive at `fromUs` or later. */
+export function dropSignalsFrom(node: Node, peer: number, fromUs: number): void {
+  const kept = node.inbound.entries().filter(({ fromNode, timeUs }) => fromNode !== peer || timeUs < fromUs);
   node.lostInCrash += node.inbound.size - kept.length;
   node.inbound.load(kept);
 }

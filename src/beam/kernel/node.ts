@@ -101,7 +101,7 @@ export class Node {
   armedFaults: readonly ArmedFault[] = [];
   /** Modules that run as patched copies, sorted. */
   patched: readonly string[] = [];
-  /** Counts of remote signals that were delivered, and that were lost in flight when this node crashed or lost their sender. */
+  /** Counts of remote signals that were delivered, and that were lost in flight when this node or their sender crashed. */
   delivered = 0;
   lostInCrash = 0;
   incarnation = 0;

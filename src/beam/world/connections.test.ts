@@ -4,7 +4,7 @@ import { scriptOf } from "./fault-script.ts";
 import { World } from "./world.ts";
 
 /** The second node sends the others a message at 990 ms, and they watch it. */
-function* main(ctx) {
+function* main(ctx, greets) {
   ctx.register("main", ctx.self);
   if (ctx.node !== 1) {
     ctx.monitorNodes(true);
@@ -12,18 +12,18 @@ function* main(ctx) {
   } else if (ctx.nodeIncarnation === 1) {
     yield* receiveWithin(990_000, () => false);
     for (const node of [0, 2]) ctx.send({ name: "main", node }, ["last", "words"]);
-  }
+  } else if (greets) ctx.send({ name: "main", node: 0 }, ["first", "words"]);
   for (;;) ctx.emit("heard", yield* receive());
 }
 
 /** What the first and the third node hear. */
-function heardAfter(plan, latencyUs = 1_000) {
+function heardAfter(plan, latencyUs = 1_000, greets = false) {
   const scenario = {
     ...{ id: "watch", title: "", summary: "", defaultSpeed: 1, nodes: 3, schedulers: 1, handlerCostUs: 0 },
     link: { latencyUs: { kind: "constant", value: latencyUs }, minUs: 1_000, lossPpm: 0 },
     ...{ parameters: [], resources: [], checkers: [], script: scriptOf(plan) },
     code: () => [{ name: "t", functions: { main } }],
-    boot: () => ["t", "main", []],
+    boot: () => ["t", "main", [greets]],
   };
   const world = new World({ scenario, seed: 1, parameters: {}, resources: {} });
   const heard = [0, 2].map((node) => {
@@ -56,4 +56,19 @@ test.each([
 
 test.each([1, 500])("a message that is nearly there comes before the notice of a crash of %i ms", (ms) => {
   expect(heardAfter(`at 1 s: crash n2 for ${ms} ms`, 30_000)[0]).toEqual(["last words", ...RESTART]);
+});
+
+test.each([5_000, 15_000])("the notice comes between the old and the new messages, at %i µs", (latencyUs) => {
+  const [heard] = heardAfter("at 1 s: crash n2 for 1 ms", latencyUs, true);
+  expect(heard).toEqual(["last words", "DOWN noconnection", "nodedown n2", "first words", "nodeup n2"]);
+});
+
+test("that holds if the link has become faster since the old message", () => {
+  const plan = "at 0.9 s: disturb n2 - n1, delay 25 ms for 95 ms\nat 1 s: crash n2 for 1 ms";
+  const [heard] = heardAfter(plan, 1_000, true);
+  expect(heard).toEqual(["last words", "DOWN noconnection", "nodedown n2", "first words", "nodeup n2"]);
+});
+
+test("a paused node keeps the messages that had reached it", () => {
+  expect(heardAfter("at 0.98 s: pause n1 for 100 ms\nat 1 s: crash n2")[0]).toContain("last words");
 });

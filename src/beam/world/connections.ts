@@ -8,7 +8,10 @@
 import { crashNode, dropSignalsFrom, INPUT_NODE, type Node, peerDown, peerUp } from "../kernel/index.ts";
 import type { World } from "./world.ts";
 
-type Connected = Pick<World, "nodes" | "network" | "controls" | "nowUs" | "outages" | "distribution">;
+type Connected = Pick<
+  World,
+  "nodes" | "network" | "controls" | "nowUs" | "outages" | "distribution" | "refresh"
+>;
 
 /** The start or end of a node's downtime or of a link cut. */
 export interface Outage {
@@ -41,9 +44,16 @@ export function takeDown(world: Connected, node: Node, inputSeq: number): void {
 function scheduleCrashNotices(world: Connected, node: Node, inputSeq: number): void {
   if (node.defects.has(CRASH_UNHEARD)) return;
   const atUs = world.nowUs + CRASH_NOTICE_US;
-  everyOther(world, node, (b) =>
-    world.controls.schedule(atUs, { kind: "disconnect", a: node.index, b, inputSeq }),
-  );
+  everyOther(world, node, (b) => {
+    dropLateSignals(world, node.index, world.nodes[b] as Node, atUs);
+    world.controls.schedule(atUs, { kind: "disconnect", a: node.index, b, inputSeq });
+  });
+}
+
+/** What the crashed node `a` has sent must not arrive after the notice of its crash. */
+function dropLateSignals(world: Connected, a: number, peer: Node, noticeUs: number): void {
+  dropSignalsFrom(peer, a, noticeUs);
+  world.refresh(peer);
 }
 
 /** Connects every pair of nodes at the start of a world. */
@@ -57,13 +67,8 @@ export function noticeDisconnect(world: Connected, a: number, b: number, inputSe
   const left = world.nodes[a] as Node;
   const right = world.nodes[b] as Node;
   if (left.connected.has(b) && right.connected.has(a) && !world.network.isCut(a, b)) return;
-  if (left.up) losePeer(left, b, inputSeq);
-  if (right.up && !right.defects.has(UNHEARD)) losePeer(right, a, inputSeq);
-}
-
-function losePeer(node: Node, peer: number, inputSeq: number): void {
-  if (node.connected.has(peer)) dropSignalsFrom(node, peer);
-  peerDown(node, peer, INPUT_NODE, inputSeq);
+  if (left.up) peerDown(left, b, INPUT_NODE, inputSeq);
+  if (right.up && !right.defects.has(UNHEARD)) peerDown(right, a, INPUT_NODE, inputSeq);
 }
 
 export function noticeConnect(world: Connected, a: number, b: number, inputSeq: number): void {
@@ -89,9 +94,9 @@ export function scheduleConnects(world: Connected, node: Node, inputSeq: number)
 /** A peer that has not noticed the crash of `a` yet does so between the last signal from before it and the first from after it. */
 function scheduleRestartNotice(world: Connected, a: number, peer: Node, inputSeq: number): void {
   if (!peer.connected.has(a)) return;
+  dropLateSignals(world, a, peer, world.nowUs + CONNECT_US);
   const last = peer.inbound.entries().findLast(({ fromNode }) => fromNode === a);
   const atUs = Math.max(world.nowUs, (last?.timeUs ?? 0) + 1);
-  if (atUs > world.nowUs + CONNECT_US) return;
   if (last !== undefined) world.network.arrive(world.network.link(a, peer.index), atUs);
   world.controls.schedule(atUs, { kind: "disconnect", a, b: peer.index, inputSeq });
 }
