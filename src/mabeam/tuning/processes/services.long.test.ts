@@ -88,3 +88,11 @@ test.each([
   expect(isMet).toBe(true);
   expect(lateOrFailed).toBeLessThan(4_000);
 });
+
+test("an interest may try values again that a return has measured since the team left them", async () => {
+  const { trials } = await scored("shards", 33_002, 120);
+  const back = trials.filter(
+    ({ purpose, changes }) => purpose === "search" && changes.map(({ value }) => value).join() === "2,10",
+  );
+  expect(back.map(({ interest }) => interest)).toEqual(["receiver", undefined, "lag"]);
+});

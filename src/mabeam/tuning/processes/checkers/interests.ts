@@ -320,7 +320,11 @@ const teamSettles = stepChecker<Trial>(
         memory?.misses.slos.length !== 0 ||
         interests?.pastLimit.includes(id);
       const isKnown = observations.some((one) => includesValues(one.values, { ...left?.from, ...values }));
-      return left === undefined || isUrgent || !isKnown
+      // A return to these values in a later miss has measured them anew, without the vote's mark.
+      const isRemeasured = trials
+        .filter(({ number }) => number > (left?.number ?? 0))
+        .some((one) => one.patienceUs !== undefined && includesValues(valuesOf(one.changes), values));
+      return left === undefined || isUrgent || !isKnown || isRemeasured
         ? undefined
         : `${tried.by} tries ${changeText(tried)} again, although the team has voted for ${changeText(left)}`;
     },
