@@ -23,8 +23,8 @@ test.each(testSeeds([85], 10))(
 
 // Three interests, one of which starts past its limit; two objectives whose trials disturb each other; a limit to be reached
 // between spikes of a load that the variables do not name; a noisy gain whose trial is far worse for another interest;
-// and a gain that shows in another interest's trial just before the load changes.
-test.each(testSeeds([6, 7068, 910_007, 11_035, 1_500_008], 10))(
+// a gain that shows in another interest's trial just before the load changes; and an old value beside a variable that has moved.
+test.each(testSeeds([6, 7068, 910_007, 11_035, 1_500_008, 1_820_010], 10))(
   "the agents keep the limits and settle in the problem with interests of seed %i",
   async (seed) => {
     const { description, ...score } = await scoreInterestProblem({ seed, ...OPTIONS });

@@ -319,7 +319,11 @@ const teamSettles = stepChecker<Trial>(
         tried.patienceUs !== undefined ||
         memory?.misses.slos.length !== 0 ||
         interests?.pastLimit.includes(id);
-      const isKnown = observations.some((one) => includesValues(one.values, { ...left?.from, ...values }));
+      // If another variable has moved since, the old values make a new point.
+      const point = { ...memory?.values, ...values };
+      const isKnown =
+        includesValues({ ...left?.from, ...values }, point) &&
+        observations.some((one) => includesValues(one.values, point));
       // A return to these values in a later miss has measured them anew, without the vote's mark.
       const isRemeasured = trials
         .filter(({ number }) => number > (left?.number ?? 0))
