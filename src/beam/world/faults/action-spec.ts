@@ -20,6 +20,7 @@ export type Affected = Pick<
   | "requests"
   | "nowUs"
   | "bootNode"
+  | "refresh"
   | "syncUs"
   | "outages"
   | "distribution"
