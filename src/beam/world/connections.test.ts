@@ -72,3 +72,18 @@ test("that holds if the link has become faster since the old message", () => {
 test("a paused node keeps the messages that had reached it", () => {
   expect(heardAfter("at 0.98 s: pause n1 for 100 ms\nat 1 s: crash n2")[0]).toContain("last words");
 });
+
+test("a message that is due at the instant of the notice is dropped", () => {
+  expect(heardAfter("at 1 s: crash n2 for 500 ms", 60_000)[0]).toEqual(RESTART);
+});
+
+test("a crash drops no message of another node", () => {
+  expect(heardAfter("at 1 s: crash n3", 80_000)[0]).toEqual(["nodedown n3", "last words"]);
+});
+
+test.each(["at 0.96 s: crash n1 for 1 ms", "at 0.01 s: cut n1 - n2 for 100 ms"])(
+  "no message follows a notice that an earlier fault brings forward (%s)",
+  (earlier) => {
+    expect(heardAfter(`${earlier}\nat 1 s: crash n2`, 30_000)[0].at(-1)).toBe("nodedown n2");
+  },
+);

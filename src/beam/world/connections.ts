@@ -67,6 +67,9 @@ export function noticeDisconnect(world: Connected, a: number, b: number, inputSe
   const left = world.nodes[a] as Node;
   const right = world.nodes[b] as Node;
   if (left.connected.has(b) && right.connected.has(a) && !world.network.isCut(a, b)) return;
+  // The notice of an earlier fault can come before that of the crash.
+  if (!left.up) dropLateSignals(world, a, right, world.nowUs);
+  if (!right.up) dropLateSignals(world, b, left, world.nowUs);
   if (left.up) peerDown(left, b, INPUT_NODE, inputSeq);
   if (right.up && !right.defects.has(UNHEARD)) peerDown(right, a, INPUT_NODE, inputSeq);
 }
