@@ -289,6 +289,41 @@ const lossesAddUp = contestChecker(
   },
 );
 
+/** Says how a trial goes back to values that the team has left, if it does. */
+export function describeStepBack(tried: Trial, { before }: Step): string | undefined {
+  const { trials, interests } = before[TUNING];
+  const [id, values] = [tried.interest ?? "", valuesOf(tried.changes)];
+  const left = trials.find(
+    (one) =>
+      one.vote === "accepted" &&
+      one.stakes?.priority !== "slo" &&
+      one.study === tried.study &&
+      one.epoch === tried.epoch &&
+      signOf(one.effects?.[id]) < 0 &&
+      one.changes.length === tried.changes.length &&
+      one.changes.every(
+        ({ variable, baseValue, baseVersion }) =>
+          values[variable] === baseValue && variableOf(before, variable)?.version === baseVersion + 1,
+      ),
+  );
+  const { observations, memory } = studyOf(before[TUNING], tried.study);
+  // An SLO and a limit outrank the vote, and a miss also drops the evidence on refused values.
+  const isUrgent =
+    tried.patienceUs !== undefined || memory?.misses.slos.length !== 0 || interests?.pastLimit.includes(id);
+  // If another variable has moved since, the old values make a new point.
+  const point = { ...memory?.values, ...values };
+  const isKnown =
+    includesValues({ ...left?.from, ...values }, point) &&
+    observations.some((one) => includesValues(one.values, point));
+  // A return to these values in a later miss has measured them anew, without the vote's mark.
+  const isRemeasured = trials
+    .filter(({ number }) => number > (left?.number ?? 0))
+    .some((one) => one.patienceUs !== undefined && includesValues(valuesOf(one.changes), values));
+  return left === undefined || isUrgent || !isKnown || isRemeasured
+    ? undefined
+    : `${tried.by} tries ${changeText(tried)} again, although the team has voted for ${changeText(left)}`;
+}
+
 const teamSettles = stepChecker<Trial>(
   {
     id: "interests_team_settles",
@@ -297,41 +332,7 @@ const teamSettles = stepChecker<Trial>(
   },
   {
     subjects: (step) => openedIn(step).filter(({ interest }) => interest !== undefined),
-    problemWith(tried, { before }) {
-      const { trials, interests } = before[TUNING];
-      const [id, values] = [tried.interest ?? "", valuesOf(tried.changes)];
-      const left = trials.find(
-        (one) =>
-          one.vote === "accepted" &&
-          one.stakes?.priority !== "slo" &&
-          one.study === tried.study &&
-          one.epoch === tried.epoch &&
-          signOf(one.effects?.[id]) < 0 &&
-          one.changes.length === tried.changes.length &&
-          one.changes.every(
-            ({ variable, baseValue, baseVersion }) =>
-              values[variable] === baseValue && variableOf(before, variable)?.version === baseVersion + 1,
-          ),
-      );
-      const { observations, memory } = studyOf(before[TUNING], tried.study);
-      // An SLO and a limit outrank the vote, and a miss also drops the evidence on refused values.
-      const isUrgent =
-        tried.patienceUs !== undefined ||
-        memory?.misses.slos.length !== 0 ||
-        interests?.pastLimit.includes(id);
-      // If another variable has moved since, the old values make a new point.
-      const point = { ...memory?.values, ...values };
-      const isKnown =
-        includesValues({ ...left?.from, ...values }, point) &&
-        observations.some((one) => includesValues(one.values, point));
-      // A return to these values in a later miss has measured them anew, without the vote's mark.
-      const isRemeasured = trials
-        .filter(({ number }) => number > (left?.number ?? 0))
-        .some((one) => one.patienceUs !== undefined && includesValues(valuesOf(one.changes), values));
-      return left === undefined || isUrgent || !isKnown || isRemeasured
-        ? undefined
-        : `${tried.by} tries ${changeText(tried)} again, although the team has voted for ${changeText(left)}`;
-    },
+    problemWith: describeStepBack,
   },
 );
 
