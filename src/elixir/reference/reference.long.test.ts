@@ -65,6 +65,8 @@ const seeds = testSeeds([0, 13, 26, 39, 52, 65, 78, 91, 104, 117], scripts.lengt
 
 it.each(seeds.map((seed) => [`${PROGRAMS}/${scripts[seed % scripts.length]}`, seed]))(
   "has recorded what Elixir prints for %s (seed %i)",
+  // Programs with timers print something else when the host stalls the real BEAM. A wrong recording fails every time.
+  { retry: 2 },
   (script) => {
     const { stdout, status } = spawnSync("elixir", [script], { env, encoding: "utf8" });
     const recorded = readFileSync(script.replace(/exs$/, "out"), "utf8");
