@@ -29,6 +29,8 @@ const REGRESSIONS = [
   "--scenario kubernetes --first 1810003 --seeds 1 --preset",
   // A node restarts before its peers have noticed its crash, and then crashes again.
   "--scenario torn-write --first 1800005 --seeds 1",
+  // Hundreds of proposals wait on a device, and their retries would fill its link.
+  "--scenario edge --first 1830002 --seeds 1 --preset",
 ];
 
 afterEach(() => vi.restoreAllMocks());

@@ -32,6 +32,10 @@ const PROBES = {
       submitAsync(ctx, { session: "a", sequence: 1, command: "async", tag: ["my", "tag"] });
       ctx.emit("probe", yield* receive());
     },
+    submitAll(ctx: Context, sessions: readonly string[]) {
+      for (const session of sessions)
+        submitAsync(ctx, { session, sequence: 1, command: `${session}1`, tag: session });
+    },
     *subscribe(ctx: Context, count: number) {
       subscribe(ctx);
       for (let i = 0; i < count; i++) ctx.emit("probe", yield* receive());
@@ -319,6 +323,21 @@ describe("when things break", { timeout: 30_000 }, () => {
     lab.probe(follower, "submit", "a", 1, 3_000_000);
     lab.run(lab.nowUs + 3_000_000);
     expect((lab.probes()[0] as Term[])[0]).toBe("ok");
+  });
+
+  it("a lost backlog is forwarded again 32 requests at a time, oldest first, until all are answered", () => {
+    const lab = settled();
+    const [leader, follower] = [lab.leader(), followerOf(lab)];
+    const sessions = Array.from({ length: 80 }, (_, i) => `s${i}-`);
+    lab.setCut(follower, leader, true);
+    lab.probe(follower, "submitAll", sessions);
+    lab.run(lab.nowUs + 50_000);
+    lab.setCut(follower, leader, false);
+    lab.run(lab.nowUs + 400_000);
+    const commands = sessions.map((session) => `${session}1`);
+    expect(lab.list(leader)).toEqual(commands.slice(0, 32));
+    lab.run(lab.nowUs + 1_000_000);
+    expect(lab.list(leader)).toEqual(commands);
   });
 
   it("a read that may be answered after an entry that does not come waits quietly until its time is up", () => {

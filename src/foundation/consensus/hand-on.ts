@@ -13,6 +13,9 @@ import { CONSENSUS, type ConsensusState, draftOfServer } from "./server-state.ts
 /** A request is forwarded again if it is not applied within this many heartbeats. */
 const RETRY_HEARTBEATS = 3;
 
+/** Only the oldest requests are forwarded again. Repeating a whole backlog would crowd Raft's own replies off a slow link. */
+const RETRIED_MAX = 32;
+
 export function retryUsOf({ raft }: ConsensusState): number {
   return RETRY_HEARTBEATS * raft.config.heartbeatUs;
 }
@@ -48,7 +51,10 @@ export function handOn(
   const retryUs = leader === null ? Number.POSITIVE_INFINITY : retryUsOf(server);
   const marked = draftOfServer(server);
   marked.requests = requests;
-  marked.requestsDueUs = sweepDueUs(requests, retryUs);
+  marked.requestsDueUs = Math.min(
+    sweepDueUs(requests.slice(0, RETRIED_MAX), retryUs),
+    sweepDueUs(requests, Number.POSITIVE_INFINITY),
+  );
   if (chosen.length === 0) return marked;
   const proposals = chosen.map(({ session, sequence, command, issuedUs, $order }) => ({
     session,
@@ -104,6 +110,8 @@ export function sweep(ctx: Context, server: ConsensusState): ConsensusState {
     if (deadlineUs <= nowUs) answer(ctx, client, ["error", handedUs === null ? "no_leader" : "timeout"]);
   }
   const requests = server.requests.filter((request) => request.deadlineUs > nowUs);
-  const isDue = ({ handedUs }: ClientRequest): boolean => handedUs !== null && handedUs + retryUs <= nowUs;
-  return handOn(ctx, { ...server, requests }, isDue);
+  const due = requests
+    .slice(0, RETRIED_MAX)
+    .filter(({ handedUs }) => handedUs !== null && handedUs + retryUs <= nowUs);
+  return handOn(ctx, { ...server, requests }, (request) => due.includes(request));
 }
