@@ -52,16 +52,13 @@ it("a device whose replies wait in its slow link's queue is not stuck, but a pau
     ...optionsFor("edge", 20261230, SUMMARIES.find(({ id }) => id === "edge").preset),
     checks: false,
   });
-  const plan = `at 1.538007 s: flap n1 - n6 every 450.265 ms, 12 times
-    at 1.582869 s: propose learning_rate = 0.16 on every node, 80 times at once
-    at 3.640269 s: propose learning_rate = 0.568 on every node, 145 times at once
-    at 3.900975 s: roll back learning_rate`;
+  const plan = "at 5 s: propose learning_rate = 0.16 on every node, 300 times at once";
   for (const { atUs, action } of readPlan(plan, run.world.actions).value) {
     run.advance(atUs, Number.POSITIVE_INFINITY);
     act(run, action);
   }
-  run.advance(8.5 * SECOND_US, Number.POSITIVE_INFINITY);
-  expect(run.world.network.peek(5, 0).busyUntilUs).toBeGreaterThan(9.5 * SECOND_US);
+  run.advance(7 * SECOND_US, Number.POSITIVE_INFINITY);
+  expect(run.world.network.peek(5, 0).busyUntilUs).toBeGreaterThan(8 * SECOND_US);
   expect(complaintsOf(run, 3 * SECOND_US)).toEqual([]);
   act(run, { kind: "pause_node", target: "n6" });
   expect(complaintsOf(run, 4 * SECOND_US)).toContain("converges_logs");
@@ -70,7 +67,7 @@ it("a device whose replies wait in its slow link's queue is not stuck, but a pau
 describe("a device that fetches a long log over its slow link", () => {
   /** The device is back after an outage, in which the log grew and then a variable changed. */
   function reconnected(): Run {
-    const parameters = { outages: 0, tuning: "off" };
+    const parameters = { outages: 0, tuning: "off", bandwidthKbps: 500 };
     const run = new Run({ ...optionsFor("edge", 1, parameters), checks: false });
     const plan = `at 2 s: take n6 offline
       at 2.1 s: propose learning_rate = 0.16 on every node, 150 times at once
