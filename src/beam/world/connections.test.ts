@@ -87,3 +87,8 @@ test.each(["at 0.96 s: crash n1 for 1 ms", "at 0.01 s: cut n1 - n2 for 100 ms"])
     expect(heardAfter(`${earlier}\nat 1 s: crash n2`, 30_000)[0].at(-1)).toBe("nodedown n2");
   },
 );
+
+test("that holds if the crashed node has the lower index of the link", () => {
+  const [, heard] = heardAfter("at 0.01 s: cut n2 - n3 for 100 ms\nat 1 s: crash n2", 30_000);
+  expect(heard.at(-1)).toBe("nodedown n2");
+});

@@ -325,19 +325,31 @@ describe("when things break", { timeout: 30_000 }, () => {
     expect((lab.probes()[0] as Term[])[0]).toBe("ok");
   });
 
-  it("a lost backlog is forwarded again 32 requests at a time, oldest first, until all are answered", () => {
+  it("a lost backlog is forwarded again 32 requests at a time, and the next as soon as those are answered", () => {
     const lab = settled();
     const [leader, follower] = [lab.leader(), followerOf(lab)];
-    const sessions = Array.from({ length: 80 }, (_, i) => `s${i}-`);
+    const sessions = Array.from({ length: 600 }, (_, i) => `s${i}-`);
     lab.setCut(follower, leader, true);
     lab.probe(follower, "submitAll", sessions);
     lab.run(lab.nowUs + 50_000);
     lab.setCut(follower, leader, false);
-    lab.run(lab.nowUs + 400_000);
+    for (let ms = 0; ms < 500 && lab.list(leader).length === 0; ms++) lab.run(lab.nowUs + 1_000);
     const commands = sessions.map((session) => `${session}1`);
     expect(lab.list(leader)).toEqual(commands.slice(0, 32));
-    lab.run(lab.nowUs + 1_000_000);
+    lab.run(lab.nowUs + 500_000);
     expect(lab.list(leader)).toEqual(commands);
+  });
+
+  it("a request behind a backlog times out at its own deadline", () => {
+    const lab = settled();
+    const follower = followerOf(lab);
+    const sessions = Array.from({ length: 32 }, (_, i) => `s${i}-`);
+    lab.isolate(follower);
+    lab.probe(follower, "submitAll", sessions);
+    lab.run(lab.nowUs + 1_000);
+    lab.probe(follower, "submit", "late", 1, 20_000);
+    lab.run(lab.nowUs + 25_000);
+    expect(lab.server(follower).requests).toHaveLength(32);
   });
 
   it("a read that may be answered after an entry that does not come waits quietly until its time is up", () => {

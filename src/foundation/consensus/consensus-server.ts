@@ -23,7 +23,7 @@ import {
 } from "#beam/otp/index.ts";
 import { advance, compacted, isLeaderNew, TIME_TABLE, welcome } from "./advance.ts";
 import type { Order, Proposal } from "./entry.ts";
-import { admit, handOn, proposeNew, retryUsOf, sweep } from "./hand-on.ts";
+import { admit, handOn, proposeNew, rescheduleRetries, retryUsOf, sweep } from "./hand-on.ts";
 import type { MembershipChange } from "./membership.ts";
 import type { RaftMessage } from "./message.ts";
 import { completeConfig, RAFT_BUGS, refusalOf } from "./raft-config.ts";
@@ -178,7 +178,8 @@ function ordered(ctx: Context, server: ConsensusState, order: LeaderOrder): Cons
 /** Resends all pending requests and reads to a new leader, because the previous one may have lost them. */
 function followUp(ctx: Context, before: ConsensusState, after: ConsensusState): ConsensusState {
   const isIdle = after.requests.length === 0 && after.reads.length === 0;
-  if (isIdle || !isLeaderNew(before, after)) return after;
+  if (isIdle) return after;
+  if (!isLeaderNew(before, after)) return rescheduleRetries(ctx, before, after);
   return askLeader(
     ctx,
     handOn(ctx, after, () => true),

@@ -68,6 +68,16 @@ export function handOn(
   return marked;
 }
 
+/** Answers make later requests the oldest, and these may be overdue already. */
+export function rescheduleRetries(
+  ctx: Context,
+  before: ConsensusState,
+  after: ConsensusState,
+): ConsensusState {
+  const isBacklogShorter = before.requests.length > Math.max(RETRIED_MAX, after.requests.length);
+  return isBacklogShorter ? handOn(ctx, after, () => false) : after;
+}
+
 function handed(
   { session, sequence, command, issuedUs, client, deadlineUs, $order }: ClientRequest,
   handedUs: number,
