@@ -175,7 +175,7 @@ function ordered(ctx: Context, server: ConsensusState, order: LeaderOrder): Cons
   return server;
 }
 
-/** Resends all pending requests and reads to a new leader, because the previous one may have lost them. */
+/** Resends all pending requests and reads to a new leader, because the previous one may have lost them. Otherwise it updates the next retry. */
 function followUp(ctx: Context, before: ConsensusState, after: ConsensusState): ConsensusState {
   const isIdle = after.requests.length === 0 && after.reads.length === 0;
   if (isIdle) return after;
