@@ -17,7 +17,7 @@ function mabeam(file: string, options: string, edit = (text: string) => text) {
 }
 
 describe.each(["own-service.ts", "tuned-cache.ex"])("%s", (file) => {
-  test.each(testSeeds([42]))(
+  test.each(testSeeds([42, 1830001], 1))(
     "is tuned within its constraint, and undoes a forced value (seed %i)",
     async (seed) => {
       writeFileSync(join(folder, "plan.txt"), "at 25 s: force cache_ttl_ms = 10000");

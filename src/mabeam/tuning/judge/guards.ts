@@ -44,6 +44,9 @@ const AVOIDED_MIN = 4;
 /** The standard deviations by which suspicious values must stay below an error budget. */
 const MARGIN_Z = 1.5;
 
+/** The standard errors by which a change that moves towards a constraint must stay within it. */
+const CONSTRAINT_Z = CORRELATION * Z_95;
+
 export type SloFinding = Finding & { readonly kind: "slo" };
 
 export function findingOf(slo: Slo, old: Outcomes, next: Outcomes): SloFinding {
@@ -236,8 +239,25 @@ export function leavesUnfinished(rate: Estimate): boolean {
   );
 }
 
-/** Whether the trial side has moved towards this constraint, and is within a standard error of breaking it. */
+/** Whether the trial side has moved towards this constraint, and is not within it beyond doubt. */
 export function mayBreak(goal: Goal, effect: Comparison): boolean {
   const { trial, control } = effect;
-  return effect.gain < 0 && excessOf(goal, trial, CORRELATION) > excessOf(goal, control);
+  return effect.gain < 0 && excessOf(goal, trial, CONSTRAINT_Z) > excessOf(goal, control);
+}
+
+/**
+ * The first constraint that the old values keep and a change may break. The levels alone decide, because a short past cannot
+ * prove a difference. Until the last look (`isLast`), the change has to be within the limit beyond doubt.
+ */
+export function doubtedConstraint(
+  constraints: readonly Goal[],
+  tested: readonly Reading[],
+  reference: readonly Reading[],
+  isLast: boolean,
+): Goal | undefined {
+  return constraints.find((goal) => {
+    const [next, old] = [sampleIn(goal, tested), sampleIn(goal, reference)];
+    const wasKept = old.count > 0 && excessOf(goal, old) === 0;
+    return wasKept && next.mean > old.mean && excessOf(goal, next, isLast ? 0 : CONSTRAINT_Z) > 0;
+  });
 }

@@ -23,7 +23,14 @@ import {
   pastOf,
   UNDECIDED,
 } from "./evidence.ts";
-import { curedOnOneNode, findingOf, mayHarmSlo, repairedSlo, repairsConstraint } from "./guards.ts";
+import {
+  curedOnOneNode,
+  doubtedConstraint,
+  findingOf,
+  mayHarmSlo,
+  repairedSlo,
+  repairsConstraint,
+} from "./guards.ts";
 import { directHarm, SEVERE, spilloverOf } from "./trial.ts";
 
 /** The least loss for which a change is rolled back. */
@@ -119,6 +126,14 @@ export function judgeHoldback(given: Case, showedNoGain = true): Judgement {
   if (settled.length < ROUNDS_MIN.variable && roundsLeft > 0) return UNDECIDED;
   if (showedNoGain && study !== undefined && mayRelieveOthers(given, study, settled))
     return { verdict: "harmful", finding: { kind: "spillover" } };
+  const doubted = doubtedConstraint(
+    constraints,
+    readingsIn(settled, "control"),
+    readingsIn(settled, "trial"),
+    roundsLeft <= 0,
+  );
+  if (doubted !== undefined)
+    return roundsLeft > 0 ? UNDECIDED : { verdict: "harmful", decidedBy: doubted.key };
   const isStillMissed = excessOverBudgets(slos, readingsIn(settled, "control")) > 0;
   // Harm that came late also leaves late, so the first windows on the old values do not count against them.
   const counted = given.delayUs > 0 ? settled : given.during;

@@ -160,3 +160,33 @@ test.each([
   const course = (at) => [100, at === 6 ? [ms, ms, 100] : 100];
   expect(judgeHoldback(caseOf(100, 12, course, { roundsLeft: 0 })).verdict).toBe(verdict);
 });
+
+/** The share of stale reads swings so widely that a small difference cannot be proved. */
+const swinging = (at, stale) =>
+  [0, 1, 2, 3, 4].map((node) => ({ ms: 80, stale: stale + ((at + node) % 2 === 0 ? 0.06 : -0.06) }));
+
+test.each([
+  [0.11, { verdict: "suspect", rounds: 30 }],
+  [0.095, { verdict: "harmless", rounds: 30 }],
+  [0.067, { verdict: "harmless", rounds: 8 }],
+])("a probation judges a noisy share of %f by its level, against a limit of 0.1", (stale, expected) => {
+  const before = windowsOf(2, 100).map((one, at) => ({
+    ...one,
+    values: { ...one.values, stale: at < 5 ? 0.12 : 0.01 },
+  }));
+  const course = (at) => [swinging(at, stale)];
+  expect(
+    firstVerdict((rounds) => judgeProbation(caseOf(100, rounds, course, { before }), "tried")),
+  ).toMatchObject(expected);
+});
+
+test.each([
+  [0.105, 0.09, { verdict: "harmful", decidedBy: "stale", rounds: 30 }],
+  [0.098, 0.09, { verdict: "harmless", rounds: 30 }],
+  [0.115, 0.11, { verdict: "harmless", rounds: 5 }],
+])("a holdback judges a noisy share of %f against %f with the old values", (next, old, expected) => {
+  const course = (at) => [swinging(at, old), swinging(at, next)];
+  expect(
+    firstVerdict((rounds) => judgeHoldback(caseOf({ ms: 80, stale: next }, rounds, course))),
+  ).toMatchObject(expected);
+});

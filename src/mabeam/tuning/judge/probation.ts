@@ -24,6 +24,7 @@ import type { Goal, Reading, Round } from "../model/index.ts";
 import { attributableRounds, type Case, type Judgement, mainGoalOf, pastOf, UNDECIDED } from "./evidence.ts";
 import {
   breaksConstraint,
+  doubtedConstraint,
   harmedSlo,
   lacksMargin,
   leavesUnfinished,
@@ -163,7 +164,9 @@ export function judgeProbation(given: Case, provenance: Provenance, promisedGain
       suspectsIn(given, readings, goal).length > 0)
   )
     return { ...suspicion(given, readings), ...late };
-  const hasDoubts = mayHarmSlo(slos, readingsIn(settled, "trial"), before);
+  const hasDoubts =
+    mayHarmSlo(slos, readingsIn(settled, "trial"), before) ||
+    doubtedConstraint(given.constraints, readingsIn(settled, "trial"), before, roundsLeft <= 0) !== undefined;
   const mustWait =
     hasDoubts ||
     lacksMargin(slos, readingsIn(settled, "trial"), before) ||
