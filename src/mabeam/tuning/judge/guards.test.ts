@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { ANSWERED } from "../testkit/index.ts";
-import { lacksMargin, mayHarmSlo } from "./guards.ts";
+import { ANSWERED, STUDY } from "../testkit/index.ts";
+import { lacksMargin, mayBreak, mayHarmSlo } from "./guards.ts";
 
 const counted = (bad, all) => [{ outcomes: { answered: { bad, good: all - bad } } }];
 
@@ -20,4 +20,13 @@ test.each([
   [108, 100, false],
 ])("%i bad events of 1,000 against %i may harm a budget of 1%%: %s", (own, other, mayHarm) => {
   expect(mayHarmSlo([ANSWERED], counted(own, 1_000), counted(other, 1_000))).toBe(mayHarm);
+});
+
+test.each([
+  [0.085, true],
+  [0.07, false],
+])("a share that rises to %f, with a standard error of 0.01, may break a limit of 0.1: %s", (mean, may) => {
+  const sample = (level) => ({ count: 9, mean: level, squares: 0.0072 });
+  const effect = { gain: -0.5, error: 0.2, control: sample(0.05), trial: sample(mean) };
+  expect(mayBreak(STUDY.constraints[0], effect)).toBe(may);
 });

@@ -213,6 +213,11 @@ export function repairsConstraint(goal: Goal, effect: Comparison): boolean {
   return isGain && excessOf(goal, effect.control, -Z_95) > 0;
 }
 
+/** Whether the control side breaks this constraint beyond doubt, and the trial side may keep it. */
+export function mayRepairConstraint(goal: Goal, { trial, control }: Comparison): boolean {
+  return excessOf(goal, control, -Z_95) > 0 && excessOf(goal, trial, -Z_95) === 0;
+}
+
 /** Whether the trial side is further beyond this constraint than the control side, however uncertain that is. */
 export function isFurtherBeyond(goal: Goal, { trial, control }: Comparison): boolean {
   return excessOf(goal, trial) > excessOf(goal, control);
@@ -247,7 +252,7 @@ export function mayBreak(goal: Goal, effect: Comparison): boolean {
 
 /**
  * The first constraint that the old values keep and a change may break. The levels alone decide, because a short past cannot
- * prove a difference. Until the last look (`isLast`), the change has to be within the limit beyond doubt.
+ * prove a difference. Until the last look (`isLast`), noise on either side counts against the change.
  */
 export function doubtedConstraint(
   constraints: readonly Goal[],
@@ -257,7 +262,7 @@ export function doubtedConstraint(
 ): Goal | undefined {
   return constraints.find((goal) => {
     const [next, old] = [sampleIn(goal, tested), sampleIn(goal, reference)];
-    const wasKept = old.count > 0 && excessOf(goal, old) === 0;
+    const wasKept = old.count > 0 && excessOf(goal, old, isLast ? 0 : -CONSTRAINT_Z) === 0;
     return wasKept && next.mean > old.mean && excessOf(goal, next, isLast ? 0 : CONSTRAINT_Z) > 0;
   });
 }

@@ -183,7 +183,8 @@ test.each([
 test.each([
   [0.105, 0.09, { verdict: "harmful", decidedBy: "stale", rounds: 30 }],
   [0.098, 0.09, { verdict: "harmless", rounds: 30 }],
-  [0.115, 0.11, { verdict: "harmless", rounds: 5 }],
+  [0.115, 0.11, { verdict: "harmless", rounds: 30 }],
+  [0.305, 0.3, { verdict: "harmless", rounds: 5 }],
 ])("a holdback judges a noisy share of %f against %f with the old values", (next, old, expected) => {
   const course = (at) => [swinging(at, old), swinging(at, next)];
   expect(

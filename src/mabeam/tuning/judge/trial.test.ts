@@ -408,3 +408,17 @@ test.each([
     expect(judgeAftermath({ ...given, ...fields }, stop).verdict).toBe(verdict);
   },
 );
+
+test.each([
+  ["gets the time to prove that it repairs a constraint", 0.13, 30],
+  ["loses soon if the old values keep the constraint", 0.1, 6],
+])("a slower candidate %s", (_what, stale, rounds) => {
+  const old = { ms: 100, stale };
+  const noisy = (at) => [0, 1].map((node) => ({ ms: 130, stale: (at + node) % 2 === 0 ? 0 : 0.22 }));
+  const judgeAt = (count) =>
+    judgeTrial(
+      caseOf(old, count, (at) => [noisy(at), old]),
+      false,
+    );
+  expect(firstVerdict(judgeAt)).toMatchObject({ verdict: "worse", rounds });
+});

@@ -44,6 +44,7 @@ import {
   leavesUnfinished,
   mayBreak,
   mayHarmSlo,
+  mayRepairConstraint,
   repairedSlo,
   repairsConstraint,
   requestRateOf,
@@ -301,11 +302,15 @@ function objectiveVerdict(given: Case, study: LiveStudy, isSearch: boolean): Jud
     (own === "better" || !mayBeInBurst(given, study, effect.rounds));
   const verdict = own ?? (isRuinous ? "harmful" : undefined);
   if (verdict === undefined) return UNDECIDED;
-  // An SLO outranks the objective, so a slower candidate gets the time to prove a repair.
+  // An SLO or a constraint outranks the objective, so a slower candidate gets the time to prove a repair.
   const mayRepair = slosMetOnlyOnTrial(given, settledRounds(given.during, given.delayUs, 0)).length > 0;
   const isSevere = verdict === "harmful" || -effect.rawGain > SEVERE;
   const hasTime = given.roundsLeft > 0 && (!isSevere || given.during.length < SLOW_REPAIR_ROUNDS);
   if (mayRepair && hasTime && isSearch && !isRuinous && verdict !== "better") return UNDECIDED;
+  const mayMend = study.constraints.some((goal) =>
+    mayRepairConstraint(goal, directEffect(goal, given.before, effect.rounds)),
+  );
+  if (mayMend && hasTime && !isRuinous && verdict !== "better") return UNDECIDED;
   const learnt = effect.shift > 0 && effect.isSteady ? { settleUs: effect.settledUs } : {};
   const total = totalEffect(effect, spillover, given.share);
   const isShared = given.isShared === true;
