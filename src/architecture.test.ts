@@ -104,7 +104,7 @@ const architecture: Architecture = {
       "tuning model",
     ]),
     "tuning log": layer("mabeam/tuning/log/", [...belowTuning, "tuning model", "tuning core"]),
-    "tuning rules": layer("mabeam/tuning/(live|machine)/", [...belowTuning, ...tuning]),
+    "tuning rules": layer("mabeam/tuning/(live|control|machine)/", [...belowTuning, ...tuning]),
     mabeam: layer("mabeam/", [...beam, "ml", "foundation"]),
     promql: {
       ...layer("analysis/promql/", analysis),

@@ -167,8 +167,7 @@ export function readLiveTrials(
   purposes: readonly Trial["purpose"][] = ["search"],
 ): readonly (ObservedTrial & { readonly startedUs: number })[] {
   return readObservedTrials(run).flatMap((trial) => {
-    if (trial.source !== "live" || !purposes.includes(trial.purpose) || trial.finding?.kind === "recalled")
-      return [];
+    if (trial.source !== "live" || !purposes.includes(trial.purpose)) return [];
     const { startedUs } = trial;
     // A candidate for which no node was left has not been tried.
     return startedUs === null || trial.leased.length === 0 ? [] : { ...trial, startedUs };

@@ -33,7 +33,11 @@ const RETIRED_PARAMETERS: ReadonlyMap<string, Retired> = new Map([
   ["boostingFamily", { current: [true], gone: [false] }],
 ]);
 
-const RETIRED_SEEDED_BUGS: readonly string[] = ["auction_ignores_budget", "auction_burns_remainder"];
+const RETIRED_SEEDED_BUGS: readonly string[] = [
+  "auction_ignores_budget",
+  "auction_burns_remainder",
+  "tuning_forgets_cures",
+];
 
 /** These editions called an Elixir application's nodes `:n1@localhost`, which stored code may spell out. */
 const EDITIONS_WITH_HOST_NAMES: readonly unknown[] = [3, 5, "latest"];

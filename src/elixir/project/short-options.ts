@@ -8,7 +8,7 @@
  * | `per_second: 45` | Clients outside the cluster call `request/0` that often in all, at most {@value PER_SECOND_MAX} times, on the running nodes in turn. The setting `APP.traffic` multiplies the rate, by up to 5. |
  * | `span: [:jobs, :job]` | A request ends with this `:telemetry` span. The `duration` of `:stop` is its latency, in native time units, and `:exception` is a failure. Without `per_second`, `:start` counts it as sent, and `APP.traffic` exists if your code names `:traffic`. |
  * | `within_ms: 500` | The metrics `APP.sent`, `APP.latency_ms` and `APP.failed` with their roles, and the objective `in_time`: 95% of requests are answered within that time. |
- * | `tune: ["jobs.pool_size": [initial: 2, max: 32]]` | That setting, and the variable `pool_size`, which minimizes the mean latency. `min` is 1, or a tenth of a float's `initial`. `title` and `choices` are as in `settings`. A name that the platform or another setting has becomes `jobs_pool_size`. |
+ * | `tune: ["jobs.pool_size": [initial: 2, max: 32]]` | That setting, and the variable `pool_size`, which minimizes the mean latency. `min` is 1, or a tenth of a float's `initial`. `title` and `choices` are as in `settings`, and `adds_capacity: :higher` or `:lower` as in `variables`. A name that the platform or another setting has becomes `jobs_pool_size`. |
  *
  * A long option wins: an entry of `settings`, `metrics`, `objectives` or `requests` replaces the derived one of that name, and a variable replaces
  * the one of its setting. Beside `interests` or your own agents, a variable of `tune` has no objective of its own.
@@ -23,7 +23,7 @@ const PER_SECOND_MAX = 2_000;
 const TARGET = 0.95;
 const OBJECTIVE = "in_time";
 const TUNE_EXAMPLE = '["jobs.pool_size": [initial: 2, max: 32]]';
-const TUNE_OPTIONS = ["initial", "max", "min", "title", "choices", "isWhole"];
+const TUNE_OPTIONS = ["initial", "max", "min", "title", "choices", "addsCapacity", "isWhole"];
 
 /** A mistake in an option. `word` is how the source spells it, by which its line is found. */
 export class OptionError extends Error {
@@ -113,7 +113,7 @@ export function expandShortOptions(short: ShortOptions, long: Fields, facts: Pro
   };
   const derived = { perSecond, span, tuned, objective: hasObjective ? OBJECTIVE : undefined };
   if (tuned.length === 0) return { options, derived };
-  return { options: { ...options, variables: listVariables(tuned, options, facts) }, derived };
+  return { options: { ...options, variables: listVariables(short.tune, options, facts) }, derived };
 }
 
 function checkShortOptions(
@@ -153,10 +153,13 @@ function completeSetting(path: string, option: unknown): Fields {
   };
   const [, key] = /^[a-z][a-z0-9_]*\.([a-z][a-z0-9_]*)$/.exec(path) ?? [];
   if (key === undefined) return refuse(`must be an application and a key, as in ${TUNE_EXAMPLE}`);
-  const given = typeof option === "object" && !Array.isArray(option) ? (option as Fields) : {};
+  const { addsCapacity: _ofVariable, ...given } =
+    typeof option === "object" && !Array.isArray(option) ? (option as Fields) : {};
   const unknown = Object.keys(given).find((name) => !TUNE_OPTIONS.includes(name));
   if (unknown !== undefined)
-    refuse(`has no option ${unknown}; there are: ${TUNE_OPTIONS.slice(0, -1).join(", ")}`);
+    refuse(
+      `has no option ${unknown}; there are: ${TUNE_OPTIONS.slice(0, -1).join(", ").replace("addsCapacity", "adds_capacity")}`,
+    );
   const { initial, max, isWhole } = given;
   if (initial === undefined) refuse(`needs its initial value, as in ${TUNE_EXAMPLE}`);
   const words = key.replace(/_(ms|us|s)$/, " ($1)").replaceAll("_", " ");
@@ -166,11 +169,11 @@ function completeSetting(path: string, option: unknown): Fields {
   return { title, min: Math.min(initial, isWhole ? 1 : initial / 10), ...given };
 }
 
-function listVariables(tuned: readonly string[], options: Fields, facts: ProgramFacts): unknown {
+function listVariables(tune: Fields, options: Fields, facts: ProgramFacts): unknown {
   const { variables: written = [], requests, interests, settings } = options;
   if (!Array.isArray(written)) return written;
   const { sent, latency } = fieldsOf(requests);
-  const paths = tuned.filter((path) => written.every((one) => one?.setting !== path));
+  const paths = Object.keys(tune).filter((path) => written.every((one) => one?.setting !== path));
   const hasObjective = !facts.hasTeam && interests === undefined;
   if (hasObjective && latency === undefined && paths.length > 0)
     throw new OptionError(
@@ -182,10 +185,12 @@ function listVariables(tuned: readonly string[], options: Fields, facts: Program
     const others = paths.filter((path) => path !== setting).map(keyOf);
     const taken = [...facts.takenVariables, ...others, ...written.map((one) => one?.name)];
     const { min = 0 } = fieldsOf(fieldsOf(settings)[setting]) as { readonly min?: number };
+    const { addsCapacity } = fieldsOf(tune[setting]);
     return {
       name: taken.includes(keyOf(setting)) ? setting.replace(".", "_") : keyOf(setting),
       setting,
       ...(min > 0 && { scale: "log" }),
+      ...(addsCapacity !== undefined && { addsCapacity, load: sent }),
       ...(hasObjective && { load: sent, metric: "mean response time (ms)", objective: { metric: latency } }),
     };
   });

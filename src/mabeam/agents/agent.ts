@@ -48,11 +48,11 @@ import {
   onProtocolMessage,
   valuesOf,
 } from "../protocols/index.ts";
+import { isSearchOn } from "../tuning/model/index.ts";
 import { awaitEvidence } from "../tuning/processes/agent/ballot.ts";
 import { keepLastGood, settleLastGood } from "../tuning/processes/agent/last-good.ts";
 import { handleTuningMessage, tickTuning } from "../tuning/processes/agent/member.ts";
 import { inheritLastGood } from "../tuning/processes/agent/state.ts";
-import { isSearchOn } from "../tuning/processes/search-switch.ts";
 import { type Proposal, variableOf } from "../variables/index.ts";
 import type { AgentState, Checkpoint, JobResult, PlatformAgentSpec } from "./agent-state.ts";
 import {

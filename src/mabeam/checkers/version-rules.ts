@@ -72,6 +72,8 @@ export const compareAndSet = variablesChecker(
         const last = history.at(-1);
         const before = history.at(-2);
         if (last === undefined || before === undefined || last.proposal === null) return undefined;
+        // A second warning takes the same proposal's rollback further back.
+        if (last.rollback?.reason === "warning" && before.proposal === last.proposal) return undefined;
         const proposal = findProposal(after, last.proposal);
         const change = proposal === undefined ? undefined : changeOf(proposal, spec.name);
         const base = last.rollback === null ? change?.baseVersion : change?.version;

@@ -104,6 +104,11 @@ interface Common<T> {
   readonly setting?: string;
   /** With `objective`: the counter of offered work. When its rate changes, old evidence is dropped, and no change is blamed. */
   readonly load?: string;
+  /**
+   * With `load`: the direction in which this number adds capacity. The agents then vote at the start on a pre-approved range,
+   * within which a controller answers an overload at once. Without it, they learn the range from their first cure.
+   */
+  readonly addsCapacity?: "higher" | "lower";
   /** With `objective`: how long a new value takes to show its effect. Default 800. */
   readonly settleMs?: number;
   /** The name of what `measure` returns, for the dashboard. Default "cost", or "score" if it is maximized. */

@@ -79,6 +79,37 @@ export function applyRollback(state: VariablesState, command: RollbackCommand, p
   return settle(installed(state, { event: "rolled_back", proposal: ended }, versions, place), place);
 }
 
+/** Rolls variables back to earlier versions, also past several changes. Each rollback counts as one of its variable's newest proposal. */
+export function restoreVersions(
+  before: VariablesState,
+  wanted: readonly { readonly variable: Variable; readonly to: VersionRecord }[],
+  index: number,
+): Outcome {
+  const place = { index, seededBug: undefined };
+  let outcome = unchanged(before);
+  for (const proposal of before.proposals) {
+    const versions = wanted
+      .filter(({ variable }) => variable.history.at(-1)?.proposal === proposal.id)
+      .map(({ variable: { spec, version }, to }): NewVersion => {
+        const rollback = { to: to.version, reason: "warning" } as const;
+        const record = {
+          version: version + 1,
+          value: to.value,
+          index,
+          proposal: proposal.id,
+          rollback,
+          tick: 0,
+        };
+        return { variable: spec.name, record };
+      });
+    if (versions.length === 0) continue;
+    const ended = proposal.state === "active" ? moved(proposal, "rolled_back", index) : proposal;
+    const next = installed(outcome.state, { event: "rolled_back", proposal: ended }, versions, place);
+    outcome = { ...next, notices: [...outcome.notices, ...next.notices] };
+  }
+  return settle(outcome, place);
+}
+
 function hasBeenActive({ transitions }: Proposal): boolean {
   return transitions.some(({ state }) => state === "active");
 }

@@ -77,6 +77,7 @@ export function applyOpen(state: VariablesState, command: OpenCommand, place: Pl
     ...(command.hasProbation && { probation: "watching" }),
     ...(command.isForced && { isForced: true }),
     ...(isVoted && command.hasInterests && { hasInterests: true }),
+    ...(command.isInForce && { isInForce: true }),
     deadlineTicks,
     proposer,
     session,

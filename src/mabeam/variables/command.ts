@@ -29,6 +29,8 @@ export type OpenCommand = {
   readonly hasProbation?: boolean;
   /** Its electors speak for different interests. */
   readonly hasInterests?: boolean;
+  /** A controller has its value in force already. */
+  readonly isInForce?: boolean;
 };
 export type VoteCommand = {
   readonly kind: "vote";

@@ -1,6 +1,7 @@
 /** Universal variables and the state machine by which agents agree on them. */
 
 export { FORCE_ACTION, VARIABLE_ACTIONS, variablesService } from "./actions.ts";
+export { restoreVersions } from "./apply-activation.ts";
 export { closeAsStale } from "./apply-closing.ts";
 export { awaitsLateVotes, countVotes, withStakes } from "./apply-stakes.ts";
 export type { MachineBug } from "./bugs.ts";

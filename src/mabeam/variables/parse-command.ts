@@ -72,6 +72,7 @@ const FIELDS: { readonly [K in VariablesCommand["kind"]]: Readonly<Record<Fields
     isForced: optionalTruth,
     hasProbation: optionalTruth,
     hasInterests: optionalTruth,
+    isInForce: optionalTruth,
   },
   vote: { proposal: text, ...VOTE },
   conclude: {

@@ -64,7 +64,9 @@ export type Proposal = {
   readonly isForced?: true;
   /** Present if its electors speak for different interests. Every ballot is then collected, and the values are not amended. */
   readonly hasInterests?: true;
-  /** With interests, once its trial has ended. */
+  /** Present if a controller had its value in force when it was opened, so that it needs neither a trial nor a probation. */
+  readonly isInForce?: true;
+  /** With interests, once its trial has ended, or from the start if it needs none. */
   readonly stakes?: Stakes;
   /** How many ticks of a leader it may stay open. */
   readonly deadlineTicks: number;

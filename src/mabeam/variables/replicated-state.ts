@@ -16,8 +16,11 @@ export type VersionRecord = {
   readonly index: number;
   /** The proposal that created this version, or that it rolls back. Null for version 1. */
   readonly proposal: string | null;
-  /** For a rollback, the version whose value is restored and who requested it. Otherwise null. */
-  readonly rollback: { readonly to: number; readonly reason: "guard" | "operator" } | null;
+  /**
+   * For a rollback, the version whose value is restored. Otherwise null. The reason `guard` is a failed probation, and `warning` is
+   * harm that showed later.
+   */
+  readonly rollback: { readonly to: number; readonly reason: "guard" | "warning" | "operator" } | null;
   /** The clock tick at which all agents switch. With 0, each switches as soon as it is notified. */
   readonly tick: number;
 };

@@ -17,6 +17,10 @@ export type StanceCause =
   /** It is past its limit, and comes closer to it. */
   | "nearer"
   | "slo"
+  /** A pre-approved range is not expected to take it past its limit. */
+  | "range"
+  /** The controller has kept the value in force. */
+  | "in_force"
   | "unaffected"
   | "loss"
   | "accumulated"

@@ -85,6 +85,12 @@ const PARAMETERS = [
   { name: "canaryTest", title: "Test of a canary's error", initial: "sequential", choices: CANARY_TESTS },
   { name: "latencyObjectiveMs", title: "Latency objective (ms)", initial: 150, min: 10, max: 2_000 },
   { name: "maxBatchSize", title: "Inference batch size", initial: 8, min: 1, max: 32, isWhole: true },
+  {
+    name: "approvedRange",
+    title: "Pre-approved range of the batch size",
+    initial: "learnt",
+    choices: ["learnt", "declared"],
+  },
   { name: "batchWaitMs", title: "Longest wait for a batch (ms)", initial: 0, min: 0, max: 200 },
   {
     name: "warmUpTasks",
@@ -178,7 +184,7 @@ const FAILED_SHARE_MAX = 0.01;
 
 /** The gateway's settings that agents tune, by the response times that the nodes measure. */
 function liveVariables(parameters: ServingParameters): readonly VariableDefinition[] {
-  const { maxBatchSize, latencyObjectiveMs } = parameters;
+  const { maxBatchSize, latencyObjectiveMs, approvedRange } = parameters;
   const ended = [METRICS.failed.id, METRICS.responseMs.id];
   const initial = { ...INITIAL_LIMITS, batchSize: Number(maxBatchSize) };
   return TUNED.map(({ name, setting }) => ({
@@ -194,6 +200,7 @@ function liveVariables(parameters: ServingParameters): readonly VariableDefiniti
     constraints:
       setting === "batchSize" ? [{ metric: METRICS.failed.id, per: ended, atMost: FAILED_SHARE_MAX }] : [],
     load: METRICS.requests.id,
+    ...(setting === "batchSize" && approvedRange === "declared" && { addsCapacity: "higher" }),
   }));
 }
 

@@ -18,6 +18,7 @@ import {
   type Values,
   type Verdict,
   valuesOf,
+  type Warning,
 } from "../../tuning/model/index.ts";
 import {
   changeText,
@@ -122,7 +123,7 @@ export interface TrialRow {
 }
 
 /**
- * A row of `summary.rollbacks`: a change that failed its probation. A `roll back` by hand is not listed.
+ * A row of `summary.rollbacks`: a change that failed its probation, or that the guard undid. A `roll back` by hand is not listed.
  *
  * @format Run summary
  */
@@ -167,11 +168,21 @@ export function readTrials(nodes: readonly Node[]): readonly TrialRow[] {
   }));
 }
 
+const WARNINGS: Readonly<Record<Warning, string>> = {
+  backlog: "a backlog was growing",
+  slo: "a service-level objective was missed",
+  level: "the tuned metric had got worse",
+  constraint: "a constraint was broken",
+  model: "the agents' models were ruined",
+};
+
 export function readRollbacks(nodes: readonly Node[]): readonly RollbackRow[] {
   const { rollbacks, trials } = readTuning(nodes);
-  return rollbacks.map(({ proposal, changes, trial: number, atUs }) => {
-    const trial = trials.find((one) => one.number === number);
-    const reason = `${changeText({ changes })} ${trial === undefined ? "has failed its probation" : resultText(loopOn(nodes) as Loop, trial)}`;
+  return rollbacks.map(({ proposal, changes, cause, atUs }) => {
+    const trial = trials.find((one) => one.number === cause);
+    const failed =
+      trial === undefined ? "has failed its probation" : resultText(loopOn(nodes) as Loop, trial);
+    const reason = `${changeText({ changes })} ${typeof cause === "number" ? failed : `was undone, because ${WARNINGS[cause]}`}`;
     return { proposal, values: valuesOf(changes), restored: valuesOf(changes, "baseValue"), atUs, reason };
   });
 }

@@ -3,7 +3,7 @@
 export { effectsOf, isClearEffect, maySpill } from "./measure-effects.ts";
 export { hasMoved, isJudgedFor, outcomeOf, positionsOf, trendsOf } from "./positions.ts";
 export { interpolatedLoss } from "./prior-losses.ts";
-export { effectText, levelText, metricText, stanceText } from "./stance-text.ts";
+export { effectText, levelText, metricText, REASONS_WITHOUT_TRIAL, stanceText } from "./stance-text.ts";
 export {
   causeOf,
   crossesLimit,

@@ -81,7 +81,6 @@ export function outcomeOf({
   const kind = finding?.kind;
   if (verdict === "harmful")
     return kind === "slo" || kind === "unfinished" || decidedBy !== undefined ? "harms" : "neutral";
-  if (kind === "last_good" || (verdict === "better" && (kind === "slo" || kind === "recalled")))
-    return "repairs_slo";
+  if (verdict === "better" && kind === "slo") return "repairs_slo";
   return verdict === "better" && decidedBy !== undefined ? "repairs_constraint" : "neutral";
 }

@@ -29,9 +29,16 @@ export function effectText(
     : `${name} ${candidate < current ? "falls" : "rises"} from ${from} to ${to}`;
 }
 
+/** The reasons for accepting the two kinds of proposal that have no trial. */
+export const REASONS_WITHOUT_TRIAL = {
+  range: "an overload can then be answered at once, and no limit is known to be at risk",
+  in_force: "the controller has kept this value in force, within the pre-approved range",
+} as const;
+
 /** The reason that the interest's agents give with their votes. */
 export function stanceText(interest: Interest, { cause, current, candidate, limit }: Stance): string {
   if (cause === "slo") return "it improves a missed service-level objective, which comes first";
+  if (cause === "range" || cause === "in_force") return REASONS_WITHOUT_TRIAL[cause];
   if (cause === "harm") return "it did harm in its trial";
   if (current === null || candidate === null) return "not affected: the trial had no events of this interest";
   const change = effectText(interest, { current, candidate });

@@ -123,6 +123,7 @@ export function isResolved(position: Position, rounds: number): boolean {
 
 const DECISIONS: Readonly<Record<StanceCause, Stance["decision"]>> = {
   ...{ gain: "accept", restored: "accept", nearer: "accept", slo: "accept", unaffected: "abstain" },
+  ...{ range: "accept", in_force: "accept" },
   ...{ loss: "reject", accumulated: "reject", limit: "reject", reference: "reject", harm: "reject" },
 };
 

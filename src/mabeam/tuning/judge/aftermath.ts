@@ -9,6 +9,7 @@ import {
   changeOnNodes,
   directEffect,
   type Estimate,
+  excessOverBudgets,
   hasMoreBad,
   isClearlyMissed,
   isOverBudget,
@@ -207,9 +208,26 @@ function isGettingWorse({ slos, during, after }: Case): boolean {
   );
 }
 
+/** The trial's nodes got out of a miss. That was the candidate's doing only if they do worse again on the old values. */
+function afterRepair(given: Case, { objective }: LiveStudy, stop: Stop): Judgement {
+  const [cured, now] = [
+    readingsIn(given.during.slice(-1), "trial"),
+    readingsIn(given.after.slice(-2), "trial"),
+  ];
+  const hasRelapsed =
+    harmedSlo(given.slos, now, [cured]) !== undefined ||
+    (excessOverBudgets(given.slos, now) > 0 && -changeOnNodes(objective, cured, now).gain > GROWTH_MIN);
+  if (hasRelapsed) return stop;
+  return isOverdue(given, RECOVERY_US.cluster)
+    ? { verdict: "conditions_changed", finding: { kind: "recovered_anyway" } }
+    : UNDECIDED;
+}
+
 export function judgeAftermath(given: Case, stop: Stop): Judgement {
   const { study } = given;
-  const { finding, decidedBy } = stop;
+  const { verdict, finding, decidedBy } = stop;
+  if (study !== undefined && verdict === "better" && finding?.kind === "slo")
+    return afterRepair(given, study, stop);
   // Harm to a shared resource may go on growing for a moment, so a finding on the other nodes gets one more round.
   const isElsewhere = finding?.kind === "spillover" || (finding?.kind === "slo" && finding.isElsewhere);
   if (isGettingWorse(given) && (!isElsewhere || given.after.length >= ROUNDS_MIN))

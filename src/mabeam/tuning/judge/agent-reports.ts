@@ -33,7 +33,7 @@ const SEVERE = 0.5;
 /** An agent that has not reported may be the one that a change harms, so a gain waits so long for it. */
 const WAIT_FOR_LATE_US = { trial: 2_500_000, probation: 4_000_000 } as const;
 /** Of validation accuracy or R², against the last good model. */
-const ACCURACY = { collapse: -0.1, decline: -0.03, rise: 0.01, rounds: 3 } as const;
+export const ACCURACY = { collapse: -0.1, decline: -0.03, rise: 0.01, rounds: 3 } as const;
 
 export function withReport(all: readonly AgentEvidence[], report: Report): readonly AgentEvidence[] {
   const known = all.find(({ agent }) => agent === report.agent);

@@ -16,7 +16,7 @@ import {
   sampleIn,
   settledRounds,
 } from "../measure/index.ts";
-import type { ClusterEffect, LiveStudy, Reading, Round, Slo } from "../model/index.ts";
+import type { ClusterEffect, Counted, LiveStudy, Round, Slo } from "../model/index.ts";
 import { type Case, type Judgement, UNDECIDED } from "./evidence.ts";
 import { breaksConstraint, harmedSlo, repairedSlo } from "./guards.ts";
 
@@ -35,7 +35,7 @@ const LOAD_FALL = 0.3;
 
 export const NO_EFFECT: ClusterEffect = { relief: 0, gain: 0 };
 
-export function isOutage(slos: readonly Slo[], readings: readonly Reading[]): boolean {
+export function isOutage(slos: readonly Slo[], readings: readonly Counted[]): boolean {
   return slos.some(
     (slo) => !slo.judgesModel && badShare(outcomesIn(slo, readings)) > Math.max(OUTAGE_SHARE, slo.budget),
   );
@@ -93,7 +93,7 @@ interface Search {
   readonly best: ClusterEffect;
   /** Something beside this trial says that the outage would not have ended by itself. */
   readonly isCorroborated: boolean;
-  /** How long values that have done well before run at least, unless they end the outage or do harm. 0 for others. */
+  /** How long values that have eased the outage before run at least, unless they end the outage or do harm. 0 for others. */
   readonly waitUs: number;
 }
 

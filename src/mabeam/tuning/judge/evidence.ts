@@ -49,6 +49,8 @@ export interface Case extends Pick<TrialReadings, "before" | "during" | "stop" |
   readonly isShared?: boolean;
   /** The SLOs that earlier moves in this direction have missed. A short trial without bad events does not clear them. */
   readonly slosAtRisk?: readonly string[];
+  /** The keys of the constraints that the agreed values are known to break. */
+  readonly breached?: readonly string[];
   /** The effect in an earlier, inconclusive trial of the same change. */
   readonly prior?: Estimate;
   /** What earlier trials suggest of this change's effect on an interest. */

@@ -22,7 +22,7 @@ import {
   sampleIn,
   Z_95,
 } from "../measure/index.ts";
-import type { Finding, Goal, LiveStudy, Outcomes, Reading, Round, Slo } from "../model/index.ts";
+import type { Counted, Finding, Goal, LiveStudy, Outcomes, Reading, Round, Slo } from "../model/index.ts";
 
 /** The logarithm of 2: a guardrail may not get twice as bad. */
 const GUARDRAIL_LOSS = 0.69;
@@ -56,8 +56,8 @@ export function findingOf(slo: Slo, old: Outcomes, next: Outcomes): SloFinding {
 /** The first SLO that `tested` misses, and on which it does worse than each of the references. */
 export function harmedSlo(
   slos: readonly Slo[],
-  tested: readonly Reading[],
-  references: readonly (readonly Reading[])[],
+  tested: readonly Counted[],
+  references: readonly (readonly Counted[])[],
 ): SloFinding | undefined {
   for (const slo of slos) {
     const own = outcomesIn(slo, tested);
@@ -206,16 +206,24 @@ export function breaksConstraint(
     : excessOf(goal, effect.trial) > 0;
 }
 
-/** Whether the control side breaks this constraint beyond doubt, and the trial side does better. */
-export function repairsConstraint(goal: Goal, effect: Comparison): boolean {
+/**
+ * Whether the control side breaks this constraint beyond doubt, and the trial side does better. A slight breach is known only from
+ * the longer watch of the study, which lists it in `breached`.
+ */
+export function repairsConstraint(goal: Goal, effect: Comparison, breached: readonly string[] = []): boolean {
   const isGain =
     isSignificant(effect) || isSignificant(quantileGain(goal, effect.control, effect.trial) ?? effect);
-  return isGain && excessOf(goal, effect.control, -Z_95) > 0;
+  return isGain && (breached.includes(goal.key) || excessOf(goal, effect.control, -Z_95) > 0);
 }
 
 /** Whether the control side breaks this constraint beyond doubt, and the trial side may keep it. */
-export function mayRepairConstraint(goal: Goal, { trial, control }: Comparison): boolean {
-  return excessOf(goal, control, -Z_95) > 0 && excessOf(goal, trial, -Z_95) === 0;
+export function mayRepairConstraint(
+  goal: Goal,
+  { trial, control }: Comparison,
+  breached: readonly string[] = [],
+): boolean {
+  const isBroken = breached.includes(goal.key) || excessOf(goal, control, -Z_95) > 0;
+  return isBroken && excessOf(goal, trial, -Z_95) === 0;
 }
 
 /** Whether the trial side is further beyond this constraint than the control side, however uncertain that is. */

@@ -2,6 +2,7 @@
 
 export { judgeAftermath } from "./aftermath.ts";
 export {
+  ACCURACY,
   INDEPENDENT_AGENTS_MAX,
   judgeByAgents,
   outliersAmong,
@@ -20,8 +21,8 @@ export {
   shownRounds,
   UNDECIDED,
 } from "./evidence.ts";
-export { sinceRecovery } from "./guards.ts";
+export { harmedSlo, sinceRecovery } from "./guards.ts";
 export { judgeHoldback } from "./holdback.ts";
 export { judgeProbation } from "./probation.ts";
-export { isCure, judgeReturn, judgeWide } from "./rescue.ts";
+export { isCure, judgeWide } from "./rescue.ts";
 export { GAIN_MIN, judgeTrial } from "./trial.ts";

@@ -37,7 +37,7 @@ import { GAIN_MIN } from "./trial.ts";
 /** The losses at which a probation looks closer, on all nodes and on one, and the standard errors that it takes. */
 const SUSPICIOUS = { all: 0.08, one: 0.25, z: 2.5, zOfOne: 3.5 } as const;
 const ROUNDS = {
-  return: 2,
+  brief: 2,
   decide: 3,
   silence: 4,
   minority: 6,
@@ -51,7 +51,7 @@ const LARGE_GAIN = 0.2;
 const BACKLOG_US = 800_000;
 
 /** What is known of a change when its probation begins. */
-export type Provenance = "untried" | "tried" | "return";
+export type Provenance = "untried" | "tried" | "tried_on_all";
 
 function isLoss({ gain, error }: Estimate, least: number, z: number): boolean {
   return error !== null && -gain > Math.max(least, z * error);
@@ -108,7 +108,7 @@ function suspicion(given: Case, readings: readonly Reading[]): Judgement {
 function repairVerdict(given: Case): Judgement | undefined {
   const { slos, before, during } = given;
   const counted = settledRounds(during, given.delayUs);
-  const now = readingsIn(counted.slice(-ROUNDS.return), "trial");
+  const now = readingsIn(counted.slice(-ROUNDS.brief), "trial");
   if (
     counted.length < ROUNDS.decide ||
     !slos.some((slo) => !slo.judgesModel && isMissed(slo, outcomesIn(slo, now)))
@@ -123,9 +123,9 @@ function repairVerdict(given: Case): Judgement | undefined {
 /** `given.during` has only rounds with requests, so a probation without any stays open. `promisedGain` is that of its trial. */
 export function judgeProbation(given: Case, provenance: Provenance, promisedGain = 0): Judgement {
   const { study, slos, before, during, roundsLeft } = given;
-  // Harm that is on its way still arrives after a return, and is no fault of the good values.
-  if (provenance === "return")
-    return settledRounds(during, 0).length >= ROUNDS.return ? { verdict: "harmless" } : UNDECIDED;
+  // All nodes have run these values in their trial, and the backlog of its outage may still be draining.
+  if (provenance === "tried_on_all")
+    return settledRounds(during, 0).length >= ROUNDS.brief ? { verdict: "harmless" } : UNDECIDED;
   const wasMissed = slos.some((slo) => !slo.judgesModel && isMissed(slo, outcomesIn(slo, before)));
   const guarded = readingsIn(wasMissed ? settledRounds(during, BACKLOG_US) : during, "trial");
   const settled = settledRounds(during, given.settleUs);

@@ -198,7 +198,7 @@ function repairVerdict(given: Case, study: LiveStudy): Judgement | undefined {
       ? { verdict: "better", finding: repair.finding }
       : UNDECIDED;
   const repaired = study.constraints.find((goal) =>
-    repairsConstraint(goal, directEffect(goal, given.before, settled)),
+    repairsConstraint(goal, directEffect(goal, given.before, settled), given.breached),
   );
   if (repaired === undefined || isOutsideConstraints(given, settled)) return undefined;
   if (mayHarmSlo(given.slos, readingsIn(counted, "trial"), readingsIn(counted, "control"))) return undefined;
@@ -308,7 +308,7 @@ function objectiveVerdict(given: Case, study: LiveStudy, isSearch: boolean): Jud
   const hasTime = given.roundsLeft > 0 && (!isSevere || given.during.length < SLOW_REPAIR_ROUNDS);
   if (mayRepair && hasTime && isSearch && !isRuinous && verdict !== "better") return UNDECIDED;
   const mayMend = study.constraints.some((goal) =>
-    mayRepairConstraint(goal, directEffect(goal, given.before, effect.rounds)),
+    mayRepairConstraint(goal, directEffect(goal, given.before, effect.rounds), given.breached),
   );
   if (mayMend && hasTime && !isRuinous && verdict !== "better") return UNDECIDED;
   const learnt = effect.shift > 0 && effect.isSteady ? { settleUs: effect.settledUs } : {};

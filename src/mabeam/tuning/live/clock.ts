@@ -5,10 +5,6 @@ import { type Draft, type Memory, TUNING } from "../model/index.ts";
 
 function earlierBy(memory: Memory, byUs: number): Memory {
   const withTime = <T extends { readonly atUs: number }>(one: T): T => ({ ...one, atUs: one.atUs - byUs });
-  const withLeft = <T extends { readonly leftUs: number | null }>(one: T): T => ({
-    ...one,
-    leftUs: one.leftUs === null ? null : one.leftUs - byUs,
-  });
   // 0 stands for "never".
   const moved = (atUs: number): number => atUs && atUs - byUs;
   return {
@@ -17,12 +13,11 @@ function earlierBy(memory: Memory, byUs: number): Memory {
     quietUs: memory.quietUs - byUs,
     missedUs: memory.missedUs - byUs,
     holdUntilUs: moved(memory.holdUntilUs),
-    goods: memory.goods.map(withLeft),
-    previous: memory.previous && withLeft(memory.previous),
+    waitUntilUs: moved(memory.waitUntilUs),
+    earlier: memory.earlier.map((one) => ({ ...one, leftUs: one.leftUs - byUs })),
     failures: memory.failures.map(withTime),
     ...(memory.rise && { rise: withTime(memory.rise) }),
     ...(memory.clusterWin && { clusterWin: withTime(memory.clusterWin) }),
-    visits: memory.visits.map(withTime),
   };
 }
 

@@ -3,17 +3,7 @@
  * back only loses its share, and one that takes more looks best. Agents and the log both decide by these functions.
  */
 
-import {
-  areSameValues,
-  awaitsRecovery,
-  EVIDENCE_US,
-  followsRise,
-  isAllowed,
-  isFree,
-  isSameLoad,
-  pendingReturn,
-  recalledCure,
-} from "../memory/index.ts";
+import { areSameValues, EVIDENCE_US, followsRise, isAllowed, isFree, isSameLoad } from "../memory/index.ts";
 import {
   areCurrent,
   isRunning,
@@ -28,7 +18,7 @@ import {
 } from "../model/index.ts";
 import { type ClusterProbe, nextClusterPoint } from "../search/index.ts";
 
-/** An outage that no load explains gets so long to pass by itself, and so do the good values to end it. */
+/** An outage that no load explains gets so long to pass by itself. */
 export const DRAIN_US = 12_000_000;
 /** An overload's queues fill for about so long. Every value would look worse than an earlier moment of it. */
 const FILL_US = 5_000_000;
@@ -71,7 +61,7 @@ export function clusterProbes(outage: Outage): readonly ClusterProbe[] {
 }
 
 /** The values under which an outage has eased, if no trial on all nodes has followed. */
-function unconfirmedCure(outage: Outage): Values | undefined {
+export function unconfirmedCure(outage: Outage): Values | undefined {
   const last = endedTrials(outage).findLast(({ isClusterWide }) => isClusterWide);
   return last?.finding?.kind === "unconfirmed" ? pointOf(outage, last) : undefined;
 }
@@ -91,15 +81,6 @@ export function isCorroborated(outage: Outage, values: Values): boolean {
   return followsRise(outage.memory) || areSameValues(unconfirmedCure(outage) ?? {}, values);
 }
 
-/** The values that have eased an outage, or have met all SLOs unless the load has risen since. The newest come first. */
-export function goodValues(outage: Outage): readonly Values[] {
-  const { memory } = outage;
-  const met = followsRise(memory) ? [] : memory.goods.filter(({ missed }) => missed.length === 0);
-  return [unconfirmedCure(outage), ...met.map(({ values }) => values).toReversed()].filter(
-    (one) => one !== undefined,
-  );
-}
-
 /** Undefined when the search on all nodes is over for this outage. */
 export function nextClusterValues(outage: Outage): Values | undefined {
   const { view, study, memory } = outage;
@@ -114,9 +95,6 @@ export function nextClusterValues(outage: Outage): Values | undefined {
     ({ kind }) => !(kind === "slow" || (kind === "direct" && followsRise(memory))),
   );
   const mayTry = (values: Values): boolean => isAllowed(view, study, { ...memory, failures }, values);
-  const untried = goodValues(outage).filter((one) =>
-    probes.every(({ values }) => !areSameValues(values, one)),
-  );
   const [hinted] = endedTrials(outage, memory.missedUs)
     .filter(
       ({ purpose, isClusterWide, basis }) =>
@@ -125,7 +103,7 @@ export function nextClusterValues(outage: Outage): Values | undefined {
     .filter(({ pooled, finding }) => finding === undefined && (pooled?.gain ?? 0) > HINT_GAIN)
     .toSorted((a, b) => (b.pooled?.gain ?? 0) - (a.pooled?.gain ?? 0));
   return (
-    [unconfirmedCure(outage) ?? [], untried].flat().find(mayTry) ??
+    [unconfirmedCure(outage) ?? []].flat().find(mayTry) ??
     nextClusterPoint({
       specs,
       agreed: memory.values,
@@ -144,7 +122,7 @@ function haveTrialsFailed(outage: Outage): boolean {
   const last = trials.toSorted((a, b) => (a.endedUs ?? 0) - (b.endedUs ?? 0)).at(-1);
   if (last === undefined) return false;
   // Values that have just been agreed or restored may yet end the outage.
-  const isOfAgreed = awaitsRecovery(memory) || (last.purpose === "search" && areCurrent(view, last.basis));
+  const isOfAgreed = last.purpose === "search" && areCurrent(view, last.basis);
   const { excess = 0 } =
     studyOf(view[TUNING], study.id).observations.find(({ values }) => areSameValues(values, memory.values)) ??
     {};
@@ -159,16 +137,14 @@ function haveTrialsFailed(outage: Outage): boolean {
 
 /** The values to try on all nodes now. With `rest` nothing is tried, and undefined leaves the turn to trials on some nodes. */
 export function clusterPlan(outage: Outage): Values | "rest" | undefined {
-  const { view, study, memory, nowUs } = outage;
+  const { memory, nowUs } = outage;
   const { misses, missedUs, changedUs } = memory;
-  if (pendingReturn(view, study, memory) !== undefined) return undefined;
   if (hasClusterWin(outage)) {
     const isLasting = misses.isSevere && nowUs - Math.max(missedUs, changedUs) >= DRAIN_US;
     return (isLasting ? nextClusterValues(outage) : undefined) ?? "rest";
   }
-  if (!misses.isSevere || (awaitsRecovery(memory) && !followsRise(memory))) return undefined;
-  if (unconfirmedCure(outage) !== undefined && recalledCure(memory) === undefined)
-    return nextClusterValues(outage);
+  if (!misses.isSevere) return undefined;
+  if (unconfirmedCure(outage) !== undefined) return nextClusterValues(outage);
   if (!haveTrialsFailed(outage)) return undefined;
   const values = nextClusterValues(outage);
   const isFilling = nowUs - Math.max(missedUs, changedUs) < FILL_US;

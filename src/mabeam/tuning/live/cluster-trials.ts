@@ -3,7 +3,7 @@
 import { type Case, isOutage, type Judgement, judgeClusterTrial } from "../judge/index.ts";
 import { addTrial, endTrial, reviseStudy } from "../log/index.ts";
 import { excessOverBudgets, logGain, sampleIn, settledRounds } from "../measure/index.ts";
-import { areSameValues, followsRise, isOlderOutage } from "../memory/index.ts";
+import { areSameValues, isOlderOutage } from "../memory/index.ts";
 import {
   changesTo,
   criteriaOf,
@@ -21,10 +21,10 @@ import { bestProbe } from "../search/index.ts";
 import {
   clusterProbes,
   DRAIN_US,
-  goodValues,
   isCorroborated,
   nextClusterValues,
   type Outage,
+  unconfirmedCure,
 } from "./cluster-plan.ts";
 import { memoryOf } from "./study-memory.ts";
 
@@ -63,11 +63,10 @@ function isOnlyAhead({ study, slos, during }: Case): boolean {
 /** Revises the verdict of a search whose nodes do not get out of an outage. It cannot win, and soon makes way for trials on all nodes. */
 export function withoutLocalGain(
   given: Case,
-  { patienceUs, startedUs }: Trial,
+  { startedUs }: Trial,
   memory: Memory,
   judgement: Judgement,
 ): Judgement {
-  if (patienceUs !== undefined && !followsRise(memory)) return judgement;
   // At the start of a surge, a candidate's bad events may come from the backlog that it has inherited.
   const isAtSurge = memory.misses.followsLoad && (startedUs ?? 0) - memory.missedUs < SURGE_START_US;
   if (judgement.verdict === "better" && (isOnlyAhead(given) || (staysInOutage(given) && !isAtSurge)))
@@ -103,21 +102,15 @@ export function judgeOnAllNodes(draft: Draft, trial: Trial, given: Case): Judgem
   return judgeClusterTrial(given, outage.study, {
     best: bestProbe(outage.memory.values, others).effect,
     isCorroborated: isCorroborated(outage, values),
-    waitUs: goodValues(outage).some((one) => areSameValues(one, values)) ? DRAIN_US : 0,
+    waitUs: areSameValues(unconfirmedCure(outage) ?? {}, values) ? DRAIN_US : 0,
   });
 }
 
-/** The earlier good values have not borne these conditions, so a later miss does not lead back to them. */
 function rememberWin(draft: Draft, trial: Trial): void {
   const { study, memory, nowUs } = outageOf(draft, trial);
   const values = { ...memory.values, ...valuesOf(trial.changes) };
-  const goods = memory.goods.map((one) =>
-    areSameValues(one.values, values)
-      ? one
-      : { ...one, missed: [...new Set([...one.missed, ...memory.misses.slos])] },
-  );
   reviseStudy(draft, study.id, {
-    memory: { ...memory, goods, regression: null, clusterWin: { values, load: memory.load, atUs: nowUs } },
+    memory: { ...memory, clusterWin: { values, load: memory.load, atUs: nowUs } },
   });
 }
 

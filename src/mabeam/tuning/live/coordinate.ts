@@ -5,18 +5,9 @@ import type { Context } from "#beam/kernel/index.ts";
 import { shuffledIndices } from "#beam/numeric/index.ts";
 import { mainGoalOf, sinceRecovery } from "../judge/index.ts";
 import { leaseSize, ROUND_US } from "../log/index.ts";
+import { byNode, logGain, newest, ranOn, readingOf, sampleIn, typicalLevel } from "../measure/index.ts";
 import {
-  byNode,
-  isClearlyMissed,
-  logGain,
-  newest,
-  outcomesIn,
-  ranOn,
-  readingOf,
-  sampleIn,
-  typicalLevel,
-} from "../measure/index.ts";
-import {
+  findLateHarm,
   mayMissPass,
   newsOf,
   settledReadings,
@@ -25,7 +16,7 @@ import {
   weakNodeFor,
 } from "../memory/index.ts";
 import {
-  agreedValues,
+  controlledValues,
   criteriaOf,
   type Development,
   type Heard,
@@ -43,12 +34,13 @@ import {
   TUNING,
   TUNING_BUGS,
   type TuningCommand,
+  valuesInForce,
   valuesOf,
-  winnersOf,
 } from "../model/index.ts";
 import { areLimitsKnown, limitNews } from "./limits.ts";
 import { memoryOf } from "./study-memory.ts";
 import { hasRequests, namesIn } from "./trial-rounds.ts";
+import { isGuardOn, planUndo } from "./undo.ts";
 
 /** A trial that cannot start is given up after so long. */
 const PATIENCE_US = 5_000_000;
@@ -73,7 +65,7 @@ function readingsOf(
   names: readonly string[],
 ): Watch["readings"] {
   const all = loop.studies.flatMap(({ variables }) => variables.map(({ spec }) => spec.name));
-  const others = agreedValues(
+  const others = valuesInForce(
     view,
     all.filter((name) => !names.includes(name)),
   );
@@ -92,10 +84,6 @@ function watchOf(ctx: Context, loop: Loop, { view, study, heard }: StudySituatio
     (one) => one.startedUs !== null && (one.isIdle !== true || one.study === study.id),
   );
   const names = study.variables.map(({ spec }) => spec.name);
-  const { epoch, cause } = studyOf(view[TUNING], study.id);
-  const searches = view[TUNING].trials.filter(
-    (one) => one.study === study.id && one.epoch === epoch && !isRunning(one),
-  );
   const last = view[TUNING].trials.findLast((one) => one.study === study.id && one.endedUs !== null);
   return {
     study,
@@ -103,12 +91,10 @@ function watchOf(ctx: Context, loop: Loop, { view, study, heard }: StudySituatio
     isDisturbed: started.some(
       ({ readings }) => readings?.stop?.finding?.kind === "slo" && readings.stop.finding.isElsewhere,
     ),
-    hasSearched:
-      cause !== "load" || (searches.length > 0 && winnersOf(view, ctx.systemTimeUs()).length === 0),
     slos: loop.slos,
     known: studyOf(view[TUNING], study.id),
     memory: memoryOf(view, study),
-    agreed: agreedValues(view, names),
+    agreed: valuesInForce(view, names),
     readings: readingsOf(loop, { view, heard }, names),
     running:
       started.length === 0
@@ -132,7 +118,7 @@ function watchLimits(ctx: Context, loop: Loop, situation: StudySituation): Tunin
   const watch = watchOf(ctx, loop, situation);
   if (watch.running === "lease" && !isNewLoad(watch.known, watch.nowUs)) return undefined;
   const names = loop.studies.flatMap(({ variables }) => variables.map(({ spec }) => spec.name));
-  const [agreed, readings] = [agreedValues(view, names), readingsOf(loop, situation, names)];
+  const [agreed, readings] = [valuesInForce(view, names), readingsOf(loop, situation, names)];
   const settleUs = Math.max(...loop.studies.map((one) => settleUsOf(one, memoryOf(view, one))));
   const recent = readings.filter(({ agoUs }) => agoUs <= LEVEL_US);
   return limitNews(loop, view[TUNING], {
@@ -153,7 +139,7 @@ function assessStudy(
   ctx: Context,
   loop: Loop,
   situation: StudySituation,
-): (TuningCommand & { readonly kind: "assessment" }) | undefined {
+): (TuningCommand & { readonly kind: "assessment" | "undo" }) | undefined {
   const watch = watchOf(ctx, loop, situation);
   // A probation is about to start, and is the judge of what follows its change.
   const isPending = liveTrialsIn(situation.view).some(
@@ -161,6 +147,11 @@ function assessStudy(
   );
   if (Object.keys(watch.agreed).length < situation.study.variables.length) return undefined;
   const news = newsOf(isPending ? { ...watch, running: "probation" } : watch);
+  const isUpToDate = news === undefined || news.development === "level" || news.development === "breached";
+  const mayUndo = isUpToDate && !isPending && watch.running === undefined && isGuardOn(ctx);
+  const harm = mayUndo ? findLateHarm(watch) : undefined;
+  const undo = harm && planUndo(situation.view, situation.study, harm);
+  if (undo !== undefined) return undo;
   return (
     news && {
       kind: "assessment",
@@ -198,8 +189,12 @@ function readingsBefore(
   const { study, settleUs } = criteriaOf(loop, trial.changes);
   const names = namesIn(loop, [trial]);
   const agreed = {
-    ...agreedValues(view, names),
+    ...valuesInForce(view, names),
     ...valuesOf(trial.changes, trial.purpose === "holdback" ? "value" : "baseValue"),
+    ...valuesInForce(
+      view,
+      Object.keys(controlledValues(view[TUNING])).filter((name) => names.includes(name)),
+    ),
   };
   const watched = study ?? loop.studies[0];
   const readings = readingsOf(loop, { view, heard }, names);
@@ -214,7 +209,7 @@ function readingsBefore(
   const memory = study && memoryOf(view, study);
   const settled = onAgreed(settleUsOf({ settleUs }, memory));
   // A repair cannot wait for settled windows, and a change that does harm at once leaves no time for any.
-  const needed = trial.isWide ? heard.length : trial.patienceUs === undefined ? 1 : heard.length / 2;
+  const needed = trial.isWide ? heard.length : 1;
   const isRepair =
     trial.isWide ||
     (trial.purpose === "probation" && Boolean(memory?.misses.slos.length) && onAgreed(0).length === 0);
@@ -238,12 +233,6 @@ function nodesInOrder(
   const typical = typicalLevel(goal, before);
   const last = newest(readingsOf(loop, { view, heard }, namesIn(loop, [trial])), 1);
   const oldestUs = Math.max(...last.map(({ ageUs }) => ageUs));
-  // Only a node that misses an SLO can show that the last good values end its miss.
-  const missing = byNode(before).filter((own) =>
-    loop.slos.some((slo) => !slo.judgesModel && isClearlyMissed(slo, outcomesIn(slo, own))),
-  );
-  const witness =
-    trial.patienceUs !== undefined && 2 * missing.length < heard.length ? missing[0]?.[0]?.node : undefined;
   const { memory } = studyOf(view[TUNING], trial.study);
   const weak =
     memory && !trial.isWide
@@ -251,7 +240,7 @@ function nodesInOrder(
       : undefined;
   const rankOf = (node: number): number => {
     if (trial.leased.includes(node)) return trial.leased.indexOf(node) - heard.length;
-    if (node === (witness ?? weak)) return -1;
+    if (node === weak) return -1;
     const own = sampleIn(
       goal,
       before.filter((one) => one.node === node),
@@ -270,7 +259,7 @@ function launch(ctx: Context, loop: Loop, situation: TrialSituation): TuningComm
   const isProbation = trial.purpose === "probation";
   if (heard.length < (isProbation ? 1 : 2)) return undefined;
   const before = readingsBefore(ctx, loop, situation);
-  const needed = trial.isWide || trial.patienceUs !== undefined ? 1 : BEFORE_WINDOWS / 2;
+  const needed = trial.isWide ? 1 : BEFORE_WINDOWS / 2;
   if (
     trial.purpose === "search" &&
     2 * byNode(before).filter(({ length }) => length >= needed).length < heard.length
@@ -308,8 +297,10 @@ function launch(ctx: Context, loop: Loop, situation: TrialSituation): TuningComm
 /** A probation or a holdback is never given up: without requests it waits for them. */
 export function stepTrial(ctx: Context, loop: Loop, situation: TrialSituation): TuningCommand | undefined {
   const { view, trial, heard, waitedUs } = situation;
-  const newsOn = (study: LiveStudy): Development | undefined =>
-    assessStudy(ctx, loop, { view, study, heard })?.development;
+  const newsOn = (study: LiveStudy): Development | "undo" | undefined => {
+    const command = assessStudy(ctx, loop, { view, study, heard });
+    return command?.kind === "undo" ? command.kind : command?.development;
+  };
   if (trial.startedUs === null) {
     const { study, settleUs } = criteriaOf(loop, trial.changes);
     const isOptional = trial.purpose === "search" || trial.purpose === "vote";

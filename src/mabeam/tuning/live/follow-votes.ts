@@ -17,14 +17,13 @@ import {
   unnoticedAfter,
 } from "../interests/index.ts";
 import { adopt, isVoid, putTrial, reviseStudy } from "../log/index.ts";
-import { areSameValues } from "../memory/index.ts";
+import { areSameValues, withoutLevels } from "../memory/index.ts";
 import {
   type Draft,
   INTEREST_BUGS,
   isProbation,
   isSameChange,
   isSameGoal,
-  type Memory,
   NO_TUNING,
   type Observation,
   studyOf,
@@ -34,6 +33,7 @@ import {
   valuesOf,
 } from "../model/index.ts";
 import { reviseInterests } from "./limits.ts";
+import { reviseMemory } from "./study-memory.ts";
 
 function evidenceFor({ state }: Draft, { id, changes }: Proposal): Trial | undefined {
   return state[TUNING].trials.findLast(
@@ -77,22 +77,13 @@ function mark(
   reviseStudy(draft, study, { observations });
 }
 
-function reviseMemory(draft: Draft, id: string | null, revised: (memory: Memory) => Memory): void {
-  const { memory } = studyOf(draft.state[TUNING], id);
-  if (id !== null && memory !== undefined) reviseStudy(draft, id, { memory: revised(memory) });
-}
-
-/** A loss that the team has accepted is no regression, so earlier levels of the objective are no standard any more. */
-function acceptLosses(draft: Draft, trial: Trial, { stances }: Stakes): void {
+/** A change in one study may cost the objective of another, whose guard must not blame its own changes for that. */
+function acceptLosses(draft: Draft, { stances }: Stakes): void {
   for (const { id, objective } of draft.loop.studies) {
     const loses = draft.loop.interests.some(
       (one, at) => isSameGoal(one.goal, objective) && stances[at]?.decision === "reject",
     );
-    if (loses || (id === trial.study && (trial.pooled?.gain ?? 0) < 0))
-      reviseMemory(draft, id, (memory) => ({
-        ...memory,
-        goods: memory.goods.map((one) => ({ ...one, loss: null })),
-      }));
+    if (loses) reviseMemory(draft, id, (memory) => ({ earlier: withoutLevels(memory.earlier) }));
   }
 }
 
@@ -108,7 +99,7 @@ function afterAcceptance(draft: Draft, trial: Trial, stakes: Stakes): void {
   if (!draft.hasDefect(INTEREST_BUGS.forgetsReference))
     reviseInterests(draft, { unnoticed: Object.fromEntries(entries) });
   if (stakes.priority === "slo") return;
-  acceptLosses(draft, trial, stakes);
+  acceptLosses(draft, stakes);
   if (draft.hasDefect(INTEREST_BUGS.goesBack)) return;
   // An interest that has abstained may yet find that it lost, and then gets the vote that never took place.
   const decisions = stakes.stances.map(({ decision }) => decision);
@@ -128,12 +119,6 @@ function afterDecision(draft: Draft, proposal: Proposal, stakes: Stakes): void {
   if (isAccepted) afterAcceptance(draft, trial, stakes);
   if (!isRejected) return;
   mark(draft, trial, { ...trial.from, ...valuesOf(trial.changes) }, { refusal: isVetoed ? "veto" : "vote" });
-  if (trial.patienceUs !== undefined)
-    reviseMemory(draft, trial.study, (memory) => ({
-      ...memory,
-      regression: null,
-      unhelpful: [...memory.unhelpful, { ...memory.values, ...valuesOf(trial.changes) }],
-    }));
 }
 
 /** After each log entry. */

@@ -5,15 +5,16 @@ import { sumBy } from "#beam/numeric/index.ts";
 import type { VariableValue } from "../../variables/index.ts";
 import { excessOverLimit, interestStateOf, limitOf, trendsOf } from "../interests/index.ts";
 import { GAIN_MIN } from "../judge/index.ts";
-import { contextAt, levelOf, logGain, lossOf, lossOfLevel } from "../measure/index.ts";
+import { contextAt, levelOf, listRequestSlos, logGain, lossOf, lossOfLevel } from "../measure/index.ts";
 import {
   areSameValues,
   changedValues,
   failuresNow,
-  hasNeededCure,
   isAllowed,
   isAtOrBeyond,
   isFree,
+  listLooseValues,
+  valuesBeforeRecent,
 } from "../memory/index.ts";
 import {
   type FeatureVariable,
@@ -27,7 +28,14 @@ import {
   type Values,
   valuesOf,
 } from "../model/index.ts";
-import { choicesOf, type Dimension, isNumeric, type Landscape, type Probe } from "../search/index.ts";
+import {
+  choicesOf,
+  type Dimension,
+  isNumeric,
+  type Landscape,
+  type Probe,
+  positionOf,
+} from "../search/index.ts";
 import { observationAt, pointOf, type Scene } from "./scene.ts";
 import { sharesResource } from "./verdicts.ts";
 
@@ -37,12 +45,14 @@ const FLAT = { undecided: 0.1, any: 0.03 } as const;
 export const EXCESS_ALIKE = 0.03;
 /** The least gain that is worth a third trial of a point, or a trial of the values just before a missed SLO. */
 const WORTH_RISK = 0.15;
+/** As shares of a variable's range: a small step, and how far from the proven values it may end. Rounding needs the difference. */
+const SMALL_STEP = { length: 0.13, radius: 0.15 } as const;
 /** A variable rests so long after so many trials without any effect: at peak load, of cautious steps, and of full ones. */
 const INERT = { restUs: 600_000_000, atPeak: 1, cautious: 2, full: 4 } as const;
 
 /** Whether an interest searches under a load that has overloaded the cluster. A poor candidate then costs many requests. */
-export function isPeakLoad({ speaker, memory }: Scene): boolean {
-  return speaker !== undefined && hasNeededCure(memory);
+export function isPeakLoad({ speaker, sampler, study }: Scene): boolean {
+  return speaker !== undefined && studyOf(sampler.view[TUNING], study.id).control !== undefined;
 }
 
 function isInert(scene: Scene, name: string, isCautious: boolean): boolean {
@@ -255,8 +265,44 @@ function probesAround(scene: Scene, centre: Values): readonly Probe[] {
   return [...measured, ...failed];
 }
 
-export function mayTry({ sampler, study, memory }: Scene, values: Values): boolean {
-  return isAllowed(sampler.view, study, memory, values);
+/** Whether the agreed values miss an SLO or break a constraint. Repairing that is every agent's business. */
+export function needsRepair(scene: Scene): boolean {
+  const { memory, agreed } = scene;
+  const isBeyond = scene.study.constraints.length > 0 && (observationAt(scene, agreed)?.excess ?? 0) > 0;
+  return memory.misses.slos.length > 0 || memory.breached.length > 0 || isBeyond;
+}
+
+/** Whether the search serves an SLO, a constraint or a limit, and not only a gain. */
+export function isUrgent(scene: Scene): boolean {
+  return needsRepair(scene) || scene.speaker?.isPastLimit === true;
+}
+
+/** Small steps protect requests, and let the guard see their harm coming. So they apply only where the pulses count requests. */
+function takesSmallSteps(scene: Scene): boolean {
+  return scene.study.load !== null && listRequestSlos(scene.sampler.loop).length > 0 && !isUrgent(scene);
+}
+
+/** Whether each number is near its value before the recent changes, or near a tried point that made no difference. */
+function isSmallStep(scene: Scene, values: Values): boolean {
+  const { study, memory, agreed, sampler } = scene;
+  const proven = valuesBeforeRecent(listLooseValues(memory), sampler.sampling.nowUs) ?? agreed;
+  const flat = scene.observations.filter(
+    ({ verdict, excess }) => !excess && (verdict === "no_gain" || verdict === "not_sure"),
+  );
+  return study.variables.every(({ spec, candidates }) => {
+    if (!isNumeric(spec) || candidates !== undefined) return true;
+    const to = Number(values[spec.name]);
+    return [proven, ...flat.map((one) => one.values)].some((point) => {
+      const from = Number(point[spec.name]);
+      const isNeighbour = spec.type === "integer" && Math.abs(to - from) <= 1;
+      return isNeighbour || Math.abs(positionOf(spec, to) - positionOf(spec, from)) <= SMALL_STEP.radius;
+    });
+  });
+}
+
+export function mayTry(scene: Scene, values: Values): boolean {
+  const isNear = !takesSmallSteps(scene) || isSmallStep(scene, values);
+  return isNear && isAllowed(scene.sampler.view, scene.study, scene.memory, values);
 }
 
 export function landscapeAround(scene: Scene, winner: Trial | undefined): Landscape {
@@ -315,6 +361,7 @@ export function landscapeAround(scene: Scene, winner: Trial | undefined): Landsc
       )
       .filter((values) => mayTry(scene, values) && keepsLimits(values)),
     isCautious,
+    stepMax: takesSmallSteps(scene) ? SMALL_STEP.length : 1,
     isOpen: (values) =>
       observationAt(scene, values) === undefined &&
       triesOf(values) < 3 &&

@@ -100,7 +100,7 @@ function restart(draft: Draft, id: string, cause: "limit" | "interests"): void {
   const { memory, load } = studyOf(draft.state[TUNING], id);
   if (memory === undefined) return;
   reviseStudy(draft, id, {
-    memory: { ...memory, baseline: null, ...(cause === "interests" && { visits: [] }) },
+    memory: { ...memory, baseline: null },
   });
   changeEpoch(draft, id, cause, memory);
   reviseStudy(draft, id, { load });

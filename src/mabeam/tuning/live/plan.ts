@@ -1,5 +1,5 @@
 /**
- * An agent's next step on a live study. In order: repair a missed SLO, undo a regression, bring an interest back within its
+ * An agent's next step on a live study. In order: repair a missed SLO, bring an interest back within its
  * limit, and only then look for a gain.
  */
 
@@ -17,16 +17,8 @@ import {
   outcomeOf,
   positionsOf,
 } from "../interests/index.ts";
+import { areSameValues, isFree } from "../memory/index.ts";
 import {
-  areSameValues,
-  awaitsRecovery,
-  earlierVisit,
-  isFree,
-  pendingReturn,
-  recalledCure,
-} from "../memory/index.ts";
-import {
-  changesTo,
   type Interest,
   includesValues,
   isSameChange,
@@ -47,20 +39,15 @@ import {
   deepensExcess,
   EXCESS_ALIKE,
   isPeakLoad,
+  isUrgent,
   isWithinLimit,
   landscapeAround,
   mayTry,
+  needsRepair,
 } from "./landscape.ts";
-import {
-  isShared,
-  needsNextWave,
-  rescue,
-  rescueDuringRecovery,
-  runnerUp,
-  SLOW_US,
-  unmeasuredArms,
-} from "./repair-steps.ts";
+import { isShared, needsNextWave, rescue, runnerUp, unmeasuredArms } from "./repair-steps.ts";
 import { observationAt, pointOf, type Scene, sceneFor, sceneOf } from "./scene.ts";
+import { isSearchPaused } from "./study-memory.ts";
 
 /** A winner is proposed after at most so many further trials. */
 const FURTHER_TRIALS_MAX = 3;
@@ -70,17 +57,11 @@ const AFTER_MISS_US = 20_000_000;
 /** A winner that leaves its interest past the limit waits for at most so many further trials. */
 const RESTORING_TRIALS_MAX = 8;
 
-/** A repair of an SLO comes first, then a return to the last good values, and only then a gain in the objective. */
+/** A repair of an SLO comes first, and only then a gain in the objective. */
 function bestOf(scene: Scene, all: readonly Trial[]): Trial | undefined {
   const hasRepair = all.some(({ finding }) => finding?.kind === "slo");
-  const [repairs, returns] = [
-    all.filter(
-      ({ finding, isWide, patienceUs }) =>
-        finding?.kind === "slo" || (isWide && patienceUs === undefined && hasRepair),
-    ),
-    all.filter(({ patienceUs }) => patienceUs !== undefined),
-  ];
-  const scored = ([repairs, returns].find(({ length }) => length > 0) ?? all).map((trial) => {
+  const repairs = hasRepair ? all.filter(({ finding, isWide }) => finding?.kind === "slo" || isWide) : all;
+  const scored = repairs.map((trial) => {
     const { excess = 0, loss } = observationAt(scene, pointOf(scene, trial)) ?? {};
     return { trial, excess, loss: loss?.mean ?? 0 };
   });
@@ -101,29 +82,25 @@ function isShownGain(scene: Scene, values: Values): boolean {
   );
 }
 
+/** The search for a gain pauses after the guard has undone a change, and while it has cost more than tuning has saved. */
+function isGainOnHold(scene: Scene): boolean {
+  const { memory, sampler } = scene;
+  return !isUrgent(scene) && (memory.balance < 0 || sampler.sampling.nowUs < memory.holdUntilUs);
+}
+
 /** The values to try next; several only while an SLO is missed on most nodes. */
 function candidatesIn(scene: Scene): readonly Values[] {
   const { memory, sampler, trials } = scene;
-  const target = pendingReturn(sampler.view, scene.study, memory);
-  // Other candidates would keep a return waiting for as long as their effects take to show.
-  if (target !== undefined && memory.settleUs > SLOW_US) return [target];
   const isRescue =
     memory.misses.isSevere &&
     !isShared(scene) &&
     !trials.some(({ verdict, proposal }) => verdict === "better" && proposal !== null);
   const arms =
     isRescue || (sampler.hasDefect?.(TUNING_BUGS.alwaysWide) && memory.baseline !== null)
-      ? rescue(scene, target)
+      ? rescue(scene)
       : [];
   if (arms.length > 0) return arms;
-  if (target !== undefined) return [target];
-  if (
-    memory.baseline === null ||
-    (memory.misses.slos.length === 0 &&
-      !scene.speaker?.isPastLimit &&
-      sampler.sampling.nowUs < memory.holdUntilUs)
-  )
-    return [];
+  if (memory.baseline === null || isGainOnHold(scene)) return [];
   if (sampler.hasDefect?.(TUNING_BUGS.repeatsLosers) && trials[0]) return [pointOf(scene, trials[0])];
   const landscape = landscapeAround(scene, undefined);
   const lead =
@@ -135,8 +112,6 @@ function candidatesIn(scene: Scene): readonly Values[] {
   if (interrupted !== undefined && landscape.isOpen(interrupted)) return [interrupted];
   if (scene.speaker?.isGuest && !scene.speaker.isPastLimit && landscape.previous === undefined)
     return landscape.retries.slice(0, 1);
-  const earlier = trials.length === 0 ? earlierVisit(memory, sampler.sampling.nowUs)?.values : undefined;
-  if (earlier !== undefined && landscape.isOpen(earlier)) return [earlier];
   // An interest that is past its limit looks further before it measures again a step that falls short.
   const retries = landscape.retries.filter(
     (one) => !scene.speaker?.isPastLimit || isWithinLimit(scene, observationAt(scene, one)),
@@ -154,11 +129,8 @@ function pointAfterWin(scene: Scene, winners: readonly Trial[], best: Trial): Va
   const { memory, trials, study, sampler, speaker } = scene;
   if (best.finding?.kind === "slo" && sampler.hasDefect?.(TUNING_BUGS.delaysCure))
     return nextPoint(landscapeAround(scene, best));
-  const isUrgent =
-    memory.misses.slos.length > 0 ||
-    best.patienceUs !== undefined ||
-    best.finding?.kind === "slo" ||
-    best.decidedBy !== undefined;
+  const isRepair =
+    memory.misses.slos.length > 0 || best.finding?.kind === "slo" || best.decidedBy !== undefined;
   const first = winners[0] as Trial;
   const further = trials.filter(({ number }) => number > first.number).length;
   const positions = positionsOf(sampler.loop, sampler.view[TUNING], best, best.effects ?? {});
@@ -181,17 +153,17 @@ function pointAfterWin(scene: Scene, winners: readonly Trial[], best: Trial): Va
     Math.max(memory.settleUs, study.settleUs) + sampler.sampling.nowUs - (first.startedUs ?? 0) >
     WINNER_WAIT_US;
   const { cause, sinceUs } = studyOf(sampler.view[TUNING], study.id);
-  const changesUs = [...memory.visits.map(({ atUs }) => atUs), ...(cause === "level" ? [sinceUs] : [])];
-  const isRestless = changesUs.some((atUs) => sampler.sampling.nowUs - atUs < 2 * WINNER_WAIT_US);
+  const isRestless =
+    (cause === "load" || cause === "level") && sampler.sampling.nowUs - sinceUs < 2 * WINNER_WAIT_US;
   // A further trial would disturb all nodes, and leave the probation no past to compare with.
   const hasSpillover = best.finding?.kind === "spillover";
   const mayWait =
-    !isUrgent && !hasSpillover && !isOpposed && !isSlow && !isRestless && further < FURTHER_TRIALS_MAX;
+    !isRepair && !hasSpillover && !isOpposed && !isSlow && !isRestless && further < FURTHER_TRIALS_MAX;
   return mayWait ? furtherPoint(landscapeAround(scene, best)) : undefined;
 }
 
 function planIn(scene: Scene, winners: readonly Trial[]): Plan | undefined {
-  const { sampler, study, memory, speaker } = scene;
+  const { sampler, study, speaker } = scene;
   const { epoch } = studyOf(sampler.view[TUNING], study.id);
   const common = { epoch, ...(speaker && { interest: speaker.interest.id }) };
   const best = bestOf(scene, winners);
@@ -199,25 +171,8 @@ function planIn(scene: Scene, winners: readonly Trial[]): Plan | undefined {
     const next = pointAfterWin(scene, winners, best);
     return next === undefined ? { propose: best } : { tryValues: next, ...common };
   }
-  if (awaitsRecovery(memory)) {
-    const [first, ...further] = speaker === undefined ? rescueDuringRecovery(scene) : [];
-    return first && further.length > 0 ? { tryValues: first, further, epoch } : undefined;
-  }
-  const cure = sampler.hasDefect?.(TUNING_BUGS.forgetsCures) ? undefined : recalledCure(memory);
-  const wasRecalled = sampler.view[TUNING].trials.some(
-    (one) => one.finding?.kind === "recalled" && one.study === study.id && one.epoch === epoch,
-  );
-  if (cure !== undefined && !wasRecalled && mayTry(scene, cure))
-    return { propose: { changes: changesTo(sampler.view, cure) } };
   const [first, ...further] = candidatesIn(scene);
   return first && { tryValues: first, further, ...common };
-}
-
-/** Whether the agreed values miss an SLO, break a constraint or may have done harm. Mending that is every agent's business. */
-function needsRepair(scene: Scene): boolean {
-  const { memory, agreed } = scene;
-  const isBeyond = scene.study.constraints.length > 0 && (observationAt(scene, agreed)?.excess ?? 0) > 0;
-  return memory.misses.slos.length > 0 || memory.regression !== null || isBeyond;
 }
 
 /** Whether another study has a gain for the interest that is known already, which comes before looking for one here. */
@@ -271,8 +226,8 @@ function planForInterest(scene: Scene, winners: readonly Trial[]): Plan | undefi
 
 export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly Trial[]): Plan | undefined {
   const scene = sceneOf(sampler, study);
-  if (scene === undefined) return undefined;
   const { loop, view, sampling } = sampler;
+  if (scene === undefined || isSearchPaused(view, study, sampling.nowUs)) return undefined;
   // A wave tries four values in the time that a trial on all nodes needs for one.
   const isWaveDue = sampling.nowUs - scene.memory.missedUs < DRAIN_US && needsNextWave(scene);
   const onAllNodes = !isWaveDue && clusterPlan({ view, study, memory: scene.memory, nowUs: sampling.nowUs });

@@ -11,19 +11,14 @@ import { sharesResource } from "./verdicts.ts";
 
 /** The most candidates that run at once. */
 const ARMS_MAX = 4;
-/** Changes that take longer than this to show are slow. */
-export const SLOW_US = 3_500_000;
 /** A runner-up is tried again if it had less than this share of the agreed values' excess. */
 const RUNNER_UP_SHARE = 0.75;
 
-/** How many wide trials have changed the variable since the miss began. A return to the last good values is no search of it. */
+/** How many wide trials have changed the variable since the miss began. */
 function rescueTrialsOf({ history, memory }: Scene, { spec }: Dimension): number {
   return history.filter(
-    ({ isWide, patienceUs, endedUs, changes }) =>
-      isWide &&
-      patienceUs === undefined &&
-      (endedUs ?? 0) > memory.missedUs &&
-      spec.name in valuesOf(changes),
+    ({ isWide, endedUs, changes }) =>
+      isWide && (endedUs ?? 0) > memory.missedUs && spec.name in valuesOf(changes),
   ).length;
 }
 
@@ -40,38 +35,12 @@ export function needsNextWave(scene: Scene): boolean {
   return counts.includes(0) && counts.some((count) => count > 0);
 }
 
-/** The last good values, the cures of other loads, and values from the whole range, on all nodes but one. */
-export function rescue(scene: Scene, target: Values | undefined): readonly Values[] {
+/** Values from the whole range, on all nodes but one. */
+export function rescue(scene: Scene): readonly Values[] {
   const landscape = landscapeAround(scene, undefined);
-  const { cures, previous } = scene.memory;
-  const known = [...cures.slice(-1), ...(previous === null ? [] : [previous])].map(({ values }) => values);
-  const all = [
-    ...(target === undefined ? [] : [target]),
-    ...known.filter(landscape.isOpen),
-    ...rescuePoints({ ...landscape, dimensions: inRescueOrder(scene, landscape.dimensions) }),
-  ];
+  const all = rescuePoints({ ...landscape, dimensions: inRescueOrder(scene, landscape.dimensions) });
   const distinct = all.filter((one, at) => all.findIndex((other) => areSameValues(one, other)) === at);
   return distinct.slice(0, Math.min(ARMS_MAX, scene.sampler.loop.nodes - 1));
-}
-
-/**
- * An outage that outlasts a rollback may have an outside cause. It gets one wide trial, away from the values that have failed.
- * An overload that outlasts a return gets one for each variable that its rescue has not reached.
- */
-export function rescueDuringRecovery(scene: Scene): readonly Values[] {
-  if (needsNextWave(scene)) return rescue(scene, undefined);
-  const { memory, history, sampler } = scene;
-  const hasHadRescue = history.some(({ isWide, endedUs }) => isWide && (endedUs ?? 0) > memory.missedUs);
-  const isDue =
-    memory.misses.isSevere && sampler.sampling.nowUs - memory.changedUs > SLOW_US + memory.settleUs;
-  if (!isDue || hasHadRescue || isShared(scene)) return [];
-  const failures = memory.failures.map((one) =>
-    one.kind === "rollback" ? { ...one, kind: "late" as const } : one,
-  );
-  const wasRolledBack = memory.failures.some(
-    ({ kind, atUs }) => kind === "rollback" && memory.changedUs - atUs < SLOW_US,
-  );
-  return wasRolledBack ? rescue({ ...scene, memory: { ...memory, failures } }, undefined) : [];
 }
 
 /** Candidates that share a resource cannot be told apart while they run at once. */

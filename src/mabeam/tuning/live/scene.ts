@@ -14,7 +14,6 @@ import {
   studyOf,
   type Trial,
   TUNING,
-  TUNING_BUGS,
   type Values,
   valuesOf,
 } from "../model/index.ts";
@@ -48,7 +47,7 @@ export function pointOf({ agreed }: Pick<Scene, "agreed">, { from, changes }: Tr
 }
 
 export function sceneOf(sampler: Sampler, study: LiveStudy): Scene | undefined {
-  const { view, hasDefect } = sampler;
+  const { view } = sampler;
   const { memory, observations, epoch } = studyOf(view[TUNING], study.id);
   const agreed = agreedValues(
     view,
@@ -57,10 +56,7 @@ export function sceneOf(sampler: Sampler, study: LiveStudy): Scene | undefined {
   if (memory === undefined || !areSameValues(memory.values, agreed)) return undefined;
   const history = view[TUNING].trials.filter((one) => one.study === study.id && one.purpose === "search");
   return {
-    ...{ sampler, study, agreed, observations, history },
-    memory: hasDefect?.(TUNING_BUGS.forgetsGoodValues)
-      ? { ...memory, regression: null, previous: null }
-      : memory,
+    ...{ sampler, study, agreed, observations, history, memory },
     trials: history.filter((one) => one.epoch === epoch),
   };
 }
@@ -68,7 +64,7 @@ export function sceneOf(sampler: Sampler, study: LiveStudy): Scene | undefined {
 /** The interest's level at each tried point. Effects are chained from the first trial on, so that a drift cancels out. */
 function levelsIn(
   scene: Scene,
-  { id, studies }: Interest,
+  { id }: Interest,
 ): readonly { readonly values: Values; readonly level: number }[] {
   const levels: { values: Values; level: number }[] = [];
   const known = (point: Values): number | undefined =>
@@ -79,12 +75,6 @@ function levelsIn(
     const base = known(from) ?? effect.current;
     const level = base * effect.current > 0 ? (base * effect.candidate) / effect.current : effect.candidate;
     levels.push({ values: from, level: base }, { values: pointOf(scene, trial), level });
-  }
-  // A guest does not search, so it keeps the hints of earlier epochs. They count where a load's evidence was restored.
-  for (const trial of studies.includes(scene.study.id) ? [] : scene.history.toReversed()) {
-    const [effect, base] = [trial.effects?.[id], trial.from && known(trial.from)];
-    if (effect?.current && base !== undefined && known(pointOf(scene, trial)) === undefined)
-      levels.push({ values: pointOf(scene, trial), level: (base * effect.candidate) / effect.current });
   }
   return levels;
 }

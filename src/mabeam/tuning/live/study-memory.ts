@@ -1,7 +1,7 @@
 /** A live study's memory in the replicated state, and the commands that change it. */
 
 import { variableOf } from "../../variables/index.ts";
-import { interestOf } from "../interests/index.ts";
+import { interestOf, outcomeOf } from "../interests/index.ts";
 import {
   addTrial,
   beginEpoch,
@@ -12,22 +12,18 @@ import {
   revise,
   reviseStudy,
 } from "../log/index.ts";
-import { logGain } from "../measure/index.ts";
 import {
   afterChange,
   afterDevelopment,
   areSameValues,
-  earlierVisit,
+  type ChangeKind,
+  changedValues,
   isNewlySevere,
   isRuledOut,
   newMemory,
-  pendingReturn,
-  recalledCure,
-  returnTarget,
   withRise,
 } from "../memory/index.ts";
 import {
-  agreedValues,
   type Cause,
   criteriaOf,
   type Development,
@@ -37,13 +33,13 @@ import {
   type LiveStudy,
   type LoopView,
   type Memory,
-  type Observation,
   studyOf,
   type Trial,
   type TrialRequest,
   TUNING,
   TUNING_BUGS,
   type TuningCommand,
+  valuesInForce,
   valuesOf,
   winnersOf,
 } from "../model/index.ts";
@@ -51,14 +47,10 @@ import { clusterPlan } from "./cluster-plan.ts";
 
 type Command = TuningCommand & { readonly kind: "assessment" };
 
-/** Remembered evidence is used again only if the level is within this of what it was. */
-const SAME_LEVEL = 0.2;
-
 const CAUSES: Partial<Record<Development, Cause>> = {
   load: "load",
   level: "level",
-  recovered: "level",
-  not_recovered: "level",
+  breached: "breach",
   aged: "aged",
 };
 
@@ -69,19 +61,43 @@ export function memoryOf(view: LoopView, { id, variables }: LiveStudy): Memory {
   );
 }
 
+export function reviseMemory(draft: Draft, id: string, revised: (memory: Memory) => Partial<Memory>): void {
+  const study = draft.loop.studies.find((one) => one.id === id);
+  const memory = study && memoryOf(draft.state, study);
+  if (memory !== undefined) reviseStudy(draft, id, { memory: { ...memory, ...revised(memory) } });
+}
+
+/** Why this variable has the value that is in force. */
+function findChangeKind(view: LoopView, name: string): ChangeKind {
+  const { proposal, rollback } = variableOf(view, name)?.history.at(-1) ?? {};
+  if (rollback) return "rollback";
+  const won = view[TUNING].trials.find((one) => one.proposal === proposal && one.purpose === "search");
+  if (won !== undefined && outcomeOf(won) !== "neutral") return "repair";
+  if (won === undefined || won.stakes?.priority === "limit") return "firm";
+  return (won.pooled?.gain ?? 0) > 0 ? "gain" : "trade";
+}
+
+/** The study's memory with the values that are in force now. The log learns of a change only with the next assessment. */
+export function updateMemory(view: LoopView, study: LiveStudy, nowUs: number): Memory {
+  const memory = memoryOf(view, study);
+  const values = valuesInForce(view, Object.keys(memory.values));
+  const [changed] = Object.keys(changedValues(values, memory.values));
+  return changed === undefined ? memory : afterChange(memory, values, nowUs, findChangeKind(view, changed));
+}
+
 export function hasWonTrial({ state }: Draft, { proposal }: Pick<Trial, "proposal">): boolean {
   return state[TUNING].trials.some(
     (one) => one.proposal === proposal && (one.verdict === "better" || one.verdict === "harmless"),
   );
 }
 
-/** Whether a trial goes on under a new load. One that may end a miss or a regression does; a search for a gain starts again. */
+/** Whether a trial goes on under a new load. One that may end a miss does; a search for a gain starts again. */
 function outlasts(trial: Trial, before: Memory, after: Memory): boolean {
   // A surge needs the nodes for several candidates at once.
   const wasMissed = before.misses.slos.length > 0 && !isNewlySevere(before, after);
-  if (trial.startedUs === null) return false;
-  if (trial.isWide || (wasMissed && trial.readings?.stop == null)) return true;
-  return trial.patienceUs !== undefined && after.regression === before.regression;
+  // A repair whose lease is over still waits for its confirmation.
+  const isRepairing = wasMissed && (trial.readings?.stop?.verdict ?? "better") === "better";
+  return trial.startedUs !== null && (trial.isWide === true || isRepairing);
 }
 
 /** A probation cannot compare with a past under another load. A change that no trial has tested is compared with the old values now. */
@@ -112,7 +128,7 @@ export function changeEpoch(draft: Draft, id: string, cause: Cause, before: Memo
   const after = studyOf(state[TUNING], id).memory ?? before;
   const isRise = Number(after.load) > Number(before.load);
   const cures = winnersOf(state, state[TUNING].nowUs).filter(
-    ({ study, finding }) => study === id && (finding?.kind === "slo" || finding?.kind === "last_good"),
+    ({ study, finding }) => study === id && finding?.kind === "slo",
   );
   const { observations } = studyOf(state[TUNING], id);
   beginEpoch(draft, id, cause);
@@ -134,17 +150,6 @@ export function changeEpoch(draft: Draft, id: string, cause: Cause, before: Memo
   }
 }
 
-/** The evidence of an earlier visit to this load, except on its best values: those get a trial of their own. */
-function restoreVisit(draft: Draft, study: LiveStudy, memory: Memory, current: Observation): void {
-  const visit = earlierVisit(memory, draft.state[TUNING].nowUs);
-  if (visit === undefined) return;
-  const same = visit.observations.find(({ values }) => areSameValues(values, current.values));
-  const { gain, error } = logGain(study.objective, same?.loss ?? current.loss, current.loss);
-  if (Math.abs(gain) > Math.max(SAME_LEVEL, 3 * (error ?? 0))) return;
-  for (const one of visit.observations)
-    if (one !== same && !areSameValues(one.values, visit.values)) observe(draft, study.id, one);
-}
-
 export function applyAssessment(draft: Draft, command: Command): void {
   const { study: id, development, assessment, values } = command;
   const study = draft.loop.studies.find((one) => one.id === id);
@@ -153,25 +158,10 @@ export function applyAssessment(draft: Draft, command: Command): void {
   if (
     study === undefined ||
     known.epoch !== command.epoch ||
-    !areSameValues(agreedValues(draft.state, Object.keys(values)), values)
+    !areSameValues(valuesInForce(draft.state, Object.keys(values)), values)
   )
     return;
-  const stored = memoryOf(draft.state, study);
-  const isRollback = Object.keys(values).some(
-    (name) =>
-      values[name] !== stored.values[name] && variableOf(draft.state, name)?.history.at(-1)?.rollback != null,
-  );
-  const wins = draft.state[TUNING].trials.filter(
-    (one) =>
-      one.study === id &&
-      one.verdict === "better" &&
-      one.epoch === known.epoch &&
-      (one.startedUs ?? 0) > stored.changedUs,
-  );
-  const exposedUs = Math.min(wins[0]?.startedUs ?? nowUs, nowUs);
-  const before = areSameValues(stored.values, values)
-    ? stored
-    : afterChange(stored, values, nowUs, { isRollback, exposedUs });
+  const before = updateMemory(draft.state, study, nowUs);
   const told = afterDevelopment(before, known, command, nowUs);
   const memory = development === "load" ? withRise(told, known.load, nowUs) : told;
   const isSevere = development === "missed" && isNewlySevere(before, memory);
@@ -182,7 +172,7 @@ export function applyAssessment(draft: Draft, command: Command): void {
   const hasMissEnded = before.misses.slos.length > 0 && memory.misses.slos.length === 0;
   reviseStudy(draft, id, { memory });
   if (cause !== undefined) changeEpoch(draft, id, cause, before);
-  else if (hasMissEnded || ["missed", "eased", "met", "regressed"].includes(development))
+  else if (hasMissEnded || ["missed", "eased", "met"].includes(development))
     for (const trial of draft.state[TUNING].trials)
       if (isRunning(trial) && trial.study === id && trial.purpose === "search") abandon(draft, trial);
   // Values that the interests have refused may be what a missed SLO needs.
@@ -204,9 +194,13 @@ export function applyAssessment(draft: Draft, command: Command): void {
   const { observations } = studyOf(draft.state[TUNING], id);
   // The newest level replaces what a trial had estimated.
   reviseStudy(draft, id, { observations: observations.filter((one) => !areSameValues(one.values, values)) });
-  if (observations.length === 0 && known.cause === "load" && memory.misses.slos.length === 0)
-    restoreVisit(draft, study, memory, current);
   observe(draft, id, current);
+}
+
+/** No trial starts while the controller holds a value, or while an outage is given time to pass. */
+export function isSearchPaused(view: LoopView, { id }: LiveStudy, nowUs: number): boolean {
+  const { control, memory } = studyOf(view[TUNING], id);
+  return control?.value != null || nowUs < (memory?.waitUntilUs ?? 0);
 }
 
 /** The log decides how widely and how long a candidate runs, whatever the agent has asked for. */
@@ -216,9 +210,11 @@ export function openSearch(draft: Draft, { by, changes, further = [], epoch, int
   // The agent has asked before it knew that it was moved.
   if (interest !== undefined && interestOf(draft.loop, draft.state[TUNING], by)?.id !== interest) return;
   const memory = memoryOf(draft.state, study);
-  const { regression, misses } = memory;
+  const { misses } = memory;
+  // The agent has asked before it knew of the controller's move or the guard's wait.
+  if (isSearchPaused(draft.state, study, draft.state[TUNING].nowUs)) return;
   // A request without an interest is a repair. The agent has asked before it knew that the miss was over.
-  const isWell = misses.slos.length === 0 && regression === null && study.constraints.length === 0;
+  const isWell = misses.slos.length === 0 && study.constraints.length === 0;
   const hasWinner = winnersOf(draft.state, draft.state[TUNING].nowUs).some((one) => one.study === study.id);
   if (interest === undefined && draft.loop.interests.length > 0 && isWell && !hasWinner) return;
   const pointOf = (own: Trial["changes"]): Memory["values"] => ({ ...memory.values, ...valuesOf(own) });
@@ -238,15 +234,8 @@ export function openSearch(draft: Draft, { by, changes, further = [], epoch, int
     return;
   }
   const allowed = [changes, ...further].filter((one) => !isRuledOut(memory, pointOf(one)));
-  const target = draft.hasDefect(TUNING_BUGS.forgetsGoodValues)
-    ? undefined
-    : pendingReturn(draft.state, study, memory);
-  // The agent has asked before it knew of the regression.
-  if (target !== undefined && !areSameValues(target, pointOf(allowed[0] ?? []))) return;
   const isWide = allowed.length > 1 && (misses.isSevere || draft.hasDefect(TUNING_BUGS.alwaysWide));
-  const patienceUs = regression?.patienceUs ?? 0;
   for (const own of isWide ? allowed : allowed.slice(0, 1)) {
-    const isReturn = areSameValues(returnTarget(memory) ?? {}, pointOf(own));
     addTrial(draft, {
       source: "live",
       purpose: "search",
@@ -255,25 +244,6 @@ export function openSearch(draft: Draft, { by, changes, further = [], epoch, int
       proposal: null,
       ...(interest !== undefined && { interest }),
       ...(isWide && { isWide }),
-      ...(isReturn && { patienceUs }),
     });
   }
-}
-
-/** Values that have ended a miss under this load go to the vote without a trial. Their probation still watches them. */
-export function recallEvidence(draft: Draft, proposal: Pick<Trial, "changes" | "by" | "proposal">): void {
-  const { study } = criteriaOf(draft.loop, proposal.changes);
-  if (study === undefined) return;
-  const memory = memoryOf(draft.state, study);
-  if (!areSameValues(recalledCure(memory) ?? {}, { ...memory.values, ...valuesOf(proposal.changes) })) return;
-  const { nowUs } = draft.state[TUNING];
-  addTrial(draft, {
-    ...proposal,
-    source: "live",
-    purpose: "vote",
-    verdict: "better",
-    finding: { kind: "recalled" },
-    startedUs: nowUs,
-    endedUs: nowUs,
-  });
 }

@@ -1,19 +1,15 @@
 /** Only one study can run trials at a time, so they take turns. Otherwise one that never rests would starve the others. */
 
-import { recalledCure } from "../memory/index.ts";
-import { type LiveStudy, type Loop, type LoopView, studyOf, type Trial, TUNING } from "../model/index.ts";
+import { type LiveStudy, type Loop, type LoopView, type Trial, TUNING } from "../model/index.ts";
 
-/** First a study with a winner or a known cure, then one whose change may have done harm, then the one that has waited longest. */
+/** First a study with a winner, and then the one that has waited longest. */
 export function orderStudies(
   { studies }: Loop,
   view: LoopView,
   winners: readonly Trial[],
 ): readonly LiveStudy[] {
   const rankOf = ({ id }: LiveStudy): number => {
-    if (winners.some(({ study }) => study === id)) return -3;
-    const { memory } = studyOf(view[TUNING], id);
-    if (memory !== undefined && recalledCure(memory) !== undefined) return -2;
-    if (memory?.regression != null) return -1;
+    if (winners.some(({ study }) => study === id)) return -1;
     return (
       view[TUNING].trials.findLast(({ study, purpose }) => study === id && purpose === "search")?.number ?? 0
     );

@@ -14,7 +14,6 @@ import {
   sampleIn,
 } from "../measure/index.ts";
 import {
-  agreedValues,
   comparesWithPast,
   criteriaOf,
   type Draft,
@@ -30,6 +29,7 @@ import {
   TUNING,
   TUNING_BUGS,
   type TuningCommand,
+  valuesInForce,
   valuesOf,
 } from "../model/index.ts";
 import { caseOf, conclude, judge, type Started } from "./verdicts.ts";
@@ -100,7 +100,7 @@ export function applyLaunch(draft: Draft, { trials, before, nodes }: Command<"la
 /** The trial's new readings by side. A node counts only while it really runs on its side's values. */
 function roundOf({ state, loop }: Draft, trial: Started, readings: readonly Reading[]): Round {
   const { changes, purpose, leased, nodes } = trial;
-  const agreed = agreedValues(state, namesIn(loop, [trial]));
+  const agreed = valuesInForce(state, namesIn(loop, [trial]));
   const other = { ...agreed, ...valuesOf(changes, purpose === "holdback" ? "baseValue" : "value") };
   const fresh = readings.filter(({ node, endUs }) =>
     nodes.every((one) => one.node !== node || one.lastUs !== endUs),
@@ -183,7 +183,9 @@ export function applyRound(draft: Draft, { readings }: Command<"round">): void {
   const { nowUs, trials } = draft.state[TUNING];
   const started = trials.filter((one): one is Started => isRunning(one) && one.readings !== undefined);
   const measured = started.map((one) => withRound(draft, one, readings));
-  const hasCure = measured.some((one) => one.isWide && isCure(caseOf(draft, one)));
+  const hasCure = measured.some(
+    (one) => one.isWide && one.readings.stop === null && isCure(caseOf(draft, one)),
+  );
   for (const [at, trial] of measured.entries()) {
     const { stop, during, measuredUs } = trial.readings;
     const isNews = stop !== null || during !== started[at]?.readings.during;
@@ -198,11 +200,4 @@ export function applyRound(draft: Draft, { readings }: Command<"round">): void {
       putTrial(draft, { ...trial, readings: { ...trial.readings, stop: { verdict, ...reasons } } });
     else conclude(draft, trial, { ...(stop?.settleUs && { settleUs: stop.settleUs }), ...reasons, verdict });
   }
-  // Once a candidate has repaired an SLO, the slow trial of the last good values must not hold up its proposal.
-  const ended = draft.state[TUNING].trials.filter(
-    (one) => one.isWide && measured.some(({ number }) => number === one.number),
-  );
-  if (ended.some(({ verdict, finding }) => verdict === "better" && finding?.kind === "slo"))
-    for (const trial of ended)
-      if (isRunning(trial) && trial.patienceUs !== undefined) endTrial(draft, trial, "cancelled");
 }

@@ -10,7 +10,6 @@ import {
   judgeAftermath,
   judgeHoldback,
   judgeProbation,
-  judgeReturn,
   judgeTrial,
   judgeWide,
   mainGoalOf,
@@ -33,16 +32,7 @@ import {
   withPrior,
   Z_95,
 } from "../measure/index.ts";
-import {
-  afterTrial,
-  awaitsRecovery,
-  followsRise,
-  mayOverloadTarget,
-  returnTarget,
-  settleUsOf,
-  slosAtRisk,
-  withSettling,
-} from "../memory/index.ts";
+import { afterTrial, followsRise, settleUsOf, slosAtRisk, withSettling } from "../memory/index.ts";
 import {
   agreedValues,
   criteriaOf,
@@ -51,7 +41,6 @@ import {
   includesValues,
   isProbation,
   isSameChange,
-  type Memory,
   type Sample,
   studyOf,
   type Trial,
@@ -145,6 +134,7 @@ export function caseOf({ state, loop, hasDefect }: Draft, trial: Started): Case 
       trial.purpose === "search" && memory !== undefined
         ? slosAtRisk(memory, { ...memory.values, ...valuesOf(trial.changes) })
         : [],
+    breached: memory?.breached ?? [],
     roundsLeft: trial.roundsMax - trial.rounds,
     share: trial.leased.length / trial.nodes.length,
     priorFor: (interest) => priorEffect({ state, loop }, trial, interest),
@@ -180,22 +170,11 @@ function foundNoGain({ pooled, nodes }: Trial, lead: Interest | undefined): bool
 }
 
 /** Whether the change was found while an outage was still growing, so that the time before it looks too good. */
-function wonAtOnset({ trials }: Tuning, { proposal }: Trial, memory: Memory | undefined): boolean {
-  const won = trials.find((one) => one.proposal === proposal && one.isWide);
+function wonAtOnset(tuning: Tuning, { proposal, study }: Trial): boolean {
+  const { memory } = studyOf(tuning, study);
+  const won = tuning.trials.find((one) => one.proposal === proposal && one.isWide);
   if (won?.startedUs == null || memory === undefined) return false;
   return won.startedUs >= memory.missedUs && won.startedUs - memory.missedUs < ONSET_US;
-}
-
-/** Whether no rise of the load explains the miss, and the team has not yet gone back during it. */
-function isReturnDue({ state }: Draft, { study }: Trial, memory: Memory): boolean {
-  const hasReturned = state[TUNING].trials.some(
-    (one) =>
-      one.study === study &&
-      one.finding?.kind === "last_good" &&
-      one.proposal !== null &&
-      (one.endedUs ?? 0) >= memory.missedUs,
-  );
-  return !hasReturned && !followsRise(memory) && !mayOverloadTarget(memory);
 }
 
 /** `hasCure`: one of several candidates that run at once has ended every miss. */
@@ -206,8 +185,12 @@ export function judge(draft: Draft, trial: Started, hasCure: boolean): Judgement
   if (memory === undefined) return judgement;
   if (trial.purpose === "holdback")
     return withoutFailedRepair(caseOf(draft, trial), trial, memory, judgement);
-  if (trial.purpose !== "search") return judgement;
-  return withoutLocalGain(caseOf(draft, trial), trial, memory, judgement);
+  if (trial.purpose !== "search" || trial.readings.stop?.verdict === "better") return judgement;
+  const revised = withoutLocalGain(caseOf(draft, trial), trial, memory, judgement);
+  // A miss that no rise of the load explains may end by itself, so the nodes go back to the old values to confirm a repair.
+  const isUnconfirmed =
+    revised.verdict === "better" && revised.finding?.kind === "slo" && !followsRise(memory);
+  return isUnconfirmed ? { ...revised, isProvisional: true } : revised;
 }
 
 function judgeByPurpose(draft: Draft, trial: Started, hasCure: boolean): Judgement {
@@ -218,50 +201,27 @@ function judgeByPurpose(draft: Draft, trial: Started, hasCure: boolean): Judgeme
     ...(!isProbation(trial) && priorOf(draft, trial)),
   };
   const { study, stop } = given;
-  const memory = study && memoryOf(draft.state, study);
   if (stop !== null) return judgeAftermath(given, stop);
   if (trial.purpose === "holdback") {
     const probation = draft.state[TUNING].trials.find(
       (one) => one.proposal === trial.proposal && one.purpose === "probation",
     );
     const showedNoGain = probation !== undefined && foundNoGain(probation, lead);
-    const hasNoPast = !given.isShared && wonAtOnset(draft.state[TUNING], trial, memory);
+    const hasNoPast = !given.isShared && wonAtOnset(draft.state[TUNING], trial);
     return judgeHoldback(given, showedNoGain && !hasNoPast);
   }
   if (trial.purpose === "probation") {
-    const isReturn =
-      memory?.regression?.isReturning === true &&
-      includesValues(returnTarget(memory) ?? {}, valuesOf(trial.changes));
-    const isAgents = draft.state[TUNING].trials.some(
-      (one) => one.proposal === trial.proposal && one.patienceUs !== undefined,
-    );
-    // A winner on all nodes has been watched there already, and its backlog may still be draining, as after a return.
     const wasWatched = draft.state[TUNING].trials.some(
       (one) => one.proposal === trial.proposal && one.isClusterWide,
     );
-    const provenance =
-      (isReturn && isAgents) || wasWatched ? "return" : hasWonTrial(draft, trial) ? "tried" : "untried";
+    const provenance = wasWatched ? "tried_on_all" : hasWonTrial(draft, trial) ? "tried" : "untried";
     return judgeProbation(given, provenance, promisedGainOf(draft, trial, lead));
   }
   if (study === undefined || trial.purpose === "vote")
     return withInterests(draft, trial, given, judgeTrial(given, false));
-  if (trial.patienceUs !== undefined && !hasCure)
-    return judgeReturn(given, study, {
-      patienceUs: trial.patienceUs,
-      isLikelyCause: memory?.regression?.isRecent === true,
-      needsNoProof: memory !== undefined && isReturnDue(draft, trial, memory),
-      followsLoad: memory !== undefined && mayOverloadTarget(memory),
-      sinceChangeUs: Math.max(0, (trial.startedUs ?? 0) - (memory?.changedUs ?? 0)),
-    });
-  if (!trial.isWide) return withInterests(draft, trial, given, judgeTrial(given, true));
-  const judgement = judgeWide(given, study, hasCure);
-  // While harm may be fading, only a repair is worth leaving the good values for.
-  if (memory && awaitsRecovery(memory) && judgement.verdict === "better" && judgement.finding === undefined)
-    return { verdict: "not_sure" };
-  // A return that was cut short has shown nothing against the good values.
-  return trial.patienceUs === undefined || judgement.verdict === "better"
-    ? judgement
-    : { verdict: "cancelled" };
+  return trial.isWide
+    ? judgeWide(given, study, hasCure)
+    : withInterests(draft, trial, given, judgeTrial(given, true));
 }
 
 /** Adds the candidate to the study's evidence. Its level is stated against the agreed values', so that a drift cancels out. */
@@ -336,7 +296,9 @@ function finalJudgement({ state, loop, hasDefect }: Draft, trial: Started, judge
     one.finding !== undefined &&
     isSameChange(one.changes, trial.changes) &&
     nowUs - (one.endedUs ?? 0) < REPEAT_US;
-  if (verdict !== "conditions_changed" || finding === undefined || !trials.some(isRepeat)) return judgement;
+  const isCoincidence =
+    verdict === "conditions_changed" && finding !== undefined && finding.kind !== "recovered_anyway";
+  if (!isCoincidence || !trials.some(isRepeat)) return judgement;
   return { ...rest, verdict: "harmful", ...(finding.kind !== "warm_up" && { finding }) };
 }
 
@@ -362,7 +324,7 @@ function learnDelay(draft: Draft, { changes }: Trial, settleUs: number): void {
   const { study } = criteriaOf(draft.loop, changes);
   if (study === undefined) return;
   const [memory, { nowUs }] = [memoryOf(draft.state, study), draft.state[TUNING]];
-  const delayUs = Math.max(settleUs, nowUs - (memory.previous?.leftUs ?? nowUs));
+  const delayUs = Math.max(settleUs, nowUs - (memory.earlier.at(-1)?.leftUs ?? nowUs));
   reviseStudy(draft, study.id, { memory: withSettling(memory, delayUs) });
 }
 
@@ -409,10 +371,7 @@ export function conclude(draft: Draft, started: Started, given: Decided): void {
     const kept = observations.filter(
       ({ values }) => !isOutdated || known.some((one) => includesValues(values, one)),
     );
-    reviseStudy(draft, criteria.study.id, {
-      memory: isOutdated ? { ...memory, visits: [] } : memory,
-      observations: kept,
-    });
+    reviseStudy(draft, criteria.study.id, { memory, observations: kept });
   }
   endTrial(draft, trial, verdict);
 }

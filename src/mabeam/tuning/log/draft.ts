@@ -150,10 +150,6 @@ function metricOf({ loop }: Draft, { source, purpose, changes }: WantedTrial): V
     : { name: "validation loss", isMaximized: false };
 }
 
-function liveRoundsFor({ patienceUs = 0, isClusterWide }: WantedTrial): number {
-  return isClusterWide ? CLUSTER_ROUNDS_MAX : LIVE_ROUNDS_MAX + Math.ceil(patienceUs / ROUND_US);
-}
-
 function roundsFor(draft: Draft, wanted: WantedTrial): number {
   const { loop, state } = draft;
   const { source, purpose, changes, proposal } = wanted;
@@ -162,7 +158,8 @@ function roundsFor(draft: Draft, wanted: WantedTrial): number {
   const needed = Math.ceil(SAMPLES_MAX / (samples * Math.max(1, agentsUp(state).length)));
   const ofAgents =
     source === "measure" ? Math.max(ROUNDS.measureMin, Math.min(ROUNDS.measureMax, needed)) : ROUNDS.training;
-  const rounds = source === "live" ? liveRoundsFor(wanted) : ofAgents;
+  const ofNodes = wanted.isClusterWide ? CLUSTER_ROUNDS_MAX : LIVE_ROUNDS_MAX;
+  const rounds = source === "live" ? ofNodes : ofAgents;
   if (purpose !== "vote") return rounds;
   const proposed = findProposal(state, proposal ?? "")?.changes ?? [];
   const isAmended = changes.some(({ value }, at) => value !== proposed[at]?.value);

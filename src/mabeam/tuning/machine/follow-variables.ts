@@ -7,8 +7,9 @@ import {
   type Proposal,
   type VariablesState,
   variableOf,
+  withStakes,
 } from "../../variables/index.ts";
-import { recallEvidence } from "../live/index.ts";
+import { followControls, stakesWithoutTrial } from "../control/index.ts";
 import {
   addTrial,
   adopt,
@@ -45,9 +46,10 @@ export function followVariables(draft: Draft, before: VariablesState): void {
   const { state } = draft;
   if (state.proposals === before.proposals && state.variables === before.variables) return;
   for (const proposal of state.proposals.filter(({ number }) => number > before.opened))
-    linkWinner(draft, proposal);
+    linkEvidence(draft, proposal);
   if (state.variables !== before.variables) {
     outdate(draft);
+    followControls(draft, before);
     for (const proposal of state.proposals) {
       const versions = proposal.changes.map(({ variable }) => variableOf(state, variable));
       const isNew = versions.every(
@@ -64,17 +66,14 @@ export function followVariables(draft: Draft, before: VariablesState): void {
   }
 }
 
-function linkWinner(draft: Draft, proposal: Proposal): void {
+/** A new proposal gets the trial that it has won, or its stakes if it needs no trial. */
+function linkEvidence(draft: Draft, proposal: Proposal): void {
   const winner = winnersOf(draft.state, draft.state[TUNING].nowUs).findLast(({ changes }) =>
     isSameChange(changes, proposal.changes),
   );
   if (winner !== undefined) putTrial(draft, { ...winner, proposal: proposal.id });
-  else
-    recallEvidence(draft, {
-      changes: changesOf(proposal),
-      by: proposal.proposer,
-      proposal: proposal.id,
-    });
+  const stakes = proposal.hasInterests && stakesWithoutTrial(draft.loop, draft.state, proposal);
+  if (stakes) adopt(draft, withStakes(draft.state, proposal, stakes));
 }
 
 /** Ends the trials and proposals whose evidence was taken under a version that has passed. */
@@ -132,7 +131,11 @@ function noteRollback(draft: Draft, proposal: Proposal): void {
   const trial = trials.findLast(
     (one) => one.proposal === proposal.id && isProbation(one) && one.verdict === "harmful",
   );
-  if (trial === undefined) return;
-  const rollback = { proposal: proposal.number, changes, trial: trial.number, atUs: nowUs };
+  if (
+    trial === undefined ||
+    variableOf(state, changes[0]?.variable ?? "")?.history.at(-1)?.rollback?.reason === "warning"
+  )
+    return;
+  const rollback = { proposal: proposal.number, changes, cause: trial.number, atUs: nowUs };
   revise(draft, { rollbacks: [...rollbacks, rollback].slice(-TRIALS_KEPT) });
 }

@@ -21,30 +21,37 @@ import {
   variableOf,
   type WantedChange,
 } from "../../variables/index.ts";
+import { applyMove, applyNote, applyStop, releaseControl } from "../control/index.ts";
 import {
   applyAssessment,
   applyInterestOrder,
   applyLaunch,
   applyLimits,
   applyRound,
+  applyRuined,
+  applyUndo,
   followVotes,
   setClockBack,
 } from "../live/index.ts";
 import { adopt, applyExploration, endTrial, revise, runningTrial } from "../log/index.ts";
 import type { TuningCommand } from "../model/index.ts";
 import {
+  controlledValues,
   type Draft,
   INTERESTS,
   type InterestOrder,
+  includesValues,
   isKnownHarm,
   isRunning,
   type Loop,
   type LoopView,
   NO_TUNING,
   nameOf,
+  parseBoundName,
   pathOf,
   sourceOf,
   sourceOfAll,
+  specOfBound,
   specOfSetting,
   type Trial,
   type TrialChange,
@@ -105,6 +112,7 @@ function applyEntry(draft: Draft, { command, canWait }: AppliedEntry, inner: Inn
   const open = openIn(command);
   if (open !== undefined) return applyOpen(draft, open, inner, canWait === true);
   const { kind, commands } = (command ?? {}) as { readonly kind?: Term; readonly commands?: Term };
+  if (kind === "freeze") keepControlledValue(draft, command as { readonly variable?: Term }, inner);
   if (kind !== "batch" || !Array.isArray(commands)) return inner(command);
   return inner({ kind, commands: commands.map((one) => withProbation(draft, one)) });
 }
@@ -144,7 +152,25 @@ function applyTuning(draft: Draft, command: TuningCommand, inner: Inner): void {
     case "limits":
       applyLimits(draft, command);
       break;
+    default:
+      applyFastLoop(draft, command);
   }
+}
+
+function applyFastLoop(draft: Draft, command: TuningCommand): void {
+  const { state } = draft;
+  if (command.kind === "move") applyMove(draft, command);
+  else if (command.kind === "stop") applyStop(draft, command);
+  else if (command.kind === "note") applyNote(draft, command);
+  else if (command.kind === "undo") applyUndo(draft, command);
+  else if (command.kind === "ruined") applyRuined(draft, command);
+  followVariables(draft, state);
+}
+
+/** A variable is frozen at the value that is in force, also if that is the controller's. */
+function keepControlledValue(draft: Draft, { variable }: { readonly variable?: Term }, inner: Inner): void {
+  const value = controlledValues(draft.state[TUNING])[String(variable)];
+  if (value !== undefined) writeWithoutVote(draft, String(variable), value, inner);
 }
 
 function applyOpen(draft: Draft, command: OpenCommand, inner: Inner, canWait: boolean): Term {
@@ -182,13 +208,17 @@ function openIn(command: Term): OpenCommand | undefined {
 }
 
 /** The log decides what is watched, whatever the command says. */
-function withProbation({ loop, hasDefect }: Draft, command: Term): Term {
+function withProbation({ loop, state, hasDefect }: Draft, command: Term): Term {
   const open = openIn(command);
   if (open === undefined) return command;
   const isJudged = open.changes.some(({ variable }) => sourceOf(loop, variable) !== undefined);
-  const hasInterests = loop.interests.length > 0 && sourceOfAll(loop, open.changes) === "live";
-  const hasProbation = isJudged && !hasDefect(TUNING_BUGS.skipsProbation);
-  return { ...open, hasProbation, hasInterests } as unknown as Term;
+  const controlled = controlledValues(state[TUNING]);
+  const isInForce =
+    !open.isForced && open.changes.every(({ variable, value }) => controlled[variable] === value);
+  const isRange = open.changes.some(({ variable }) => parseBoundName(loop, variable));
+  const hasInterests = loop.interests.length > 0 && (isRange || sourceOfAll(loop, open.changes) === "live");
+  const hasProbation = isJudged && !isInForce && !hasDefect(TUNING_BUGS.skipsProbation);
+  return { ...open, hasProbation, hasInterests, isInForce } as unknown as Term;
 }
 
 function whyRefused(
@@ -197,9 +227,12 @@ function whyRefused(
 ): string | undefined {
   const names = changes.map(({ variable }) => nameOf(loop, variable));
   const values = Object.fromEntries(changes.map(({ value }, at) => [names[at], value as VariableValue]));
+  const range = names.find((name) => parseBoundName(loop, name));
+  if (range !== undefined && names.length > 1) return `${range} is the bound of a range, so it changes alone`;
   if (
     agentOf(state, proposer) !== undefined &&
     isKnownHarm(state, values) &&
+    !includesValues(controlledValues(state[TUNING]), values) &&
     !hasDefect(TUNING_BUGS.forgetsHarm)
   )
     return `this value of ${names.join(" and ")} was rolled back under the same conditions`;
@@ -222,9 +255,12 @@ function whyRefused(
   return undefined;
 }
 
-/** A change of a setting, as one of the variable that stands for it. A setting without one is declared now. */
+/** A change of a setting, as one of the variable that stands for it. A setting without one, or a range's bound, is declared now. */
 function withVariable(draft: Draft, change: WantedChange, inner: Inner): WantedChange {
   const { loop } = draft;
+  const range = parseBoundName(loop, change.variable);
+  const spec = range && variableOf(draft.state, range.variable)?.spec;
+  if (range && spec && "min" in spec) inner({ kind: "declare", spec: specOfBound(spec, range) as Term });
   const setting = loop.settings.find(({ path }) => path === change.variable);
   if (setting === undefined) return change;
   const variable = nameOf(loop, setting.path);
@@ -248,20 +284,25 @@ function applyConfigured(
   // Until a bound variable is declared, the write stays in effect as one that the log does not know.
   if (variable === undefined && name !== path) return;
   revise(draft, { configured: { ...configured, [path]: override } });
+  if (variable?.value === override.value) releaseControl(draft, name);
   if (variable === undefined || variable.value === override.value) return;
+  if (isTagged(writeWithoutVote(draft, name, override.value, inner), "refused"))
+    revise(draft, { configured: { ...configured, [path]: { ...override, refusedAt: variable.version } } });
+}
+
+function writeWithoutVote(draft: Draft, name: string, value: VariableValue, inner: Inner): Term {
   for (const proposal of draft.state.proposals)
     if (isUndecidedOrPending(proposal.state) && changeOf(proposal, name))
       adopt(draft, closeAsStale(draft.state, proposal, draft.index));
   const command: OpenCommand = {
     kind: "open",
     id: `configure:${draft.index}`,
-    changes: [{ variable: name, baseVersion: variable.version, value: override.value }],
+    changes: [{ variable: name, baseVersion: variableOf(draft.state, name)?.version ?? 1, value }],
     rule: "majority",
     deadlineTicks: 1,
     proposer: "person",
     session: "configure",
     isForced: true,
   };
-  if (isTagged(inner(command as unknown as Term), "refused"))
-    revise(draft, { configured: { ...configured, [path]: { ...override, refusedAt: variable.version } } });
+  return inner(command as unknown as Term);
 }

@@ -48,6 +48,17 @@ export {
   outcomesIn,
 } from "./outcomes.ts";
 export {
+  type AgedPulse,
+  countBad,
+  type Flow,
+  findBacklog,
+  hasRisen,
+  isLosing,
+  listRequestSlos,
+  newestPulses,
+  poolPulses,
+} from "./pulses.ts";
+export {
   CORRELATION,
   compacted,
   excessOf,

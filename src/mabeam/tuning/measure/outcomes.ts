@@ -1,13 +1,13 @@
 /** Tests on the good and bad events of service-level objectives. They are likelihood-ratio tests, which hold for small counts. */
 
 import { ln, sumBy } from "#beam/numeric/index.ts";
-import type { Outcomes, Reading, Slo } from "../model/index.ts";
+import type { Counted, Outcomes, Slo } from "../model/index.ts";
 
 /** Twice the log-likelihood ratio at which a difference counts: 3.2 and 4 standard errors. */
 const G_MIN = { difference: 10, miss: 16 } as const;
 const BAD_EVENTS_MIN = 3;
 
-export function outcomesIn({ id }: Slo, readings: readonly Reading[]): Outcomes {
+export function outcomesIn({ id }: Slo, readings: readonly Counted[]): Outcomes {
   return {
     good: sumBy(readings, ({ outcomes }) => outcomes[id]?.good ?? 0),
     bad: sumBy(readings, ({ outcomes }) => outcomes[id]?.bad ?? 0),
@@ -60,7 +60,7 @@ export function isClearlyMissed(slo: Slo, outcomes: Outcomes): boolean {
 }
 
 /** Whether more than half of the nodes that have events are above the budget. */
-export function missesOnMostNodes(slo: Slo, readings: readonly Reading[]): boolean {
+export function missesOnMostNodes(slo: Slo, readings: readonly Counted[]): boolean {
   const own = byNode(readings)
     .map((one) => outcomesIn(slo, one))
     .filter((one) => eventsIn(one) > 0);
@@ -68,14 +68,14 @@ export function missesOnMostNodes(slo: Slo, readings: readonly Reading[]): boole
 }
 
 /** The sum of the shares by which the SLOs are above their budgets. */
-export function excessOverBudgets(slos: readonly Slo[], readings: readonly Reading[]): number {
+export function excessOverBudgets(slos: readonly Slo[], readings: readonly Counted[]): number {
   return sumBy(slos, (slo) =>
     slo.judgesModel ? 0 : Math.max(0, badShare(outcomesIn(slo, readings)) - slo.budget),
   );
 }
 
 /** Each node's readings, in their order. */
-export function byNode(readings: readonly Reading[]): readonly (readonly Reading[])[] {
+export function byNode<T extends Counted>(readings: readonly T[]): readonly (readonly T[])[] {
   const nodes = [...new Set(readings.map(({ node }) => node))];
   return nodes.map((node) => readings.filter((one) => one.node === node));
 }

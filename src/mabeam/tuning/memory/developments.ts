@@ -1,9 +1,10 @@
 /** Compares the nodes' newest windows with what a study remembers, and names the first thing that has changed. */
 
-import { ln, sumBy } from "#beam/numeric/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import {
   byNode,
   eventsIn,
+  excessOf,
   excessOverBudgets,
   excessOverConstraints,
   type Load,
@@ -15,6 +16,7 @@ import {
   missesIn,
   newest,
   outcomesIn,
+  sampleIn,
   typicalLevel,
 } from "../measure/index.ts";
 import {
@@ -31,16 +33,7 @@ import {
   type Study,
   type Values,
 } from "../model/index.ts";
-import {
-  areSameValues,
-  awaitsRecovery,
-  EVIDENCE_US,
-  isOlderOutage,
-  isRuledOut,
-  isSameLoad,
-  returnTarget,
-} from "./failures.ts";
-import { DELAY_MAX_US, regressionTo, returnCandidates } from "./remember.ts";
+import { areSameValues, EVIDENCE_US } from "./failures.ts";
 
 /** By the number of newest windows: the factor and the standard errors by which the load must differ to count as another. */
 const LOAD_CHANGES = [
@@ -56,12 +49,11 @@ const SLIGHT_LOAD_CHANGE = { windows: 6, factor: 1.07, z: 2.5 } as const;
 const LOAD_BURST = { windows: 1, factor: 2, z: 4.5 } as const;
 /** How far one node's load must be from the mean for the nodes to count as unlike. */
 const UNEVEN = { factor: 1.1, z: 3 } as const;
-/** The change of the objective, and its standard errors, that count as a new level, and as worse than good values were. */
-const LEVEL = { gain: 0.22, z: 4, windows: 4 } as const;
-const REGRESSION = { gain: 0.08, z: 3, windows: 12 } as const;
-/** The objective has recovered when it is this close to the good values' level, or this much better than with the harm. */
-const RECOVERY = { within: 0.1, gain: 0.3, graceUs: 4_000_000 } as const;
+/** The change of the objective, and its standard errors, that count as a new level. */
+export const LEVEL = { gain: 0.22, z: 4, windows: 4 } as const;
 const BASELINE_WINDOWS = 3;
+/** The windows of a node that a breach of a constraint takes at least, the standard errors that it takes, and from how many windows on it takes none. */
+const BREACH = { windows: 4, z: 3, many: 12 } as const;
 /** How long a node must have had the agreed values until its outcomes count, if the study takes longer to settle. */
 const OUTCOMES_SETTLE_US = 800_000;
 /** How long after a new load the nodes of the trial that it ended may still be settling. */
@@ -86,8 +78,6 @@ export interface Watch {
   readonly running: "lease" | "probation" | undefined;
   /** That trial was stopped because the other nodes did worse, which a slight rise of the load would explain. */
   readonly isDisturbed: boolean;
-  /** Whether the search has had a turn since the load last changed. */
-  readonly hasSearched: boolean;
   /** When the study's last trial ended. */
   readonly triedUs: number;
   /** The coordinator's clock is earlier than in the last command. */
@@ -115,7 +105,11 @@ export function settledReadings(watch: Watch, settleUs: number): readonly Readin
 }
 
 /** The settled windows of the nodes whose newest one is among them, if that is at least half of the nodes. */
-function currentReadings(watch: Watch, settleUs: number, count: number): readonly Reading[] | undefined {
+export function currentReadings(
+  watch: Watch,
+  settleUs: number,
+  count: number,
+): readonly Reading[] | undefined {
   const last = newest(watch.readings, 1);
   const own = byNode(settledReadings(watch, settleUs)).filter((one) => last.includes(one.at(-1) as Reading));
   const recent = own.map((one) =>
@@ -190,7 +184,7 @@ function assess(
   isNewLoad = false,
 ): Assessment {
   const { study, slos, memory, known, nowUs } = watch;
-  const settleUs = awaitsRecovery(memory) ? study.settleUs : settleUsOf(study, memory);
+  const settleUs = settleUsOf(study, memory);
   const level = currentReadings(watch, settleUs, levelWindows) ?? [];
   // An SLO is watched while a change settles too. A surge is no trial's doing, so then all nodes count.
   const outcomes =
@@ -214,7 +208,7 @@ function assess(
 /** Whether the objective has got worse. If the load has fallen too, that is the effect of slower answers and not its cause. */
 function isSlowedDown(watch: Watch): boolean {
   const { study, memory, running } = watch;
-  const usual = memory.baseline ?? (running === "probation" ? memory.previous?.loss : undefined);
+  const usual = memory.baseline ?? (running === "probation" ? memory.earlier.at(-1)?.loss : undefined);
   const now = typicalLevel(study.objective, newest(settledReadings(watch, 0), 2));
   return (
     study.objective.statistic !== "rate" &&
@@ -276,33 +270,14 @@ function loadNews(
     : undefined;
 }
 
-function isBeyond(goal: Goal, first: Sample, second: Sample, least: { gain: number; z: number }): boolean {
+export function isBeyond(
+  goal: Goal,
+  first: Sample,
+  second: Sample,
+  least: { gain: number; z: number },
+): boolean {
   const { gain, error } = logGain(goal, first, second);
   return error !== null && gain > Math.max(least.gain, least.z * error);
-}
-
-function recoveryNews(watch: Watch): News | undefined {
-  const { study, memory, nowUs } = watch;
-  const assessment = assess(watch, 2);
-  const { loss, misses } = assessment;
-  const good = memory.goods.find(({ values }) => areSameValues(values, memory.values));
-  const harmed = memory.regression?.loss ?? null;
-  const isComparable = good?.loss != null && isSameLoad(good.load, memory.load);
-  const isBack =
-    loss !== null &&
-    (isComparable
-      ? !isBeyond(study.objective, loss, good.loss as Sample, { gain: RECOVERY.within, z: 1 })
-      : memory.misses.slos.length > 0 ||
-        (harmed !== null && logGain(study.objective, harmed, loss).gain > RECOVERY.gain));
-  const isMet = memory.misses.slos.length === 0 ? !misses?.slos.length : misses?.slos.length === 0;
-  if (isBack && isMet) return { development: "recovered", assessment };
-  // Harm that took time to begin may take as long again to build up, and to fade.
-  // A change that is too old to be the likely cause gets only the patience of its trial.
-  const { delayUs = 0, patienceUs = 0 } = memory.regression ?? {};
-  const isOld = patienceUs < delayUs && memory.misses.isSevere;
-  const fadeUs = isOld ? patienceUs + 2 * memory.settleUs : 2 * delayUs;
-  const isOver = nowUs - memory.changedUs > Math.min(DELAY_MAX_US, fadeUs + RECOVERY.graceUs);
-  return isOver ? { development: "not_recovered", assessment } : undefined;
 }
 
 function missNews({ memory }: Watch, assessment: Assessment): News | undefined {
@@ -322,56 +297,34 @@ function missNews({ memory }: Watch, assessment: Assessment): News | undefined {
   return isNew ? { development: "missed", assessment } : undefined;
 }
 
-/** Whether the level has got worse by a larger factor than the load has changed. Late harm would otherwise vanish in the new baseline. */
-function isWorseThanLoadExplains({ study, memory: { firstLevel, load } }: Watch, loss: Sample): boolean {
-  if (firstLevel === undefined || !load) return false;
-  const rise = ln(load / firstLevel.load);
-  // A lower load can explain only a worse rate.
-  const gain = LEVEL.gain + (study.objective.statistic === "rate" ? Math.abs(rise) : Math.max(0, rise));
-  return isBeyond(study.objective, loss, firstLevel.loss, { ...LEVEL, gain });
+function levelNews(watch: Watch, assessment: Assessment, baseline: Sample): News | undefined {
+  const [{ objective, load }, { loss }] = [watch.study, assessment];
+  if (
+    loss === null ||
+    !(isBeyond(objective, loss, baseline, LEVEL) || isBeyond(objective, baseline, loss, LEVEL))
+  )
+    return undefined;
+  const byLoad = loadNews(watch, [SLIGHT_LOAD_CHANGE]);
+  const isLoad =
+    byLoad?.development === "load" &&
+    (load !== null || Number(byLoad.assessment.load) > Number(watch.known.load));
+  return isLoad ? byLoad : { development: "level", assessment };
 }
 
-/** A level that is worse than that of good values under this load, or that has got worse soon after a change, is a regression. */
-function levelNews(watch: Watch, assessment: Assessment, baseline: Sample): News | undefined {
-  const { study, memory, nowUs } = watch;
-  const { objective } = study;
-  const [loss, long] = [assessment.loss, assess(watch, REGRESSION.windows).loss];
-  if (loss === null || long === null || returnTarget(memory) !== undefined) return undefined;
-  const isWorse = isBeyond(objective, loss, baseline, LEVEL);
-  const isUnexplained = isWorseThanLoadExplains(watch, loss);
-  const better = returnCandidates(memory).filter((good) => {
-    if (isRuledOut(memory, good.values)) return false;
-    // Waiting on the agreed values cannot end an outage that is older than the change which has been undone.
-    if (isOlderOutage(memory) && areSameValues(good.values, memory.values)) return false;
-    const mayBeLateHarm =
-      isWorse || (isUnexplained && good.loss !== null && isBeyond(objective, loss, good.loss, REGRESSION));
-    if (mayBeLateHarm && good.leftUs !== null && nowUs - good.leftUs < DELAY_MAX_US) return true;
-    // In an outage, the good values have had their trial, and their old level is no standard.
-    const isComparable =
-      !memory.misses.isSevere &&
-      good !== memory.previous &&
-      watch.hasSearched &&
-      good.loss !== null &&
-      good.missed.length === 0 &&
-      isSameLoad(good.load, memory.load);
-    return (
-      isComparable &&
-      !areSameValues(good.values, memory.values) &&
-      isBeyond(objective, long, good.loss as Sample, REGRESSION) &&
-      isBeyond(objective, loss, good.loss as Sample, { ...REGRESSION, z: 1 })
-    );
-  });
-  const isRegression = regressionTo(memory, better, nowUs) !== null;
-  if (!isRegression && !isWorse && !isBeyond(objective, baseline, loss, LEVEL)) return undefined;
-  const byLoad = loadNews(watch, [SLIGHT_LOAD_CHANGE]);
-  if (
-    byLoad?.development === "load" &&
-    (study.load !== null || Number(byLoad.assessment.load) > Number(watch.known.load))
-  )
-    return byLoad;
-  return isRegression
-    ? { development: "regressed", assessment: { ...assessment, better: better.map(({ values }) => values) } }
-    : { development: "level", assessment };
+/**
+ * The keys of the constraints that the values in force break. A clear breach shows soon. After many windows the level alone decides,
+ * so that a slight one cannot last, and it ends only once the level is clearly within the limit.
+ */
+export function listBreached(watch: Watch): readonly string[] {
+  const { study, memory } = watch;
+  const readings = settledReadings(watch, settleUsOf(study, memory));
+  const windows = readings.length / Math.max(1, byNode(watch.readings).length);
+  if (windows < BREACH.windows) return memory.breached;
+  const zOf = (key: string): number =>
+    memory.breached.includes(key) ? BREACH.z : windows < BREACH.many ? -BREACH.z : 0;
+  return study.constraints.flatMap((goal) =>
+    excessOf(goal, sampleIn(goal, readings), zOf(goal.key)) > 0 ? goal.key : [],
+  );
 }
 
 /** Whether the search has run out of candidates in an outage. Conditions may have changed unseen, so it starts again. */
@@ -397,10 +350,6 @@ export function newsOf(watch: Watch): News | undefined {
     return { development: "changed", assessment: assess(watch) };
   if (running !== undefined) return byLoad;
   const assessment = assess(watch);
-  if (awaitsRecovery(memory)) {
-    const isNewOutage = assessment.misses?.isSevere === true && memory.misses.slos.length === 0;
-    return isNewOutage ? { development: "missed", assessment } : (byLoad ?? recoveryNews(watch));
-  }
   const urgent = missNews(watch, assessment) ?? byLoad;
   if (urgent !== undefined) return urgent;
   if (isStuck(watch, assessment)) return { development: "aged", assessment };
@@ -416,9 +365,8 @@ export function newsOf(watch: Watch): News | undefined {
     };
   const byLevel = levelNews(watch, assessment, memory.baseline);
   if (byLevel !== undefined) return byLevel;
-  const good = memory.goods.at(-1);
-  const isGood = good !== undefined && areSameValues(good.values, agreed) && good.leftUs === null;
-  if (!isGood && nowUs - memory.changedUs >= DELAY_MAX_US && returnTarget(memory) === undefined)
-    return { development: "proven", assessment };
+  const breached = listBreached(watch);
+  if (breached.join() !== memory.breached.join())
+    return { development: "breached", assessment: { ...assessment, breached } };
   return nowUs - known.sinceUs > EVIDENCE_US ? { development: "aged", assessment } : undefined;
 }

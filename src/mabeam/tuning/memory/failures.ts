@@ -1,4 +1,4 @@
-/** Which values a study's memory rules out, and which it recommends, under the present load. */
+/** Which values a study's memory rules out under the present load. */
 
 import { checkValue, variableOf } from "../../variables/index.ts";
 import {
@@ -10,15 +10,12 @@ import {
   type LoopView,
   type Memory,
   type Values,
-  type Visit,
 } from "../model/index.ts";
 
 /** Loads within this factor count as the same. */
 const SAME_LOAD = 1.25;
 /** A failure holds up to this multiple of its load. */
 const FAILURE_LOAD_MAX = 2;
-/** The cure of more than this multiple of the present load is not recalled: the miss probably has another cause. */
-const CURE_LOAD_MAX = 2;
 /** A failure under up to this multiple of the present load is still a reason for caution. */
 const WARNING_LOAD_MAX = 5;
 /** Some changes show neither in the load nor in the objective's level, so old evidence is dropped anyway. */
@@ -72,28 +69,23 @@ export function failuresNow({ failures, load, misses, missedUs, values }: Memory
     // An SLO outranks the objective, so a value that was only slow before the miss may be its cure, or better than its cure.
     const mayBeCure = (misses.slos.length > 0 && one.atUs < missedUs) || isAtOrBeyond(one, values);
     if (one.kind === "slow" && mayBeCure) return false;
+    // A new trial would overlook late harm again, so only a missed SLO is worth that risk.
+    if (one.kind === "late") return misses.slos.length === 0;
     if (one.kind === "elsewhere") return isSameLoad(one.load, load) && !misses.isSevere;
     if (isSameLoad(one.load, load) || one.kind === "slow") return isSameLoad(one.load, load);
     const factor = Number(load) / Number(one.load);
-    // The load at which late harm showed says little about the load that it needs.
-    if (factor < 1) return one.kind === "late";
-    // A new trial would overlook late harm again, so only a missed SLO is worth that risk.
-    if (one.kind === "late" && misses.slos.length === 0) return true;
+    if (factor < 1) return false;
     return one.kind === "overload" || (factor <= FAILURE_LOAD_MAX && !misses.isSevere);
   });
 }
 
 /** Whether a move from the agreed values to this point repeats a failure, or goes beyond one. */
 export function isRuledOut(memory: Memory, point: Values): boolean {
-  // Late harm is blamed on the variables that cured it, which may be others than those that caused it.
-  const isGood = memory.goods.some(
-    ({ values, missed }) => missed.length === 0 && areSameValues(values, point),
+  return failuresNow(memory).some((one) =>
+    one.kind === "late"
+      ? movesTowards(one, memory.values, point)
+      : isAtOrBeyond(one, point) && !isAtOrBeyond(one, memory.values),
   );
-  return failuresNow(memory).some((one) => {
-    if (one.kind === "late") return !isGood && movesTowards(one, memory.values, point);
-    if (one.kind === "slow" && isGood && memory.misses.slos.length > 0) return false;
-    return isAtOrBeyond(one, point) && !isAtOrBeyond(one, memory.values);
-  });
 }
 
 /** The node that alone has failed on an earlier move this way, under any load. A trial without it would overlook the same harm. */
@@ -114,55 +106,6 @@ export function isOlderOutage({ misses, changedUs, missedUs }: Memory): boolean 
   return misses.isSevere && changedUs > missedUs;
 }
 
-/** Whether the miss came with a rise of the load, but these values have done well under the present load, as after a spike. */
-export function mayPassByItself({ goods, misses, load }: Memory, values: Values): boolean {
-  const good = goods.find((one) => areSameValues(one.values, values) && one.missed.length === 0);
-  return misses.followsLoad && good?.load != null && isSameLoad(good.load, load);
-}
-
-/** The good values to try next, or to stay with, while a regression is open. */
-export function returnTarget(memory: Memory): Values | undefined {
-  return memory.regression?.targets.find((one) => !isRuledOut(memory, one));
-}
-
-/** Whether the good values are back, and the harm has yet to fade. The search pauses meanwhile. */
-export function awaitsRecovery(memory: Memory): boolean {
-  const target = returnTarget(memory);
-  return (
-    memory.regression?.isReturning === true && target !== undefined && areSameValues(target, memory.values)
-  );
-}
-
-/** The values that have ended a miss under this load, or else under the next higher or lower one. Only a miss that came with a rise has them. */
-export function recalledCure(memory: Memory): Values | undefined {
-  const { cures, load, misses, missedWith, values } = memory;
-  if (!misses.isSevere || !misses.followsLoad || load === null || !includesValues(values, missedWith ?? {}))
-    return undefined;
-  const near = cures.filter((one) => one.load <= CURE_LOAD_MAX * load).toSorted((a, b) => a.load - b.load);
-  const cure = near.find((one) => one.load > load || isSameLoad(one.load, load)) ?? near.at(-1);
-  return cure === undefined || areSameValues(cure.values, values) || isRuledOut(memory, cure.values)
-    ? undefined
-    : cure.values;
-}
-
-/** Whether the present load, or a lower one, has overloaded the cluster before. */
-export function hasNeededCure({ cures, load }: Memory): boolean {
-  return cures.some((one) => one.load < Number(load) || isSameLoad(one.load, load));
-}
-
-/** Whether the load may be too much for the good values that are to be tried. */
-export function mayOverloadTarget(memory: Memory): boolean {
-  const good = memory.goods.find(({ values }) => areSameValues(values, returnTarget(memory) ?? {}));
-  return memory.misses.followsLoad || (hasNeededCure(memory) && !isSameLoad(good?.load ?? null, memory.load));
-}
-
-/** How the search ended when the load was last as it is now. */
-export function earlierVisit({ visits, load }: Memory, nowUs: number): Visit | undefined {
-  return visits.findLast(
-    (one) => load !== null && isSameLoad(one.load, load) && Math.abs(nowUs - one.atUs) < EVIDENCE_US,
-  );
-}
-
 /** Whether agents may change this variable: it is not frozen, and its definition does not keep them from it. */
 export function isFree(view: LoopView, { spec, definition }: FeatureVariable): boolean {
   return (
@@ -180,10 +123,4 @@ export function isAllowed(view: LoopView, study: LiveStudy, memory: Memory, valu
   return (
     changed.length > 0 && changed.every(isValid) && !isKnownHarm(view, values) && !isRuledOut(memory, values)
   );
-}
-
-/** The good values that have to be tried before any others. */
-export function pendingReturn(view: LoopView, study: LiveStudy, memory: Memory): Values | undefined {
-  const target = returnTarget(memory);
-  return target !== undefined && isAllowed(view, study, memory, target) ? target : undefined;
 }

@@ -1,33 +1,32 @@
-/** What a live study remembers: failures, good values, cures, and how slowly its changes show. */
+/** What a live study remembers: failures, earlier values, and how slowly its changes show. */
 
 export { afterDevelopment, isNewlySevere } from "./conditions.ts";
 export { mayMissPass, newsOf, settledReadings, settleUsOf, type Watch } from "./developments.ts";
 export {
   areSameValues,
-  awaitsRecovery,
   changedValues,
   EVIDENCE_US,
-  earlierVisit,
   failuresNow,
-  hasNeededCure,
   isAllowed,
   isAtOrBeyond,
   isFree,
   isOlderOutage,
   isRuledOut,
   isSameLoad,
-  mayOverloadTarget,
-  pendingReturn,
-  recalledCure,
-  returnTarget,
   slosAtRisk,
   weakNodeFor,
 } from "./failures.ts";
+export { findLateHarm } from "./late-harm.ts";
 export {
   afterChange,
   afterTrial,
+  afterUndo,
+  type ChangeKind,
   followsRise,
+  listLooseValues,
   newMemory,
+  valuesBeforeRecent,
+  withoutLevels,
   withRise,
   withSettling,
 } from "./remember.ts";

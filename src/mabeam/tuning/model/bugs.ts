@@ -20,7 +20,7 @@ export const TUNING_BUGS = {
   forgetsFailures: "tuning_forgets_failures",
   forgetsGoodValues: "tuning_forgets_good_values",
   subtractsGain: "tuning_subtracts_gain",
-  forgetsCures: "tuning_forgets_cures",
+  ignoresBound: "tuning_ignores_bound",
   dropsCure: "tuning_drops_cure",
   delaysCure: "tuning_delays_cure",
   ignoresOtherNodes: "tuning_ignores_other_nodes",

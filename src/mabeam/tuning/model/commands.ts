@@ -1,8 +1,9 @@
 /** The measurements that travel to the coordinator as messages, and the commands in which it writes them to the log. */
 
 import type { Override } from "#foundation/config/index.ts";
-import type { Assessment, Development } from "./memory.ts";
-import type { Reading } from "./readings.ts";
+import type { Move, Warning } from "./control.ts";
+import type { Assessment, Development, Ledger } from "./memory.ts";
+import type { Finding, Reading } from "./readings.ts";
 import type { Audit, Observation, TrialChange, Values, Versions } from "./state.ts";
 
 /** All that another process needs to repeat a call of `measure`. */
@@ -96,6 +97,15 @@ export type TuningCommand =
       readonly development: Development;
       readonly assessment: Assessment;
     }
+  /** The controller's next value, in place of this version of its variable. */
+  | { readonly kind: "move"; readonly study: string; readonly version: number; readonly move: Move }
+  /** The guard rolls the variables back to values that they had before. `from` is what it saw in force. */
+  | { readonly kind: "undo"; readonly from: Values; readonly values: Values; readonly warning: Warning }
+  /** The guard ends the lease of a trial whose nodes miss an SLO. */
+  | { readonly kind: "stop"; readonly trial: number; readonly finding: Finding }
+  | { readonly kind: "note"; readonly study: string; readonly fields: Partial<Ledger> }
+  /** More agents than can be liars have found their models ruined since this proposal. */
+  | { readonly kind: "ruined"; readonly proposal: string }
   /** The interests that are past their limits now. */
   | { readonly kind: "limits"; readonly pastLimit: readonly string[] }
   /** A majority vote between interests has waited for some of its electors. */

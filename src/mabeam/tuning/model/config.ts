@@ -118,6 +118,11 @@ export function createLoop({ metrics, declared, ...given }: Given): Loop {
     const loads = variables.flatMap(({ definition: { load }, spec }) =>
       load === undefined ? [] : goalOf(metrics, `variable ${spec.name}`, { metric: load, statistic: "rate" }),
     );
+    const [declaring, another] = variables.filter(({ definition }) => definition.addsCapacity);
+    if (another !== undefined)
+      mistake(
+        `variable ${another.spec.name}: ${declaring?.spec.name} has the same objective and addsCapacity too`,
+      );
     const { metric } = objectiveOf(first);
     const isHistogram =
       metric.kind === "histogram" && !["rate", "ratio"].includes(objectiveOf(first).statistic);

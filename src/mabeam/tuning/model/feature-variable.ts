@@ -76,6 +76,7 @@ const OF_MEASURE: Readonly<Record<string, FieldCheck>> = {
 const OF_OBJECTIVE: Readonly<Record<string, FieldCheck>> = {
   constraints: [(value) => Array.isArray(value) && value.every(OBJECT[0]), "a list of objects"],
   load: TEXT,
+  addsCapacity: oneOf("higher", "lower"),
   settleMs: whole(0, 60_000),
 };
 
@@ -177,6 +178,10 @@ function whyWrong(fields: Fields): string | undefined {
   if (unused !== undefined) return `${unused} has no effect without measure`;
   const unbound = given.find((key) => key in OF_OBJECTIVE && !hasObjective);
   if (unbound !== undefined) return `${unbound} has no effect without objective`;
+  if (given.includes("addsCapacity") && (ofType !== RANGE || given.includes("candidates")))
+    return "addsCapacity needs the type float or integer, without candidates";
+  if (given.includes("addsCapacity") && !given.includes("load"))
+    return "addsCapacity needs load, the counter of incoming requests";
   const wrong = hasObjective ? whyNotLive(fields) : undefined;
   if (wrong !== undefined) return wrong;
   if ((conflictRule === "min" || conflictRule === "max") && ofType !== RANGE)

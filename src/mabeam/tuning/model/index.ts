@@ -29,6 +29,21 @@ export {
   whyNotProposable,
 } from "./config.ts";
 export {
+  boundName,
+  type Control,
+  findApprovedRange,
+  findRangeStart,
+  listControllable,
+  type Move,
+  type MoveRecord,
+  PULSE_US,
+  type Pulse,
+  parseBoundName,
+  type Range,
+  specOfBound,
+  type Warning,
+} from "./control.ts";
+export {
   COST_US,
   FEATURE_VARIABLES,
   type FeatureVariable,
@@ -51,13 +66,12 @@ export {
 export type {
   Assessment,
   Development,
+  EarlierValues,
   Failure,
-  GoodValues,
+  Ledger,
   Memory,
   Misses,
   NodeLoads,
-  Regression,
-  Visit,
 } from "./memory.ts";
 export {
   formatRanges,
@@ -71,6 +85,7 @@ export {
 } from "./ranges.ts";
 export type {
   ClusterEffect,
+  Counted,
   Finding,
   LogHistogram,
   Outcomes,
@@ -81,6 +96,7 @@ export type {
   Tail,
   TrialReadings,
 } from "./readings.ts";
+export { isSearchOn, SEARCH_OFF } from "./search-switch.ts";
 export type {
   Draft,
   Heard,
@@ -97,6 +113,7 @@ export {
   type Cause,
   changesTo,
   comparesWithPast,
+  controlledValues,
   holdsLease,
   includesValues,
   isCurrent,
@@ -127,6 +144,7 @@ export {
   type Tuning,
   type Values,
   type Verdict,
+  valuesInForce,
   valuesOf,
   winnersOf,
 } from "./state.ts";

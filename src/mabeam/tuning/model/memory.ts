@@ -1,6 +1,7 @@
 /** What a live study keeps across changes of conditions, and what the coordinator tells it. */
 
-import type { Observation, Sample, Values } from "./state.ts";
+import type { Range } from "./control.ts";
+import type { Sample, Values } from "./state.ts";
 
 /** The SLOs that the agreed values miss. */
 export type Misses = {
@@ -25,8 +26,8 @@ export type Assessment = {
   readonly nodeLoads?: NodeLoads;
   /** Null if the windows show neither a miss nor that all SLOs are met. */
   readonly misses: Misses | null;
-  /** For a regression: the good values that did better. */
-  readonly better?: readonly Values[];
+  /** The keys of the constraints that the values break. */
+  readonly breached?: readonly string[];
 };
 
 /** What is new in an assessment. */
@@ -42,43 +43,21 @@ export type Development =
   /** A miss is no longer severe, though not over. */
   | "eased"
   | "met"
-  /** The objective has got worse, and an earlier change may be the cause. */
-  | "regressed"
   /** The objective has moved, and no change explains it. */
   | "level"
-  /** The wait after a return to good values has ended, with or without a recovery. */
-  | "recovered"
-  | "not_recovered"
-  /** The values have done well for long enough to return to them later. */
-  | "proven"
+  /** The values have begun or ceased to break a constraint, and no change explains it. */
+  | "breached"
   | "aged";
 
-/** Values that did well for some time. The first are the initial ones, or those that have replaced them in an outage. */
-export type GoodValues = {
+/** Values that were in force while the SLOs were met, and that the guard can go back to. */
+export type EarlierValues = {
   readonly values: Values;
-  /** Their level and its load; null if it is unknown, or no longer comparable. */
+  /** Their level and its load. The level is null if it is unknown, or if the team has accepted a worse one since. */
   readonly loss: Sample | null;
   readonly load: number | null;
-  /** The SLOs that even they missed. */
-  readonly missed: readonly string[];
-  /** When other values last replaced them. */
-  readonly leftUs: number | null;
-};
-
-/** Harm that an earlier change may have caused. */
-export type Regression = {
-  /** The good values that are yet to be tried, the newest first. */
-  readonly targets: readonly Values[];
-  /** From the first change after the first target to the harm: the longest that the effect can have taken to show. */
-  readonly delayUs: number;
-  /** The last change is recent enough to be the likely cause. */
-  readonly isRecent: boolean;
-  /** How long a trial of a target waits for its effect. */
-  readonly patienceUs: number;
-  /** The first target is being returned to, and its effect will take time to show. */
-  readonly isReturning: boolean;
-  /** The objective's level when the harm was noticed. */
-  readonly loss: Sample | null;
+  readonly leftUs: number;
+  /** A user or an interest's limit asked for the next values, so those stay if a rise of the load explains a warning. */
+  readonly isFirm: boolean;
 };
 
 /** A move that did harm. Its values and those beyond them are not tried again under such a load. */
@@ -89,7 +68,7 @@ export type Failure = {
   /**
    * `slow` has only been bad for the objective, and holds under no other load.
    * `rollback` has done harm on all nodes, and outlasts a new level of the objective. `overload` holds for every higher load too.
-   * `elsewhere` showed only on other nodes, so it may be a coincidence. `late` took time to show, and no short trial would
+   * `elsewhere` showed only on other nodes, so it may be a coincidence. `late` was undone by the guard. No short trial would
    * find it, so it rules out every step from `from` towards the values.
    */
   readonly kind: "direct" | "slow" | "rollback" | "overload" | "elsewhere" | "late";
@@ -100,25 +79,24 @@ export type Failure = {
   readonly atUs: number;
 };
 
-/** Values that have ended a missed SLO under this load. */
-export type Cure = { readonly load: number; readonly values: Values };
-
-/** The values and the evidence with which an earlier load ended. */
-export type Visit = {
-  readonly load: number;
-  readonly values: Values;
-  readonly observations: readonly Observation[];
-  readonly atUs: number;
+/** What the coordinator has concluded from the pulses, and a new leader needs to carry on. Rates are per second and node. */
+export type Ledger = {
+  /** The requests that tuning has saved, less those that its search has cost, with an allowance to begin with. */
+  readonly balance: number;
+  /** No trial starts until then, because an outage may pass by itself. */
+  readonly waitUntilUs: number;
+  /** The values under which the last overload began, and the rate at which they answered requests. */
+  readonly overload: { readonly values: Values; readonly capacity: number } | null;
+  /** The range that ends at the last cure which has added capacity, and the load that it cured. */
+  readonly cure: (Range & { readonly load: number }) | null;
 };
 
-export type Memory = {
-  /** The agreed values, and since when. */
+export type Memory = Ledger & {
+  /** The values in force, and since when. */
   readonly values: Values;
   readonly changedUs: number;
   /** Their first level in this epoch. */
   readonly baseline: Sample | null;
-  /** Their first level of all, with its load. It is kept if the load changes while their harm may still arrive. */
-  readonly firstLevel?: { readonly loss: Sample; readonly load: number };
   /** The newest estimate of the load. `Study.load` waits for whole windows. */
   readonly load: number | null;
   /** The node-seconds behind `Study.load`. */
@@ -128,26 +106,19 @@ export type Memory = {
   readonly rise?: { readonly from: number; readonly atUs: number };
   /** Earlier windows show other conditions, or the effect of a trial on all nodes. */
   readonly quietUs: number;
-  /** `followsLoad`: they began with a rise of the load. `followsChange`: with changed values that had done well at first. */
-  readonly misses: Misses & { readonly followsLoad: boolean; readonly followsChange: boolean };
+  /** `followsLoad`: they began with a rise of the load. */
+  readonly misses: Misses & { readonly followsLoad: boolean };
   /** The values with which the present miss began, and when. */
   readonly missedWith: Values | null;
   readonly missedUs: number;
-  readonly goods: readonly GoodValues[];
-  /** The values before the last change, if they did well for as long as they ran. */
-  readonly previous: GoodValues | null;
-  readonly regression: Regression | null;
-  /** Good values that were tried against the present values under this load, and did not help. */
-  readonly unhelpful: readonly Values[];
-
+  readonly breached: readonly string[];
+  /** The values since the last repair, oldest first. */
+  readonly earlier: readonly EarlierValues[];
   readonly failures: readonly Failure[];
-  readonly cures: readonly Cure[];
-  readonly visits: readonly Visit[];
   /** The last winner of a trial on all nodes. Trials on some nodes had misled the search under that load. */
   readonly clusterWin?: { readonly values: Values; readonly load: number | null; readonly atUs: number };
   /** How long a change was seen to take to show; 0 if that is no longer than `settleMs`. */
   readonly settleUs: number;
-  /** The search pauses until then: after a fall of the load, which may return, and after a miss that tuning has caused. */
+  /** The search for a gain pauses until then, because the guard has undone a change. */
   readonly holdUntilUs: number;
-  readonly holdUs: number;
 };

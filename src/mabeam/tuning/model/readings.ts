@@ -45,6 +45,9 @@ export type Reading = {
   readonly histograms?: { readonly [goal: string]: LogHistogram };
 };
 
+/** What the tests of SLOs need of a reading or a pulse. */
+export type Counted = Pick<Reading, "node" | "outcomes">;
+
 /** Half a second of a trial. A probation has all nodes on the `trial` side. */
 export type Round = { readonly trial: readonly Reading[]; readonly control: readonly Reading[] };
 
@@ -64,14 +67,12 @@ export type Finding =
   | { readonly kind: "unfinished"; readonly share: number }
   /** The nodes were as slow after their return to the old values, so the trial had only measured a warm-up. */
   | { readonly kind: "warm_up" }
-  /** These values have ended a missed SLO under such a load before. */
-  | { readonly kind: "recalled" }
   /** Its nodes did better than the others, but stayed in the outage. They may only have taken more of a shared resource. */
   | { readonly kind: "local_gain" }
   /** The outage eased while all nodes ran these values, which may have been a coincidence. */
   | { readonly kind: "unconfirmed" }
-  /** These are the last values that did well. */
-  | { readonly kind: "last_good" };
+  /** Its nodes recovered, and stayed well after their return to the old values. */
+  | { readonly kind: "recovered_anyway" };
 
 /**
  * What values have done for the whole cluster in an outage. `relief` is the share of the excess over the error budgets that

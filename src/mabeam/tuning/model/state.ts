@@ -13,6 +13,7 @@ import {
   type VariableValue,
   variableOf,
 } from "../../variables/index.ts";
+import type { Control, MoveRecord, Warning } from "./control.ts";
 import type { Effects, InterestState } from "./interests.ts";
 import type { Memory } from "./memory.ts";
 import type { ClusterEffect, Finding, LogHistogram, TrialReadings } from "./readings.ts";
@@ -144,8 +145,6 @@ export type Trial = {
   readonly clusterEffect?: ClusterEffect;
   /** Most requests were still bad at its end, and it had not taken its own nodes out of that outage. */
   readonly endedInOutage?: true;
-  /** It tries the last good values, and gives their effect so long to show. */
-  readonly patienceUs?: number;
   /** It has had no requests to measure for some seconds. */
   readonly isIdle?: true;
   readonly finding?: Finding;
@@ -174,8 +173,8 @@ export type Observation = {
 };
 
 /** What began an epoch: another load, another level of the objective, a missed SLO, nodes that returned, an interest past its limit,
- * an operator's change of the interests, or only the age of the evidence. */
-export type Cause = "load" | "level" | "slo" | "nodes" | "limit" | "interests" | "aged";
+ * an operator's change of the interests, a rollback by the guard, a broken constraint, or only the age of the evidence. */
+export type Cause = "load" | "level" | "slo" | "nodes" | "limit" | "interests" | "undo" | "breach" | "aged";
 
 /** The evidence on one measured variable, or on the live variables of one objective, under the present conditions. */
 export type Study = {
@@ -193,6 +192,9 @@ export type Study = {
   /** Agents with a refuted report. */
   readonly distrusted: readonly string[];
   readonly memory?: Memory;
+  /** Present while an overload keeps a variable away from its usual value. */
+  readonly control?: Control;
+  readonly lastMove?: MoveRecord;
 };
 
 /** Values that were rolled back. Agents leave them alone while the other variables and the study's conditions stay as they were. */
@@ -201,7 +203,8 @@ export type Harm = { readonly values: Values; readonly under: Values; readonly s
 export type Rollback = {
   readonly proposal: number;
   readonly changes: readonly TrialChange[];
-  readonly trial: number;
+  /** The number of the probation or holdback that the change has failed, or the guard's warning. */
+  readonly cause: number | Warning;
   readonly atUs: number;
 };
 
@@ -298,6 +301,20 @@ export function agreedValues(view: Pick<LoopView, "variables">, names: readonly 
   return Object.fromEntries(known.map(({ spec, value }) => [spec.name, value]));
 }
 
+/** The values that the controllers have put in force, in place of the agreed ones. */
+export function controlledValues({ studies }: Tuning): Values {
+  const entries = Object.values(studies).flatMap(({ control }) =>
+    control?.value == null ? [] : [[control.variable, control.value]],
+  );
+  return Object.fromEntries(entries);
+}
+
+/** The values that the nodes outside a trial run on. */
+export function valuesInForce(view: LoopView, names: readonly string[]): Values {
+  const controlled = Object.entries(controlledValues(view[TUNING])).filter(([name]) => names.includes(name));
+  return { ...agreedValues(view, names), ...Object.fromEntries(controlled) };
+}
+
 /** The changes that lead from the agreed values to these. */
 export function changesTo(view: Pick<LoopView, "variables">, values: Values): readonly TrialChange[] {
   return Object.entries(values).flatMap(([variable, value]) => {
@@ -343,12 +360,12 @@ export function isKnownHarm(view: LoopView, values: Values): boolean {
 /** How long a candidate that has won its trial waits to be proposed, after the last trial of its study. */
 const WINNER_US = 10_000_000;
 
-/** Candidates that have won their trial or are to be returned to, are still current, and have not been proposed. */
+/** Candidates that have won their trial, are still current, and have not been proposed. */
 export function winnersOf(view: LoopView, nowUs: number): readonly Trial[] {
   const { trials } = view[TUNING];
   return trials.filter(
     (trial) =>
-      (trial.verdict === "better" || trial.finding?.kind === "last_good") &&
+      trial.verdict === "better" &&
       trial.proposal === null &&
       isCurrent(view, trial) &&
       nowUs - (trials.findLast(({ study }) => study === trial.study)?.endedUs ?? nowUs) < WINNER_US,

@@ -23,6 +23,19 @@ export const TUNING_EVENTS = {
     measurements: [],
     metadata: ["study", "cause"],
   },
+  "tuning.controller_moved": {
+    description:
+      "The controller has moved a variable within its pre-approved range, or has left it to the trials.",
+    importance: 2,
+    measurements: ["value", "from"],
+    metadata: ["variable", "cause"],
+  },
+  "tuning.guard_warned": {
+    description: "A warning has made the guard roll back these values at once.",
+    importance: 3,
+    measurements: [],
+    metadata: ["change", "warning"],
+  },
   "tuning.slow_effect": {
     description:
       "A change of these live variables was seen to take this long to show, so their trials now wait as long.",

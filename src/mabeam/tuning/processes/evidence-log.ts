@@ -22,6 +22,9 @@ export const DECISION_LOG: ObservationLog = { name: "decision_trials", keysKept:
 /** The studies that a change of conditions has emptied, by time. */
 export const DROPPED_LOG: ObservationLog = { name: "dropped_studies", keysKept: 200 };
 
+/** The controller's `MoveRecord`s, by time. */
+export const MOVE_LOG: ObservationLog = { name: "controller_moves", keysKept: 600 };
+
 /** A trial of a proposal, with its study and the agreed values at that moment. */
 export type DecisionFact = { readonly trial: Trial; readonly study: Study; readonly agreed: Values };
 export type DroppedFact = { readonly id: string; readonly study: Study };
@@ -47,6 +50,8 @@ export function observeStep(ctx: Context, before: LoopView, after: LoopView): vo
   for (const [id, study] of Object.entries(earlier.studies))
     if (studyOf(tuning, id).epoch > study.epoch && study.observations.length > 0)
       ctx.observe(DROPPED_LOG, "now", { id, study } as Term);
+  for (const [id, { lastMove }] of Object.entries(tuning.studies))
+    if (lastMove?.atUs !== studyOf(earlier, id).lastMove?.atUs) ctx.observe(MOVE_LOG, "now", lastMove);
   if (tuning.trials === earlier.trials) return;
   for (const trial of tuning.trials) {
     if (trial.proposal === null || trial.verdict === null) continue;

@@ -22,7 +22,7 @@ export const TUNING_MESSAGES = {
     operator: "{change} {result}.",
   },
   "tuning.conditions_changed": {
-    importance: ({ data }) => (data.cause === "aged" ? undefined : 2),
+    importance: ({ data }) => (data.cause === "aged" || data.cause === "undo" ? undefined : 2),
     operator: {
       by: "cause",
       cases: {
@@ -30,10 +30,38 @@ export const TUNING_MESSAGES = {
         slo: "A service-level objective is missed, so the agents look for other values of {study}.",
         limit: "An interest is past its limit, so its agents look for other values of {study}.",
         interests: "The interests have changed, so the agents reconsider {study}.",
+        breach: "A constraint is broken or kept again, so the agents reconsider {study}.",
+        undo: "A change was undone, so the agents measure {study} again.",
         nodes: "Nodes have returned, so the agents drop their evidence on {study} and measure again.",
         level: "The objective of {study} has moved, so the agents drop their evidence and measure again.",
       },
       otherwise: "The evidence on {study} is old, so the agents measure again.",
+    },
+  },
+  "tuning.controller_moved": {
+    importance: 2,
+    operator: {
+      by: "cause",
+      cases: {
+        backlog: "A backlog is growing, so the controller moves {variable} from {from} to {value}.",
+        late: "Answers are late, so the controller moves {variable} from {from} to {value}.",
+        load_rose: "The load is rising, so the controller moves {variable} from {from} to {value}.",
+        load_fell: "The load has fallen, so the controller moves {variable} from {from} to {value}.",
+      },
+      otherwise: "The controller could not end the overload, and leaves {variable} to the trials at {value}.",
+    },
+  },
+  "tuning.guard_warned": {
+    importance: 3,
+    operator: {
+      by: "warning",
+      cases: {
+        backlog: "A backlog is growing, so the guard undoes {change}.",
+        slo: "A service-level objective is missed, so the guard undoes {change}.",
+        level: "The tuned metric has got worse, so the guard undoes {change}.",
+        constraint: "A constraint is broken, so the guard undoes {change}.",
+      },
+      otherwise: "The agents' models are ruined, so the guard undoes {change}.",
     },
   },
   "tuning.slow_effect": {

@@ -4,7 +4,8 @@ import type { Context, Term } from "#beam/kernel/index.ts";
 import { leasedValues } from "#foundation/config/index.ts";
 import { localView } from "../../coordination/index.ts";
 import { decodeValue, type Proposal, type VariableValue, variableOf } from "../../variables/index.ts";
-import { FEATURE_VARIABLES } from "../model/index.ts";
+import { controlledValues, FEATURE_VARIABLES, TUNING } from "../model/index.ts";
+import { loopView } from "./node/view.ts";
 
 export function decodedValue(ctx: Context, name: string, value: VariableValue | undefined): Term {
   const own = FEATURE_VARIABLES.valuesIn(ctx).find(({ spec }) => spec.name === name);
@@ -15,12 +16,11 @@ export function decodedValue(ctx: Context, name: string, value: VariableValue | 
 export function currentValue(ctx: Context, name: string): Term {
   const key =
     FEATURE_VARIABLES.valuesIn(ctx).find(({ spec }) => spec.name === name)?.definition.setting ?? name;
-  const leased = leasedValues(ctx);
-  return decodedValue(
-    ctx,
-    name,
-    Object.hasOwn(leased, key) ? leased[key] : variableOf(localView(ctx), name)?.value,
-  );
+  const [leased, controlled] = [leasedValues(ctx), controlledValues(loopView(ctx)[TUNING])];
+  const inForce = Object.hasOwn(controlled, name)
+    ? controlled[name]
+    : variableOf(localView(ctx), name)?.value;
+  return decodedValue(ctx, name, Object.hasOwn(leased, key) ? leased[key] : inForce);
 }
 
 /** A proposal as voting policies get it. */

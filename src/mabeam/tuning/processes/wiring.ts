@@ -21,13 +21,13 @@ import {
   LOOP,
   parseRanges,
   RANGES_PARAMETER,
+  SEARCH_OFF,
   TUNER,
   takesRange,
   withRange,
 } from "../model/index.ts";
 import { TUNING_EVENTS } from "./events.ts";
 import { ROLLED_BACK, tuningServerModule } from "./node/server.ts";
-import { SEARCH_OFF } from "./search-switch.ts";
 
 /** A user's feature with a parameter of the same name keeps it, and the platform then has none. */
 export function hasTuningParameter(features: readonly PlatformFeature[]): boolean {

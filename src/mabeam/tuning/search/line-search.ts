@@ -125,12 +125,12 @@ function isTinyStep({ line, centre }: Bracket, point: Values): boolean {
 }
 
 /** One step further on each side where everything so far is flat. The side that looks better comes first. */
-export function plateauSteps(bracket: Bracket): readonly Values[] {
+export function plateauSteps(bracket: Bracket, step: number): readonly Values[] {
   return sidesOf(bracket)
     .filter(({ near }) => near.length > 0 && near.every(({ kind }) => kind === "flat"))
     .map(({ sign, near }) => ({ sign, last: near.at(-1) as Placed }))
     .sort((a, b) => (b.last.gain ?? 0) - (a.last.gain ?? 0))
-    .map(({ sign, last }) => pointAt(bracket.line, bracket.centre, sign * (last.gap + STEP)));
+    .map(({ sign, last }) => pointAt(bracket.line, bracket.centre, sign * (last.gap + step)));
 }
 
 /** Whether the probe may lie in a smooth valley. One that is far worse, or a wall with a better objective, is beyond an edge. */

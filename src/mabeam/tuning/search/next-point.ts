@@ -40,6 +40,8 @@ export interface Landscape {
   readonly retries: readonly Values[];
   /** The objective has a target, and there is no reason for large steps. */
   readonly isCautious: boolean;
+  /** The longest step, as a share of a range. */
+  readonly stepMax: number;
   /** Whether a point is valid, untried and not ruled out. */
   isOpen(values: Values): boolean;
 }
@@ -63,7 +65,7 @@ function winningBracket({ dimensions, centre, previous, probes }: Landscape): Br
 /** For a centre that has won and is not yet agreed: one more step the same way, or the minimum between its neighbours. */
 export function furtherPoint(landscape: Landscape): Values | undefined {
   const bracket = winningBracket(landscape);
-  const step = landscape.isCautious ? STEP / 2 : STEP;
+  const step = Math.min(landscape.stepMax, landscape.isCautious ? STEP / 2 : STEP);
   return (
     bracket && [...firstSteps(bracket, step), ...vertexOf(bracket, POLISH_GAIN_MIN)].find(landscape.isOpen)
   );
@@ -86,11 +88,11 @@ function diagonalsOf(axes: readonly Bracket[]): readonly Line[] {
 }
 
 /** The losses of single moves may multiply in a joint one. So it goes at most half way to where one alone met a wall or a large loss. */
-function diagonalStep(line: Line, { centre, probes }: Landscape): number {
+function diagonalStep(line: Line, { centre, probes, stepMax }: Landscape): number {
   const dangers = line
     .flatMap((move) => bracketOf([move], centre, probes).ahead)
     .filter(({ kind, gain, isRefused }) => (kind === "wall" ? !isRefused : -Number(gain) > LARGE_LOSS));
-  return Math.min(DIAGONAL_STEP, ...dangers.map(({ gap }) => Math.max(gap, DIAGONAL_STEP) / 2));
+  return Math.min(DIAGONAL_STEP, stepMax, ...dangers.map(({ gap }) => Math.max(gap, DIAGONAL_STEP) / 2));
 }
 
 /** Whether nothing has differed on either side, so that there is more to find further out than in between. */
@@ -100,7 +102,8 @@ function isLevel({ ahead, behind }: Bracket): boolean {
 
 /** Undefined when the search rests. */
 export function nextPoint(landscape: Landscape): Values | undefined {
-  const { dimensions, centre, probes, retries, isCautious, isOpen } = landscape;
+  const { dimensions, centre, probes, retries, isCautious, stepMax, isOpen } = landscape;
+  const [full, half] = [Math.min(stepMax, STEP), Math.min(stepMax, STEP / 2)];
   const numbers = numbersOf(dimensions);
   const winning = winningBracket(landscape);
   // The first step goes towards the middle of the range, where there is more to find.
@@ -113,12 +116,12 @@ export function nextPoint(landscape: Landscape): Values | undefined {
   const singles = dimensions.flatMap(({ spec, choices, isExplored }) => {
     if (choices !== undefined || !isNumeric(spec))
       return (choices ?? []).map((value) => ({ ...centre, [spec.name]: value }));
-    return firstSteps(axisOf(spec), isCautious || (isExplored && dimensions.length > 1) ? STEP / 2 : STEP);
+    return firstSteps(axisOf(spec), isCautious || (isExplored && dimensions.length > 1) ? half : full);
   });
   return [
     ...(winning === undefined
       ? []
-      : [...firstSteps(winning, isCautious ? STEP / 2 : STEP), ...narrowingSteps(winning)]
+      : [...firstSteps(winning, isCautious ? half : full), ...narrowingSteps(winning)]
     ).filter(isOpen),
     ...singles.filter(isOpen),
     ...retries,
@@ -126,9 +129,9 @@ export function nextPoint(landscape: Landscape): Values | undefined {
       ...diagonals.flatMap((one) =>
         one.ahead.length === 0 ? [pointAt(one.line, centre, diagonalStep(one.line, landscape))] : [],
       ),
-      ...(isCautious ? [] : axes.filter(isLevel).flatMap(plateauSteps)),
+      ...(isCautious ? [] : axes.filter(isLevel).flatMap((one) => plateauSteps(one, full))),
       ...axes.flatMap(narrowingSteps),
-      ...(isCautious ? [] : axes.flatMap(plateauSteps)),
+      ...(isCautious ? [] : axes.flatMap((one) => plateauSteps(one, full))),
       ...diagonals.flatMap(narrowingSteps),
     ].filter(isOpen),
   ][0];

@@ -23,6 +23,6 @@ const { with: _serving, ...LANDING_DEFAULTS } = LANDING_PRESET;
 export const tuningDay: Scenario = platformPreset({
   summary: summaryIn(manifest, "tuning-day"),
   features: [FEATURE],
-  defaults: { ...LANDING_DEFAULTS, trafficPattern: "steady" },
+  defaults: { ...LANDING_DEFAULTS, trafficPattern: "steady", approvedRange: "declared" },
   script: () => scriptOf(PLAN, ACTIONS),
 });

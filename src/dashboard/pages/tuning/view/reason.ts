@@ -8,11 +8,7 @@ import { includesValues, type Observation, valuesOf } from "#mabeam/tuning/model
 type Vote = Pick<ProposalReading, "for" | "against" | "byInterest">;
 
 export function describeReason(fact: DecisionFact, vote: Vote): string {
-  const { finding, patienceUs, decidedBy } = fact.trial;
-  if (finding?.kind === "recalled")
-    return "An objective was missed, so the agents went back to a value that had worked, without a trial.";
-  if (finding?.kind === "last_good" || patienceUs !== undefined)
-    return "The service got worse, so the agents went back to the last value that did well.";
+  const { finding, decidedBy } = fact.trial;
   if (finding?.kind === "slo" || vote.byInterest?.decidedBy === "slo")
     return describeChoiceOfRepair(fact) ?? "It helped to meet an objective that the service was missing.";
   const tally = ` (${tallyText(vote)}).`;

@@ -13,7 +13,7 @@ import { finishVote } from "../../../agents/votes.ts";
 import { localView } from "../../../coordination/index.ts";
 import { behaviourOf, keyOfValues, opposesMeasurement, stateOf, valuesOf } from "../../../protocols/index.ts";
 import { findProposal, type Proposal, stanceOf } from "../../../variables/index.ts";
-import { findInterest, stanceText } from "../../interests/index.ts";
+import { findInterest, REASONS_WITHOUT_TRIAL, stanceText } from "../../interests/index.ts";
 import { ownEstimate } from "../../judge/index.ts";
 import { changesOf, isVoid } from "../../log/index.ts";
 import { isSignificant, reversed, Z_95 } from "../../measure/index.ts";
@@ -24,6 +24,7 @@ import {
   type Loop,
   type LoopView,
   loopOf,
+  parseBoundName,
   sourceOfAll,
   type Trial,
   TUNING,
@@ -50,11 +51,24 @@ export function awaitEvidence(ctx: Context, agent: AgentState, proposal: Proposa
   const isInvalid = proposal.changes.some(
     ({ variable, value }) => definitionOf(loop, variable)?.validate?.(value) !== undefined,
   );
-  if (source === undefined || isInvalid) return now(measureChanges(ctx, agent, proposal));
+  const isRange = proposal.changes.some(({ variable }) => parseBoundName(loop, variable));
+  if ((source === undefined && !isRange) || isInvalid) return now(measureChanges(ctx, agent, proposal));
   const key = keyOfValues(valuesOf(proposal));
   const opened = findProposal(localView(ctx), proposal.id) ?? proposal;
-  if (source === "live" && key !== keyOfValues(valuesOf(opened)))
+  if ((source === "live" || isRange) && key !== keyOfValues(valuesOf(opened)))
     return now({ kind: "scored", score: -MILLIONTHS, margin: 0, flops: 0, reason: "not tried on any node" });
+  if (isRange || opened.isInForce) {
+    const reason = REASONS_WITHOUT_TRIAL[isRange ? "range" : "in_force"];
+    return now(
+      ballotByInterest(loop, opened, agent.spec.id) ?? {
+        kind: "scored",
+        score: 1,
+        margin: 0,
+        flops: 0,
+        reason,
+      },
+    );
+  }
   const { awaited } = memberOf(agent);
   if (awaited.some((one) => one.id === proposal.id && keyOfValues(valuesOf(one)) === key)) return agent;
   return voteOnResults(ctx, withMember(agent, { awaited: [...awaited, proposal] }), loopView(ctx));
@@ -157,7 +171,11 @@ function comparisonOf(trial: Trial, agent: string): MeasuredComparison | string 
 const REASON_MAX = 200;
 
 /** A text is the reason for an abstention. Undefined if the trial has no stakes. */
-function ballotByInterest(loop: Loop, trial: Trial, agent: string): MeasuredComparison | string | undefined {
+function ballotByInterest(
+  loop: Loop,
+  trial: Pick<Trial, "stakes" | "effects">,
+  agent: string,
+): MeasuredComparison | string | undefined {
   const stance = trial.stakes && stanceOf(trial.stakes, agent);
   const interest = findInterest(loop, stance?.interest);
   if (stance === undefined || interest === undefined) return undefined;

@@ -21,7 +21,15 @@ import type { Measurement, Report, Sampling } from "../../model/index.ts";
 import { isRunning, type LoopView, loopOf, type Trial, TUNING } from "../../model/index.ts";
 import { measureChanges } from "../compare.ts";
 import { loopView, tellCoordinator } from "../node/view.ts";
-import { type Contribution, flopsIn, lastGoodOf, measureFor, memberOf, withMember } from "./state.ts";
+import {
+  type Contribution,
+  flopsIn,
+  type LastGood,
+  lastGoodOf,
+  measureFor,
+  memberOf,
+  withMember,
+} from "./state.ts";
 
 /** The agent's message to itself, `[MEASURED, report]`, when the virtual time of a measurement is over. */
 export const MEASURED = "tuning_measured";
@@ -142,11 +150,8 @@ function accuracyOf(model: PackedModel, heldOut: Dataset): number {
   return accuracy;
 }
 
-/** All models are scored on today's validation rows, so that a drift of the data is not blamed on the change. */
-function againstLastGood(ctx: Context, { learnt, spec }: AgentState, trial: Trial): Taken | undefined {
-  const lastGood = lastGoodOf(learnt).find(({ proposal }) => proposal === trial.proposal);
-  // A model that has not been trained with the new values says nothing about them.
-  if (lastGood === undefined || learnt.tasks <= lastGood.tasks) return undefined;
+/** How much accuracy the agent's model has gained since then. All models are scored on today's rows, so that a drift of the data is not blamed. */
+export function gainOverLastGood(ctx: Context, { learnt, spec }: AgentState, lastGood: LastGood): number {
   const heldOut = getDataset(ctx, spec.config.heldOut);
   const [before, after] = [accuracyOf(lastGood.model, heldOut), accuracyOf(learnt.model, heldOut)];
   const [controlBefore, control] = [
@@ -157,10 +162,18 @@ function againstLastGood(ctx: Context, { learnt, spec }: AgentState, trial: Tria
   const overPast = after - before + Math.max(0, controlBefore - control);
   // A young model beats its own past with almost any values, so falling far behind the control counts as harm too.
   const overControl = after - control + Math.max(0, controlBefore - before) + CONTROL_SLACK;
-  const gain = Math.min(overPast, overControl);
+  return Math.min(overPast, overControl);
+}
+
+function againstLastGood(ctx: Context, agent: AgentState, trial: Trial): Taken | undefined {
+  const { learnt, spec } = agent;
+  const lastGood = lastGoodOf(learnt).find(({ proposal }) => proposal === trial.proposal);
+  // A model that has not been trained with the new values says nothing about them.
+  if (lastGood === undefined || learnt.tasks <= lastGood.tasks) return undefined;
+  const heldOut = getDataset(ctx, spec.config.heldOut);
   const measurement = {
-    baseLoss: -before,
-    gain,
+    baseLoss: -accuracyOf(lastGood.model, heldOut),
+    gain: gainOverLastGood(ctx, agent, lastGood),
     variance: 0,
     samples: heldOut.rows,
     isExact: false,

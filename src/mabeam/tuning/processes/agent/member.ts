@@ -3,31 +3,33 @@
 import { type Context, isTagged, type Term } from "#beam/kernel/index.ts";
 import type { AgentState } from "../../../agents/agent-state.ts";
 import { canComputeNow } from "../../../agents/role.ts";
-import { localView, proposeAsync } from "../../../coordination/index.ts";
+import { localView, type ProposeRequest, proposeAsync } from "../../../coordination/index.ts";
 import { behaviourOf } from "../../../protocols/index.ts";
 import { agentsUp, isUndecidedOrPending } from "../../../variables/index.ts";
+import { planWithoutTrial } from "../../control/index.ts";
 import { orderStudies, planLive } from "../../live/index.ts";
 import { blocksSearch } from "../../log/index.ts";
 import {
   changesTo,
+  isSearchOn,
   type LoopView,
   loopOf,
   sourceOf,
-  type Trial,
   TUNING,
   winnersOf,
 } from "../../model/index.ts";
 import { loopView, NUDGE, tellCoordinator } from "../node/view.ts";
-import { isSearchOn } from "../search-switch.ts";
 import { voteOnResults } from "./ballot.ts";
 import { contribute, MEASURED, onMeasured, samplingOf } from "./contribute.ts";
 import { EXPLORED, explore, onExplored } from "./explore.ts";
-import { settleLastGood } from "./last-good.ts";
+import { complainOfRuin, settleLastGood } from "./last-good.ts";
 import { memberOf, withMember } from "./state.ts";
 import { plannerOf } from "./turns.ts";
 
 /** How long an agent waits for its request or proposal to come back from the log, before it plans again. */
 const PLAN_AGAIN_US = 450_000;
+/** By then the whole team has joined, and can vote on a declared range. */
+const START_US = 1_500_000;
 
 function onNudge(ctx: Context, before: AgentState): AgentState {
   const view = loopView(ctx);
@@ -42,7 +44,7 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
   if (!isSearchOn(ctx) || plannerOf(ctx, view) !== id || behaviourOf(ctx, id) === "silent") return agent;
   if (plannedUs !== null && ctx.now() - plannedUs < PLAN_AGAIN_US) return agent;
   const planned = withMember(agent, { plannedUs: ctx.now() });
-  const propose = ({ changes }: Pick<Trial, "changes">): AgentState => {
+  const propose = ({ changes }: Pick<ProposeRequest, "changes">): AgentState => {
     proposeAsync(ctx, { changes, proposer: id });
     return planned;
   };
@@ -55,17 +57,24 @@ function plan(ctx: Context, agent: AgentState, view: LoopView): AgentState {
   );
   if (measured !== undefined) return propose(measured);
   const loop = loopOf(ctx);
+  const studies = orderStudies(loop, view, winners).filter(
+    ({ variables }) =>
+      agent.settings.trialEveryTasks !== 0 || variables.some(({ definition }) => definition.trialEveryTasks),
+  );
+  for (const study of ctx.now() < START_US ? [] : studies) {
+    const wish = planWithoutTrial(loop, { ...localView(ctx), ...view }, study, {
+      agent: id,
+      nowUs: ctx.systemTimeUs(),
+    });
+    if (wish && undecided.every(({ variable }) => variable !== wish.variable))
+      return propose({ changes: [wish] });
+  }
   const isBusy =
     view[TUNING].trials.some((one) => blocksSearch(one, [])) ||
     undecided.some(({ variable }) => sourceOf(loop, variable) === "live");
   // One node has no other to compare a candidate with.
   if (isBusy || loop.nodes === 1) return agent;
-  for (const study of orderStudies(loop, view, winners)) {
-    if (
-      agent.settings.trialEveryTasks === 0 &&
-      study.variables.every(({ definition }) => !definition.trialEveryTasks)
-    )
-      continue;
+  for (const study of studies) {
     const names = study.variables.map(({ spec }) => spec.name);
     if (view[TUNING].trials.some((one) => blocksSearch(one, names))) continue;
     const sampler = {
@@ -105,5 +114,6 @@ export function handleTuningMessage(ctx: Context, message: Term, agent: AgentSta
 /** Called at each task interval. */
 export function tickTuning(ctx: Context, before: AgentState): AgentState {
   const agent = settleLastGood(ctx, before);
+  complainOfRuin(ctx, agent);
   return agent.isSuspended || !isSearchOn(ctx) || !canComputeNow(ctx, agent, 0) ? agent : explore(ctx, agent);
 }

@@ -1,35 +1,6 @@
-/** Values that are known to repair a missed service-level objective (SLO) go to the vote without delay. */
-
-import { isAllowed, isSameLoad } from "../../memory/index.ts";
-import { includesValues, isCurrent, studyOf, type Trial, TUNING, winnersOf } from "../../model/index.ts";
+import { isCurrent, studyOf, type Trial, TUNING, winnersOf } from "../../model/index.ts";
 import { changeText } from "../node/narrate.ts";
 import { areClocksClose, openedIn, SKEW_MAX_US, type Step, stepChecker } from "./observers.ts";
-
-export const recallsCure = stepChecker<Trial>(
-  {
-    id: "tuning_recalls_cure",
-    title: "When an overload returns, the values that ended it before are proposed without a search.",
-  },
-  {
-    // Only a wide trial shows that its agent knew of the miss.
-    subjects: (step) => openedIn(step).filter(({ isWide }) => isWide),
-    problemWith(tried, { before, loop }) {
-      const study = loop.studies.find(({ id }) => id === tried.study);
-      const { memory, load: measured } = studyOf(before[TUNING], tried.study);
-      // Once the load has been measured again, the agent may have planned with the earlier estimate.
-      if (study === undefined || memory?.load == null || measured !== null) return undefined;
-      const { load, misses, missedWith, values } = memory;
-      const cures = memory.cures.filter((one) => isSameLoad(one.load, load));
-      const isFirst =
-        includesValues(values, missedWith ?? {}) &&
-        !before[TUNING].trials.some((one) => one.study === study.id && one.epoch === tried.epoch);
-      const hasCure = cures.length > 0 && cures.every((one) => isAllowed(before, study, memory, one.values));
-      return misses.isSevere && misses.followsLoad && isFirst && hasCure
-        ? `${tried.by} tries ${changeText(tried)}, although the cure for this load is known`
-        : undefined;
-    },
-  },
-);
 
 function isDiscarded(cure: Trial, { before, after }: Step): boolean {
   const { epoch, cause } = studyOf(after[TUNING], cure.study);

@@ -1,26 +1,20 @@
 /** What live tuning owes to the service-level objectives (SLOs), judged by the outcomes that the nodes have counted. */
 
 import { sumBy } from "#beam/numeric/index.ts";
-import { awaitsRecovery, isAllowed } from "../../memory/index.ts";
 import {
   holdsLease,
-  includesValues,
   isRunning,
   type LiveStudy,
   type Loop,
-  type Memory,
   type Reading,
   type Slo,
-  studyOf,
   type Trial,
   type TrialChange,
   type TrialReadings,
   TUNING,
-  type Values,
-  valuesOf,
 } from "../../model/index.ts";
 import { changeText } from "../node/narrate.ts";
-import { changedTrials, type LoopState, openedIn, type Step, stepChecker } from "./observers.ts";
+import { changedTrials, openedIn, type Step, stepChecker } from "./observers.ts";
 
 /** A miss is plain from so many bad events, and this multiple of the budget. */
 const PLAIN = { bad: 12, factor: 4 } as const;
@@ -54,17 +48,11 @@ export const slosGuard = stepChecker(
   {
     subjects: (step) =>
       endedIn(step).filter(
-        ([{ verdict, purpose, patienceUs }]) =>
-          (verdict === "better" || verdict === "harmless") &&
-          purpose !== "holdback" &&
-          patienceUs === undefined,
+        ([{ verdict, purpose }]) =>
+          (verdict === "better" || verdict === "harmless") && purpose !== "holdback",
       ),
-    problemWith([ended, { readings }], { loop, before: state }) {
+    problemWith([ended, { readings }], { loop }) {
       const { before = [], during = [] } = readings ?? {};
-      // The harm of the values that a return undoes may still be arriving.
-      const isReturn = state[TUNING].trials.some(
-        (one) => one.proposal !== null && one.proposal === ended.proposal && one.patienceUs !== undefined,
-      );
       const wasWell =
         before.length > 0 && loop.slos.every((slo) => countsOf(slo, before).share <= 2 * slo.budget);
       const now = during.flatMap(({ trial }) => trial);
@@ -82,7 +70,7 @@ export const slosGuard = stepChecker(
               ).share
         );
       });
-      return wasWell && !isReturn && missed !== undefined
+      return wasWell && missed !== undefined
         ? `${changeText(ended)} counts as ${ended.verdict}, although its nodes have missed the SLO ${missed.id} since it began`
         : undefined;
     },
@@ -137,11 +125,8 @@ export const winHidesNoHarm = stepChecker(
       "No candidate wins while plainly fewer of its requests end, or while the other nodes begin to miss an SLO.",
   },
   {
-    // Wide trials and returns run in a cluster that is disturbed already.
-    subjects: (step) =>
-      endedIn(step).filter(
-        ([{ verdict, isWide, patienceUs }]) => verdict === "better" && !isWide && patienceUs === undefined,
-      ),
+    // Wide trials run in a cluster that is disturbed already.
+    subjects: (step) => endedIn(step).filter(([{ verdict, isWide }]) => verdict === "better" && !isWide),
     problemWith([ended, { readings }], { loop }) {
       const study = loop.studies.find(({ id }) => id === ended.study);
       if (study === undefined || readings === undefined) return undefined;
@@ -248,50 +233,6 @@ export const avoidsFailures = stepChecker<Trial>(
         );
       });
       return failed && `${tried.by} tries ${changeText(tried)}, although ${changeText(failed)} has done harm`;
-    },
-  },
-);
-
-/** The other values that have met one of the missed SLOs, until the first trial after the miss. None if any is ruled out. */
-function valuesThatMet(state: LoopState, study: LiveStudy, memory: Memory): readonly Values[] {
-  // After a rollback, the last values that met it are in force already.
-  if (awaitsRecovery(memory)) return [];
-  const { misses, missedUs, missedWith, values, goods, previous, unhelpful } = memory;
-  const { trials } = state[TUNING];
-  const met = goods.filter(
-    (one) => !includesValues(values, one.values) && misses.slos.some((id) => !one.missed.includes(id)),
-  );
-  const isFirst =
-    includesValues(missedWith ?? {}, values) &&
-    !trials.some(
-      (one) => one.study === study.id && one.purpose === "search" && (one.endedUs ?? 0) > missedUs,
-    );
-  const all = [...met, ...(previous === null ? [] : [previous])].map((one) => one.values);
-  // A loss in the objective alone is no reason to leave an SLO missed.
-  const guarded = {
-    ...memory,
-    failures: memory.failures.filter(({ kind, atUs }) => kind !== "slow" || atUs >= missedUs),
-  };
-  const isOpen = unhelpful.length === 0 && all.every((one) => isAllowed(state, study, guarded, one));
-  return met.length > 0 && isFirst && isOpen && !misses.followsLoad ? all : [];
-}
-
-export const returnsFirst = stepChecker<readonly Trial[]>(
-  {
-    id: "tuning_returns_first",
-    title: "While an SLO stays missed after a change, the last values that met it are tried first.",
-  },
-  {
-    subjects: (step) => (openedIn(step).length === 0 ? [] : [openedIn(step)]),
-    problemWith(trials, { before, loop }) {
-      const study = loop.studies.find(({ id }) => id === trials[0]?.study);
-      const { memory } = studyOf(before[TUNING], study?.id ?? null);
-      const met = study && memory ? valuesThatMet(before, study, memory) : [];
-      const isReturn = ({ changes }: Trial): boolean =>
-        met.some((good) => includesValues({ ...memory?.values, ...valuesOf(changes) }, good));
-      return met.length === 0 || trials.some(isReturn)
-        ? undefined
-        : `${changeText(trials[0] as Trial)} is tried before the last values that met ${memory?.misses.slos.join(" and ")}`;
     },
   },
 );

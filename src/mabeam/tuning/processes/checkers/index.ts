@@ -1,16 +1,10 @@
 /** The invariants of the tuning loop. */
 
 import type { Checker } from "#beam/world/checkers/checker.ts";
-import { keepsCure, recallsCure } from "./cures.ts";
+import { returnsFirst, valuesAreCovered } from "./control.ts";
+import { keepsCure } from "./cures.ts";
 import { evidenceIsCurrent, harmCounts, liarsCannotSwing, oldEvidenceIsDropped } from "./evidence.ts";
-import {
-  avoidsFailures,
-  probationNeedsData,
-  returnsFirst,
-  slosGuard,
-  wideNeedsMiss,
-  winHidesNoHarm,
-} from "./guards.ts";
+import { avoidsFailures, probationNeedsData, slosGuard, wideNeedsMiss, winHidesNoHarm } from "./guards.ts";
 import { INTEREST_CHECKERS, ordersTakeEffect } from "./interests.ts";
 import { judgesLastingEffect } from "./lasting-effect.ts";
 import {
@@ -44,7 +38,7 @@ export const TUNING_CHECKERS: readonly Checker[] = [
   returnsFirst,
   durationsNotNegative,
   ...INTEREST_CHECKERS,
-  recallsCure,
+  valuesAreCovered,
   keepsCure,
   winHidesNoHarm,
   judgesLastingEffect,

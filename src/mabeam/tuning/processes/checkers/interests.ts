@@ -111,7 +111,7 @@ function contestsIn(step: Step): readonly Contest[] {
       {
         ...{ proposal, trial, lies, isAccepted: end === "accepted" },
         sides: stakes.stances.map((stance) => sideOf(stance, trial, step)),
-        isRepair: kind === "last_good" || (verdict === "better" && (kind === "slo" || kind === "recalled")),
+        isRepair: verdict === "better" && kind === "slo",
         isOrdinary: decidedBy === undefined && (kind === undefined || kind === "spillover"),
         honest: votes.flatMap((vote) => (lies.includes(vote) ? [] : vote.agent)),
       },
@@ -310,18 +310,13 @@ export function describeStepBack(tried: Trial, { before }: Step): string | undef
   );
   const { observations, memory } = studyOf(before[TUNING], tried.study);
   // An SLO and a limit outrank the vote, and a miss also drops the evidence on refused values.
-  const isUrgent =
-    tried.patienceUs !== undefined || memory?.misses.slos.length !== 0 || interests?.pastLimit.includes(id);
+  const isUrgent = memory?.misses.slos.length !== 0 || interests?.pastLimit.includes(id);
   // If another variable has moved since, the old values make a new point.
   const point = { ...memory?.values, ...values };
   const isKnown =
     includesValues({ ...left?.from, ...values }, point) &&
     observations.some((one) => includesValues(one.values, point));
-  // A return to these values in a later miss has measured them anew, without the vote's mark.
-  const isRemeasured = trials
-    .filter(({ number }) => number > (left?.number ?? 0))
-    .some((one) => one.patienceUs !== undefined && includesValues(valuesOf(one.changes), values));
-  return left === undefined || isUrgent || !isKnown || isRemeasured
+  return left === undefined || isUrgent || !isKnown
     ? undefined
     : `${tried.by} tries ${changeText(tried)} again, although the team has voted for ${changeText(left)}`;
 }

@@ -86,12 +86,9 @@ export const judgesLastingEffect = stepChecker<Trial>(
     title: "A candidate is judged neither by requests that began before it, nor by its warm-up.",
   },
   {
-    // Wide trials and returns are judged by the SLOs, as early as possible.
+    // Wide trials are judged by the SLOs, as early as possible.
     subjects: (step) =>
-      changedTrials(step).filter(
-        ({ leased, rounds, isWide, patienceUs }) =>
-          leased.length > 0 && rounds > 0 && !isWide && patienceUs === undefined,
-      ),
+      changedTrials(step).filter(({ leased, rounds, isWide }) => leased.length > 0 && rounds > 0 && !isWide),
     problemWith,
   },
 );

@@ -2,8 +2,6 @@
 
 import type { Node } from "#beam/kernel/index.ts";
 import { momentsOf } from "#beam/numeric/index.ts";
-import { type ConfigState, configStateOf } from "#foundation/config/index.ts";
-import { CONFIG_SERVER } from "#foundation/service/index.ts";
 import { readAgentStates, readTeam } from "../../../platform/readings/team.ts";
 import { readTuning } from "../../../platform/readings/trials.ts";
 import { variableOf } from "../../../variables/index.ts";
@@ -18,22 +16,15 @@ import {
   loopOf,
   pathOf,
   type Samples,
+  SEARCH_OFF,
   type Trial,
   TUNER,
   TUNING,
 } from "../../model/index.ts";
 import { changeText } from "../node/narrate.ts";
 import { VIEW_ROW } from "../node/view.ts";
-import { SEARCH_OFF } from "../search-switch.ts";
-import { changedTrials, type LoopState, lastingChecker, stepChecker } from "./observers.ts";
-
-/** Only of a server that has handled all its messages. */
-function idleConfigOn(node: Node): ConfigState | undefined {
-  const pid = node.up && !node.paused ? node.names.get(CONFIG_SERVER) : undefined;
-  const process = pid && node.find(pid);
-  if (!process || process.busy || process.frame !== undefined || process.mailboxLength > 0) return undefined;
-  return configStateOf(process);
-}
+import { isInApprovedRange } from "./control.ts";
+import { changedTrials, idleConfigOn, type LoopState, lastingChecker, stepChecker } from "./observers.ts";
 
 /** The trials that hold a lease as far as this node has heard. */
 function leasesHeardOn({ tables }: Node): readonly Trial[] {
@@ -61,6 +52,7 @@ function exposures(nodes: readonly Node[]): readonly Exposure[] | undefined {
       const isCandidate =
         value !== config.overrides[path]?.value &&
         variableOf(team, name)?.history.every((one) => one.value !== value) &&
+        !isInApprovedRange(team, name, value) &&
         tried.some(({ changes }) => changes.some((one) => one.variable === name && one.value === value));
       return isCandidate ? [{ node, setting: `${path} = ${value}` }] : [];
     });
@@ -172,13 +164,9 @@ export const stopsHarmEarly = stepChecker<Trial>(
   {
     subjects: (step) =>
       changedTrials(step).filter(
-        ({ leased, rounds, purpose, patienceUs, isClusterWide }) =>
+        ({ leased, rounds, purpose, isClusterWide }) =>
           // A trial on all nodes leaves no others to compare with.
-          !isClusterWide &&
-          leased.length > 0 &&
-          rounds > 0 &&
-          purpose !== "holdback" &&
-          patienceUs === undefined,
+          !isClusterWide && leased.length > 0 && rounds > 0 && purpose !== "holdback",
       ),
     problemWith: (trial, { loop }) =>
       holdsLease(trial) && shouldHaveStopped(trial, loop)

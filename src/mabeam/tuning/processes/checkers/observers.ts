@@ -5,6 +5,8 @@ import type { Checker } from "#beam/world/checkers/checker.ts";
 import { Cell } from "#beam/world/checkers/memory/memory.ts";
 import { turnsOf } from "#beam/world/checkers/turns.ts";
 import { watch } from "#beam/world/checkers/watch.ts";
+import { type ConfigState, configStateOf } from "#foundation/config/index.ts";
+import { CONFIG_SERVER } from "#foundation/service/index.ts";
 import { firstProblem, joinMachineChanges } from "../../../checkers/index.ts";
 import type { Proposal, VariablesState } from "../../../variables/index.ts";
 import { type Loop, type LoopView, loopOf, type Trial, TUNER, TUNING } from "../../model/index.ts";
@@ -82,6 +84,14 @@ export const SKEW_MAX_US = 3_000_000;
 export function areClocksClose({ nodes, before }: Step): boolean {
   const { nowUs } = before[TUNING];
   return nodes.every((node) => Math.abs(node.localUs(0) + (node.clock?.offsetUs ?? 0) - nowUs) < SKEW_MAX_US);
+}
+
+/** Only of a server that has handled all its messages. */
+export function idleConfigOn(node: Node): ConfigState | undefined {
+  const pid = node.up && !node.paused ? node.names.get(CONFIG_SERVER) : undefined;
+  const process = pid && node.find(pid);
+  if (!process || process.busy || process.frame !== undefined || process.mailboxLength > 0) return undefined;
+  return configStateOf(process);
 }
 
 /** A state of affairs, which the key identifies from one look to the next. */

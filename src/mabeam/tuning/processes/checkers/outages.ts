@@ -5,10 +5,9 @@ import { readAgentStates, readServerState } from "../../../platform/readings/tea
 import { readBehaviour } from "../../../protocols/index.ts";
 import { eventsIn, excessOverBudgets, outcomesIn, readingOf } from "../../measure/index.ts";
 import { isFree } from "../../memory/index.ts";
-import { type Heard, type Loop, type LoopView, loopOf, TUNER } from "../../model/index.ts";
+import { type Heard, type Loop, type LoopView, loopOf, SEARCH_OFF, TUNER } from "../../model/index.ts";
 import { isNumeric } from "../../search/index.ts";
 import type { Coordinating } from "../node/coordinator.ts";
-import { SEARCH_OFF } from "../search-switch.ts";
 import { lastingChecker } from "./observers.ts";
 
 /** Whether over two thirds of a node's events in the last 4 s were bad, beyond the error budgets. A few events show nothing. */
@@ -33,7 +32,7 @@ function canSearch(nodes: readonly Node[], { studies }: Loop, view: LoopView): b
 export const keepsTrying = lastingChecker(
   { id: "tuning_keeps_trying", title: "In a lasting outage, some node tries other values within 45 s." },
   {
-    // The wait for a recovery takes up to 30 s.
+    // An outage gets time to pass by itself, and a slow change time to show.
     graceUs: 45_000_000,
     find(nodes) {
       const loop = loopOf(nodes[0] as Node);

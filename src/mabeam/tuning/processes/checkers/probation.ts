@@ -29,13 +29,14 @@ export const changeIsWatched = stepChecker<Proposal>(
   {
     id: "tuning_change_is_watched",
     title:
-      "A change that can be measured settles only after its probation, unless it was made with configure.",
+      "A change that can be measured settles only after its probation, unless it was made with configure or was in force already.",
   },
   {
     subjects: (step) =>
       changedProposals(step).filter(
-        ({ state, session, changes }) =>
+        ({ state, session, changes, isInForce }) =>
           state === "settled" &&
+          !isInForce &&
           session !== "configure" &&
           changes.some(({ variable }) => sourceOf(step.loop, variable) !== undefined) &&
           changes.every(({ variable, version }) => variableOf(step.after, variable)?.version === version),
@@ -161,6 +162,14 @@ export const restoresModel: Checker = {
         switches.value = { ...switches.value, [agent]: { incarnation, token, proposal, weights } };
         const undone = isSwitch ? proposalAt(node, "rolled_back", token) : undefined;
         if (undone === undefined || undone.id !== last?.proposal || !weights || !last.weights)
+          return undefined;
+        // The guard may have gone back past this change, to the model from before an earlier one.
+        const view = readLocalView(node);
+        if (
+          undone.changes.some(
+            (one) => variableOf(view, one.variable)?.history.at(-1)?.rollback?.to !== one.baseVersion,
+          )
+        )
           return undefined;
         compared();
         const kept = last.weights;

@@ -1,5 +1,6 @@
 /** The candidates that agents ask for follow from the earlier trials. */
 
+import { listRequestSlos } from "../../measure/index.ts";
 import { isFree } from "../../memory/index.ts";
 import {
   agreedValues,
@@ -26,9 +27,9 @@ const RESTING_TRIALS = 4;
 const ROOM_MIN = 0.05;
 const LOSSES: readonly Trial["verdict"][] = ["worse", "harmful", "no_gain", "not_sure"];
 
-/** Wide trials and returns answer to a miss or a regression. */
-function seeksGain({ isWide, patienceUs }: Trial): boolean {
-  return isWide === undefined && patienceUs === undefined;
+/** Wide trials answer to a miss. */
+function seeksGain({ isWide }: Trial): boolean {
+  return isWide === undefined;
 }
 
 function isRepeatOf(tried: Trial, one: Trial): boolean {
@@ -55,12 +56,13 @@ function jointWinner(earlier: readonly Trial[], step: Step): Trial | undefined {
     : undefined;
 }
 
-/** Whether the search has only its objective to follow: no interests, no target, and no harm to avoid or undo. */
-function isUnhindered({ id, target }: LiveStudy, { before, loop }: Step): boolean {
+/** Whether the search has only its objective to follow: no interests, no target, no small steps, and no harm to avoid. */
+function isUnhindered({ id, target, load }: LiveStudy, { before, loop }: Step): boolean {
   const { memory } = studyOf(before[TUNING], id);
   return (
     target === null &&
-    memory?.regression === null &&
+    memory !== undefined &&
+    (load === null || listRequestSlos(loop).length === 0) &&
     [loop.interests, before[TUNING].harms, memory.failures, memory.misses.slos].every(
       ({ length }) => length === 0,
     )

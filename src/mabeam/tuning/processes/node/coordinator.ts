@@ -9,6 +9,7 @@ import { isNewer, overridesHere } from "#foundation/config/index.ts";
 import { isQueued, type LogClient, submitOnce } from "#foundation/consensus/index.ts";
 import { localView } from "../../../coordination/index.ts";
 import { agentsUp, awaitsLateVotes } from "../../../variables/index.ts";
+import type { Monitor } from "../../control/index.ts";
 import { outliersAmong } from "../../judge/index.ts";
 import { stepTrial, watchConditions } from "../../live/index.ts";
 import { costUsOf, measurePaired } from "../../measure/index.ts";
@@ -18,7 +19,9 @@ import {
   type Heard,
   isRunning,
   type LoopView,
+  liarsTolerated,
   loopOf,
+  type Pulse,
   type Report,
   type Trial,
   type TrialRequest,
@@ -33,9 +36,24 @@ export type Coordinator = {
   readonly heard: readonly Heard[];
   /** Since when each running live trial has been in its present round. */
   readonly waits: readonly { readonly key: string; readonly sinceUs: number }[];
+  /** The pulses since the last tick of the fast loop, and its state for each study. */
+  readonly pulses: readonly (readonly Pulse[])[];
+  readonly monitors: readonly Monitor[];
+  readonly complaints: readonly Complaint[];
 };
 
-export const NEW_COORDINATOR: Coordinator = { gatherings: [], explorations: [], heard: [], waits: [] };
+/** An agent's report that its model has been ruined since a proposal which has passed its probation. */
+type Complaint = { readonly agent: string; readonly proposal: string };
+
+export const NEW_COORDINATOR: Coordinator = {
+  gatherings: [],
+  explorations: [],
+  heard: [],
+  waits: [],
+  pulses: [],
+  monitors: [],
+  complaints: [],
+};
 
 /** The part of the tuning server's state that coordinating changes. */
 export type Coordinating = {
@@ -48,6 +66,8 @@ export type ToCoordinator =
   | readonly ["request", TrialRequest]
   | readonly ["report", Report]
   | readonly ["exploration", Exploration]
+  | readonly ["pulses", readonly Pulse[]]
+  | readonly ["complaint", Complaint]
   | readonly ["windows", node: number, readonly Window[]];
 
 const EXPLORATIONS_MAX = 32;
@@ -59,7 +79,7 @@ function freshOf(ctx: Context, heard: readonly Heard[]): readonly Heard[] {
 }
 
 /** One command for each key is under way at a time. */
-function submit<S extends Coordinating>(
+export function submit<S extends Coordinating>(
   ctx: Context,
   state: S,
   key: string,
@@ -69,12 +89,14 @@ function submit<S extends Coordinating>(
   return { ...state, log: submitOnce(ctx, state.log, [TUNING, command as Term, ctx.systemTimeUs()], key) };
 }
 
-function revised<S extends Coordinating>(state: S, fields: Partial<Coordinator>): S {
+export function revised<S extends Coordinating>(state: S, fields: Partial<Coordinator>): S {
   return { ...state, coordinator: { ...state.coordinator, ...fields } };
 }
 
 export function isForCoordinator(message: Term): message is ToCoordinator {
-  return ["request", "report", "exploration", "windows"].some((tag) => isTagged(message, tag));
+  return ["request", "report", "exploration", "pulses", "complaint", "windows"].some((tag) =>
+    isTagged(message, tag),
+  );
 }
 
 export function receive<S extends Coordinating>(ctx: Context, state: S, message: ToCoordinator): S {
@@ -89,6 +111,15 @@ export function receive<S extends Coordinating>(ctx: Context, state: S, message:
       return gather(ctx, state, message[1]);
     case "exploration":
       return revised(state, { explorations: [...explorations, message[1]].slice(-EXPLORATIONS_MAX) });
+    case "pulses":
+      return revised(state, { pulses: [...state.coordinator.pulses, message[1]] });
+    case "complaint": {
+      const { agent, proposal } = message[1];
+      const complaints = [...state.coordinator.complaints.filter((one) => one.agent !== agent), message[1]];
+      const { length } = complaints.filter((one) => one.proposal === proposal);
+      if (length <= liarsTolerated(agentsUp(localView(ctx)).length)) return revised(state, { complaints });
+      return submit(ctx, revised(state, { complaints: [] }), "ruined", { kind: "ruined", proposal });
+    }
     case "windows": {
       const [, node, windows] = message;
       const others = heard.filter((one) => one.node !== node);

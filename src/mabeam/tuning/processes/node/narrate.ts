@@ -82,7 +82,8 @@ function findingText(
   { finding, verdict, purpose, pooled, metric }: Trial,
   said: string,
 ): string | undefined {
-  if (finding === undefined || verdict === "conditions_changed") return undefined;
+  if (finding === undefined || (verdict === "conditions_changed" && finding.kind !== "recovered_anyway"))
+    return undefined;
   switch (finding.kind) {
     case "slo": {
       const title = loop.slos.find(({ id }) => id === finding.slo)?.title ?? finding.slo;
@@ -105,14 +106,12 @@ function findingText(
       return `${said}: ${missedShareText(finding.share)} fewer requests end than with the old value`;
     case "warm_up":
       return "was measured during a warm-up, and gets a longer trial";
-    case "recalled":
-      return "has ended a missed service-level objective under such a load before, and needs no trial";
     case "local_gain":
       return "did better on its own nodes without ending the outage, so it may only have taken from the others";
     case "unconfirmed":
       return "ran on all nodes while the outage eased, and is tried again if the outage returns with the old value";
-    case "last_good":
-      return "did well before the harm began, so the agents return to it";
+    case "recovered_anyway":
+      return "gets no credit: its nodes stayed well after their return to the old value";
   }
 }
 
@@ -145,12 +144,21 @@ export function suggestedSettleMs(settleUs: number): number {
 export function narrate(ctx: Context, before: LoopView, after: LoopView): void {
   const [earlier, tuning] = [before[TUNING], after[TUNING]];
   if (tuning.studies !== earlier.studies)
-    for (const [study, { epoch, cause, memory }] of Object.entries(tuning.studies)) {
+    for (const [study, { epoch, cause, memory, lastMove }] of Object.entries(tuning.studies)) {
       const known = studyOf(earlier, study);
       if (epoch > known.epoch) record(ctx, "tuning.conditions_changed", { study, cause });
+      if (lastMove !== undefined && lastMove.atUs !== known.lastMove?.atUs) {
+        const { atUs: _atUs, ...move } = lastMove;
+        record(ctx, "tuning.controller_moved", move);
+      }
       if (memory !== undefined && memory.settleUs > (known.memory?.settleUs ?? 0))
         record(ctx, "tuning.slow_effect", { study, settleMs: suggestedSettleMs(memory.settleUs) });
     }
+  for (const rollback of tuning.rollbacks.filter(({ atUs }) =>
+    earlier.rollbacks.every((one) => one.atUs !== atUs),
+  ))
+    if (typeof rollback.cause !== "number")
+      record(ctx, "tuning.guard_warned", { change: changeText(rollback), warning: rollback.cause });
   narrateLimits(ctx, earlier, tuning);
   if (tuning.trials === earlier.trials) return;
   for (const trial of tuning.trials.filter((one) => !earlier.trials.includes(one))) {

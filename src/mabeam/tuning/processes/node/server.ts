@@ -10,8 +10,10 @@ import { handleLogMessage, type LogStep, openLog, tickLog } from "#foundation/co
 import { asService, HEALTHY, type HealthCheck } from "#foundation/service/index.ts";
 import { localView } from "../../../coordination/index.ts";
 import { agentsUp, variableOf } from "../../../variables/index.ts";
+import { areSameValues } from "../../memory/index.ts";
 import {
   areCurrent,
+  controlledValues,
   holdsLease,
   isOverridden,
   isRunning,
@@ -20,6 +22,7 @@ import {
   type LoopView,
   loopOf,
   nameOf,
+  PULSE_US,
   pathOf,
   studyOf,
   type Trial,
@@ -42,15 +45,20 @@ import {
   startLiveTrials,
 } from "./coordinator.ts";
 import { narrate } from "./narrate.ts";
+import { type Counts, listPulsedStudies, runFastLoop, sendPulse } from "./pulse.ts";
 import { NO_VIEW, NUDGE, tellCoordinator, VIEW_ROW } from "./view.ts";
 import { closeWindow, newRecorder, notePoint, type Recorder } from "./windows.ts";
 
-type TuningServer = Coordinating & { readonly ticks: number; readonly recorder: Recorder };
+type TuningServer = Coordinating & {
+  readonly ticks: number;
+  readonly recorder: Recorder;
+  readonly counts: Counts | null;
+};
 
 /** A window is two ticks. */
 const TICK_US = 250_000;
-/** For the other nodes' windows to arrive, and for the config server to take new pins. */
-const DELAY_US = { coordinate: 60_000, look: 2_000 } as const;
+/** For the other nodes' windows and pulses to arrive, and for the config server to take new pins. */
+const DELAY_US = { coordinate: 60_000, react: 15_000, look: 2_000 } as const;
 
 export const ROLLED_BACK = "change_rolled_back";
 const ALERT_US = 5_000_000;
@@ -79,6 +87,12 @@ function tick(ctx: Context, before: TuningServer): TuningServer {
   state = { ...state, recorder };
   nudgeAgents(ctx, view);
   return log.isLeader ? gather(ctx, announce(ctx, state)) : state;
+}
+
+function pulse(ctx: Context, state: TuningServer): TuningServer {
+  ctx.sendAfter(PULSE_US - (ctx.now() % PULSE_US), ctx.self, "pulse");
+  if (state.log.isLeader) ctx.sendAfter(DELAY_US.react, ctx.self, "react");
+  return { ...state, counts: sendPulse(ctx, state.view, state.counts) };
 }
 
 /** All agents while there is something to measure or vote on, and otherwise the one whose turn it is to plan. */
@@ -112,8 +126,8 @@ function onLog(ctx: Context, before: TuningServer, { log, news }: LogStep): Tuni
       .slice(-8)
       .map(({ number, verdict, source, rounds }) => `${number}${verdict}${source === "live" ? "" : rounds}`)
       .join();
-  const hasNews = Object.entries(tuning.studies).some(
-    ([id, { memory }]) => memory !== studyOf(before.view[TUNING], id).memory,
+  const hasNews = Object.entries(tuning.studies).some(([id, study]) =>
+    (["memory", "control"] as const).some((key) => study[key] !== studyOf(before.view[TUNING], id)[key]),
   );
   if (hasNews || hasMoved(tuning) !== hasMoved(before.view[TUNING])) nudgeAgents(ctx, view);
   if (!log.isLeader) return { ...state, view };
@@ -128,6 +142,8 @@ function handle(ctx: Context, message: Term, state: TuningServer): TuningServer 
   if (isTagged(message, "timeout")) return tick(ctx, state);
   if (message === "look")
     return { ...state, recorder: notePoint(ctx, loopOf(ctx), state.view, state.recorder) };
+  if (message === "pulse") return pulse(ctx, state);
+  if (message === "react") return state.log.isLeader ? runFastLoop(ctx, state) : state;
   if (message === "coordinate") return state.log.isLeader ? coordinate(ctx, state) : state;
   if (isForCoordinator(message)) return state.log.isLeader ? receive(ctx, state, message) : state;
   const step = handleLogMessage(ctx, state.log, message);
@@ -148,6 +164,7 @@ export const tuningServerModule: Module = asService<TuningServer>(
   defineServer<TuningServer>(TUNER, {
     init(ctx) {
       ctx.tableNew(TUNER);
+      if (listPulsedStudies(ctx).length > 0) ctx.send(ctx.self, "pulse");
       const log = openLog(ctx, TUNER, { topics: [TUNING] });
       return started(
         tick(ctx, {
@@ -155,6 +172,7 @@ export const tuningServerModule: Module = asService<TuningServer>(
           view: NO_VIEW,
           coordinator: NEW_COORDINATOR,
           ticks: -2,
+          counts: null,
           recorder: newRecorder(ctx),
         }),
       );
@@ -164,12 +182,13 @@ export const tuningServerModule: Module = asService<TuningServer>(
   { health },
 );
 
-// Gives a node's config server the agreed values of the settings, and those that it holds under the lease of a trial.
+// Gives a node's config server the values in force of the settings, and those that it holds under the lease of a trial.
 
 /** A winner in an outage keeps the rest of its lease for the vote, because a moment on the old values would fill the queues again. */
-function awaitsVote(view: LoopView, { isWide, verdict, basis, leaseUntilUs }: Trial): boolean {
+function awaitsVote(view: LoopView, { isWide, verdict, study, basis, leaseUntilUs }: Trial): boolean {
   const isWinner = isWide === true && verdict === "better";
-  return isWinner && areCurrent(view, basis) && view[TUNING].nowUs < leaseUntilUs;
+  const isControlled = studyOf(view[TUNING], study).control?.value != null;
+  return isWinner && !isControlled && areCurrent(view, basis) && view[TUNING].nowUs < leaseUntilUs;
 }
 
 function leasedTrial(ctx: Context, view: LoopView): Trial | undefined {
@@ -206,10 +225,13 @@ function followLog(ctx: Context, before: LoopView, view: LoopView, index: number
   if (pins !== undefined && index < pins.index) return false;
   const isSameLease =
     trial === undefined ? pins?.lease === null : trial.leaseUntilUs === earlier?.leaseUntilUs;
-  if (isSameLease && view.variables === before.variables && known === before[TUNING].configured) return false;
+  const controlled = controlledValues(view[TUNING]);
+  const isSame =
+    view.variables === before.variables && areSameValues(controlled, controlledValues(before[TUNING]));
+  if (isSameLease && isSame && known === before[TUNING].configured) return false;
   const agreed = loop.settings.flatMap(({ path }) => {
     const variable = variableOf(view, nameOf(loop, path));
-    return variable === undefined ? [] : [[path, variable.value]];
+    return variable === undefined ? [] : [[path, controlled[variable.spec.name] ?? variable.value]];
   });
   const lease = isSameLease
     ? (pins?.lease ?? null)

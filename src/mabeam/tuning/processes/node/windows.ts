@@ -6,10 +6,9 @@ import { leasedValues, SETTINGS_ROW } from "#foundation/config/index.ts";
 import { CONFIG_SERVER, type Settings } from "#foundation/service/index.ts";
 import { METRICS_TABLE, seriesHere } from "#foundation/telemetry/index.ts";
 import { outcomesHere } from "../../../platform/slo/node-outcomes.ts";
-import { variableOf } from "../../../variables/index.ts";
 import { histogramsIn, NO_TOTAL, type Total, type Totals, tailIn, valueIn } from "../../measure/index.ts";
 import type { LoopView, Values, Window } from "../../model/index.ts";
-import { type Goal, type Loop, nameOf, type Reading } from "../../model/index.ts";
+import { type Goal, type Loop, nameOf, type Reading, valuesInForce } from "../../model/index.ts";
 
 /** Long enough to hold the values from before a trial, its vote and the start of its probation. */
 const WINDOWS_KEPT = 24;
@@ -39,7 +38,7 @@ export function notePoint(ctx: Context, loop: Loop, view: LoopView, recorder: Re
     ...Object.entries(settings ?? {}).map(([path, value]) => [nameOf(loop, path), value]),
     ...unbound.map(({ spec: { name, initial } }) => [
       name,
-      leased[name] ?? variableOf(view, name)?.value ?? initial,
+      leased[name] ?? valuesInForce(view, [name])[name] ?? initial,
     ]),
   ]);
   const changed = Object.keys(point).filter((name) => point[name] !== recorder.point[name]);
@@ -98,7 +97,10 @@ export function closeWindow(ctx: Context, loop: Loop, recorder: Recorder): Recor
 }
 
 /** A restarted monitor counts from 0, which leaves nothing to tell of that window. */
-function outcomesBetween(before: Reading["outcomes"], after: Reading["outcomes"]): Reading["outcomes"] {
+export function outcomesBetween(
+  before: Reading["outcomes"],
+  after: Reading["outcomes"],
+): Reading["outcomes"] {
   const added = Object.entries(after).map(
     ([id, { good, bad }]) =>
       [id, { good: good - (before[id]?.good ?? 0), bad: bad - (before[id]?.bad ?? 0) }] as const,

@@ -2,7 +2,7 @@
 
 import type { Context } from "#beam/kernel/index.ts";
 import { defineHook } from "#foundation/hooks/index.ts";
-import { TUNING_BUGS } from "../model/index.ts";
+import { TUNING_BUGS } from "./bugs.ts";
 
 /** Has a value with `tuning=off`. */
 export const SEARCH_OFF = defineHook<true>("search_off");
