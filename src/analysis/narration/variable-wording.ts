@@ -2,6 +2,7 @@
 
 import { listed } from "#beam/base/index.ts";
 import type { Scenario } from "#beam/world/scenario.ts";
+import type { RangeChange } from "#mabeam/platform/index.ts";
 
 export interface VariableWords {
   readonly name: string;
@@ -9,12 +10,20 @@ export interface VariableWords {
   readonly fullTitle?: string | undefined;
   readonly unit?: string | undefined;
   readonly isLabel?: boolean | undefined;
+  /** Present for the bound of a pre-approved range, whose title is such as "pre-approved batch size". */
+  readonly bound?: "up to" | "at least" | undefined;
 }
 
 type Declared = Pick<Scenario, "variables" | "features">;
 
 export function variableWords({ variables = [], features = [] }: Declared, name: string): VariableWords {
   const own = variables.find((one) => one.name === name);
+  const [, ranged, end] = (own ? null : /^(\w+)\.(up|down)_to$/.exec(name)) ?? [];
+  const base = variables.find((one) => one.name === ranged);
+  if (base !== undefined) {
+    const title = `pre-approved ${base.isLabel ? `“${base.title}”` : variableTitle(base)}`;
+    return { name, title, bound: end === "up" ? "up to" : "at least", ...(base.unit && { unit: base.unit }) };
+  }
   const [label] = own ? [] : features.flatMap(({ variableLabels }) => variableLabels?.get(name) ?? []);
   if (label !== undefined) return { name, title: label, isLabel: true };
   const { title, fullTitle, unit, isLabel } = own ?? {};
@@ -41,9 +50,9 @@ export function withFullTitle<Words extends Pick<VariableWords, "title" | "fullT
   return words.fullTitle === undefined ? words : { ...words, title: words.fullTitle };
 }
 
-/** "a timeout of 250 ms", "timeouts of 100 and 250 ms", "the adam optimiser", or without a title "size = 8". */
+/** "a timeout of 250 ms", "timeouts of 100 and 250 ms", "the adam optimiser", "a pre-approved timeout of up to 250 ms", or without a title "size = 8". */
 export function settingText(
-  { name, title, unit, isLabel }: VariableWords,
+  { name, title, unit, isLabel, bound }: VariableWords,
   ...values: readonly string[]
 ): string {
   const list = listed(values);
@@ -52,7 +61,21 @@ export function settingText(
   if (values.some((value) => Number.isNaN(Number(value.replaceAll("\u00a0", "")))))
     return `the ${list} ${noun}`;
   const article = values.length > 1 ? "" : /^[aeio]/.test(title) ? "an " : "a ";
-  return `${article}${noun} of ${list}${unit === undefined ? "" : ` ${unit}`}`;
+  return `${article}${noun} of ${bound ? `${bound} ` : ""}${list}${unit === undefined ? "" : ` ${unit}`}`;
+}
+
+/** "let the controller raise the batch size up to 16". `words` are those of the variable that the controller moves. */
+export function describeRange(words: VariableWords, { kind, sign, bound }: RangeChange): string {
+  const subject = variableSubject(words);
+  if (kind === "withdraw") return `withdraw the controller's range for ${subject}`;
+  const [verb, way] = sign > 0 ? ["raise", "up"] : ["lower", "down"];
+  const value = words.unit === undefined ? bound : `${bound} ${words.unit}`;
+  return `let the controller ${verb} ${subject} ${kind === "narrow" ? "only " : ""}${way} to ${value}`;
+}
+
+function variableSubject({ name, title, isLabel }: VariableWords): string {
+  if (title === undefined) return name;
+  return isLabel ? `the setting “${title}”` : `the ${title}`;
 }
 
 /** Capitalises the article of a `settingText` that begins a sentence. A variable's name keeps its case. */
@@ -102,11 +125,7 @@ export function variableNames(scenario: Declared = {}): VariableNames {
   const wordsOf = (name: string): VariableWords => variableWords(scenario, name);
   return {
     title: (name) => variableTitle(wordsOf(name)),
-    subject(name) {
-      const { title, isLabel } = wordsOf(name);
-      if (title === undefined) return name;
-      return isLabel ? `the setting “${title}”` : `the ${title}`;
-    },
+    subject: (name) => variableSubject(wordsOf(name)),
     setting: (path) => withTitles(scenario, path),
     settings(settings) {
       const texts = settings.map(({ variable, value }) => settingText(wordsOf(variable), String(value)));

@@ -216,6 +216,14 @@ export {
   readClientFigures,
   readOwnService,
 } from "./readings/client-figures.ts";
+export {
+  type RangeChange,
+  readApprovedRanges,
+  readControl,
+  readMoves,
+  readRangeChange,
+  readRangeName,
+} from "./readings/control.ts";
 export { isDescribedAgentEvent } from "./readings/event-types.ts";
 export { describeAgentEvent, describeMeasurement } from "./readings/events.ts";
 export { type Effect, type Evidence, type EvidenceRow, readEvidence } from "./readings/evidence.ts";

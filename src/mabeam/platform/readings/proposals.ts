@@ -35,6 +35,7 @@ import {
   type VariableValue,
   whyWithoutVote,
 } from "../../variables/index.ts";
+import { type RangeChange, readRangeChange } from "./control.ts";
 import { type InterestVote, interestVoteOn } from "./interests.ts";
 import { readAgentStates, readTeam } from "./team.ts";
 
@@ -168,6 +169,10 @@ export interface ProposalReading {
   readonly state: ProposalState;
   /** Where its pooled evidence comes from. Absent if each agent judges it alone, or nothing measures it. */
   readonly source?: Source;
+  /** Present if it is about a pre-approved range. It then has no trial and no probation. */
+  readonly range?: RangeChange;
+  /** Present if the controller had its value in force already. It then has neither too. */
+  readonly isInForce?: true;
   readonly isOnProbation: boolean;
   /** Absent for a change that is not watched. */
   readonly probation?: Probation;
@@ -209,6 +214,7 @@ export function readProposals(
     const trial = source === "live" ? trials.find((one) => one.proposal === id) : undefined;
     const metric = trial?.metric ?? metricOf(team, proposal);
     const [times, byInterest] = [readTimes(nodes, number), interestVoteOn(nodes, proposal)];
+    const range = changes[0] && readRangeChange(nodes, changes[0]);
     const count = (decision: Decision): number => votes.filter((vote) => vote.decision === decision).length;
     return {
       id,
@@ -218,6 +224,8 @@ export function readProposals(
       by: proposerName(proposer),
       state,
       ...(source && { source }),
+      ...(range && { range }),
+      ...(proposal.isInForce && { isInForce: true }),
       isOnProbation: isOnProbation(proposal),
       ...(proposal.probation && { probation: proposal.probation }),
       protocol: (proposal.protocol ?? "majority") as ProtocolName,
