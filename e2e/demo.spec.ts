@@ -92,6 +92,12 @@ test("doing what each caption asks advances the demo, with one large subject in 
   await expectSubject(page, "reason", ".decisions-frame");
   await expect(scene(page, "reason")).toContainText(/^Why \d+ now/);
   await pass(page, "reason");
+  await button(page, "End the surge").click();
+  await expect(scene(page, "again")).toContainText("pre-approved");
+  await button(page, "10× traffic").click();
+  await expectSubject(page, "reflex", '.part-card[aria-label="Requests a second"]');
+  await expect(scene(page, "reflex")).toContainText("No trial or vote");
+  await pass(page, "reflex");
 
   await expectSubject(page, "rewind", ".board-rows");
   const latestUs = (await readRun(page))?.nowUs ?? 0;
@@ -99,7 +105,7 @@ test("doing what each caption asks advances the demo, with one large subject in 
   await expectSubject(page, "past", ".cluster-card");
   expect((await readRun(page))?.nowUs).toBeLessThan(latestUs);
   await pass(page, "past");
-  await expect(scene(page, "day")).toContainText("a whole day");
+  await expect(scene(page, "day")).toContainText("all day");
   await pass(page, "day");
   await expect
     .poll(() => readRun(page), { timeout: 180_000 })

@@ -7,6 +7,7 @@ import { incidentText } from "#analysis/incident/cards.ts";
 import { readBand } from "#analysis/variants/band.ts";
 import { DAY } from "#analysis/variants/day.ts";
 import { createPrng } from "#beam/base/index.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import { readTeam } from "#mabeam/platform/index.ts";
 import { pixelsOf } from "#ml/drawing.ts";
 import { scriptedDigits } from "#testing/testkit/scripted-digits.ts";
@@ -77,7 +78,7 @@ function expectReadable(seen) {
     return text;
   });
   const script = texts.join(" ");
-  expect(wordsOf(script).length).toBeLessThanOrEqual(WORDS_MAX);
+  expect.soft(wordsOf(script).length).toBeLessThanOrEqual(WORDS_MAX);
   for (const term of ["Elixir", "OTP", "supervisor", "registry"]) expect(script).toContain(term);
   expect(script).not.toMatch(JARGON);
   // Figures belong to the cards and the pictures. A caption names only the batch sizes that were voted on.
@@ -115,7 +116,36 @@ function expectQuietSteps(
   expect.soft([supervisor, weigh, contest, surge].flatMap(({ all }) => all).some(isDigitLost)).toBe(false);
 }
 
-function expectIncidentSteps({ overload, trial, vote, election, log, recovery, reason, rewind, past }) {
+function expectSecondSurge({ again, reflex }) {
+  const { inputs, incident } = reflex.facts;
+  const surges = inputs.filter(({ action }) => action.kind === "set_inference_load");
+  const [first, , second] = inputs.filter(({ action }) => action.kind.endsWith("_inference_load"));
+  expect.soft(surges.filter(({ action }) => action.requests === 1_000)).toEqual([first, second]);
+  expect.soft(again.captions[0]).toContain("pre-approved");
+  expect.soft(reflex.captions.at(-1)).toContain("No trial or vote");
+  expect.soft(Math.max(...sizesIn(again.all[0]))).toBeLessThan(Math.min(...sizesIn(reflex.facts)));
+  const marks = incident.timeline.marks.filter(({ fromUs }) => fromUs >= second.atUs);
+  expect.soft([...new Set(marks.map(({ kind }) => kind))]).toEqual(["move"]);
+  expect.soft(marks[0].fromUs - second.atUs).toBeLessThan(500_000);
+  const lostIn = (isWanted) =>
+    sumBy(incident.timeline.seconds.filter(isWanted), (one) => one.failed + one.late);
+  const isSecond = ({ atS }) => atS * 1e6 > second.atUs;
+  expect.soft(lostIn(isSecond)).toBeLessThan(lostIn((one) => !isSecond(one)) / 2);
+  expect(CAPTIONS.reflex({ ...reflex.facts, incident: again.all[0].incident })).not.toContain("controller");
+}
+
+function expectIncidentSteps({
+  overload,
+  trial,
+  vote,
+  election,
+  log,
+  recovery,
+  reason,
+  reflex,
+  rewind,
+  past,
+}) {
   expect.soft(overload.facts.clients.queues.some((queue) => queue?.failedShare > 0)).toBe(true);
   expect.soft(Math.max(...trial.all.map((facts) => sizesIn(facts).length))).toBeGreaterThan(2);
 
@@ -132,7 +162,7 @@ function expectIncidentSteps({ overload, trial, vote, election, log, recovery, r
   expect.soft(terms.at(-1)).toBeGreaterThan(terms[0]);
   expect.soft(log.page.log.story.vote?.outcome).toBe("accepted");
 
-  const { incident, clients, figures, nowUs } = recovery.facts;
+  const { incident, clients, figures } = recovery.facts;
   expect
     .soft([incident.status, incident.timeline.bars.length, clients.failed, figures.running])
     .toEqual(["fixed", 2, 0, 10]);
@@ -144,7 +174,7 @@ function expectIncidentSteps({ overload, trial, vote, election, log, recovery, r
   expect.soft(findings.pooled.after).toBeLessThan(findings.pooled.before);
   expect.soft(past.all[0].nowUs).toBe(incident.impact.worstUs);
   expect.soft(past.all[0].clients.failed).toBeGreaterThan(0);
-  expect.soft(rewind.all[0].nowUs).toBe(nowUs);
+  expect.soft(rewind.all[0].nowUs).toBe(reflex.facts.nowUs);
 
   // A caption claims nothing that did not happen.
   expect(CAPTIONS.contest(log.facts)).not.toContain("disagree");
@@ -209,12 +239,18 @@ test.each(testSeeds([LEFT_ALONE, 23_009, 910_007, 920_006, 980_008], 10))(
     const demo = await openDemo(seed % 2 === 0 ? 2 : 1);
     const { seen, seconds, digit } = await watchDemo(demo, seed);
     expect(Object.keys(seen)).toEqual(SCENES.map(({ id }) => id));
+    console.log(
+      seconds,
+      JSON.stringify(seen.reflex.facts.incident.timeline.seconds),
+      incidentText(seen.reflex.facts.incident),
+    );
     expectReadable(seen);
     expect.soft(seconds).toBeGreaterThan(seed === LEFT_ALONE ? 150 : 90);
     expect.soft(seconds).toBeLessThan(180);
     expect(demo.run().checks.firstViolation).toBeUndefined();
     expectQuietSteps(seen, digit);
     expectIncidentSteps(seen);
+    expectSecondSurge(seen);
     if (seed === LEFT_ALONE) await expectAgentsToWin(demo);
 
     // Back plays the day again, and then opens the landing run as the visitor left it.

@@ -55,6 +55,16 @@ export function newestInput(inputs: readonly InputRecord[], kind: string): Input
   return inputs.findLast(({ action }) => action.kind === kind);
 }
 
+/** Whether the controller has changed the batch size since the traffic was last set. */
+export function hasControllerMoved({ incident, inputs }: Facts): boolean {
+  const sinceUs = inputs.findLast(({ action }) => action.kind.endsWith("_inference_load"))?.atUs ?? 0;
+  const moves = incident?.timeline?.marks.filter(({ kind }) => kind === "move") ?? [];
+  return (
+    moves.some(({ fromUs }) => fromUs >= sinceUs) ||
+    (incident && findResponse(incident, "control")) !== undefined
+  );
+}
+
 /** Whether the overload is over: the capacity exceeds the traffic, and nothing failed in the last second. */
 export function isRescued({ lastSecond }: Facts): boolean {
   return lastSecond?.failed === 0 && (lastSecond.capacity ?? 0) > lastSecond.sent;

@@ -70,6 +70,8 @@ const RESCUE_SPEED = 0.2;
 const INTO_VOTE_US = 15_000;
 /** The surge goes on for this long after the cure, so that the chart shows the cure beside the overload. */
 const SETTLED_US = 5_000_000;
+/** The chart shows the quiet traffic for this long between the two surges, and as much of the second. */
+const CALM_US = 3_000_000;
 /** A proposal is refused while another on its variable is open, which lasts no longer than this. */
 const VOTE_US = 300_000;
 /** By then the cluster's capacity has been measured without the rejected value. */
@@ -129,17 +131,17 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     isOver: isGiven("kill_process"),
   },
   {
-    ...{ id: "supervisor", step: 2, subject: "tree", hasCards: true, seconds: 9, speed: 0.25 },
+    ...{ id: "supervisor", step: 2, subject: "tree", hasCards: true, seconds: 8, speed: 0.25 },
     isOver: (facts) => facts.restart?.atUs != null && hasAllAgents(facts),
   },
   {
-    ...{ id: "registry", step: 2, subject: "names", hasCards: true, seconds: 7, speed: 0 },
+    ...{ id: "registry", step: 2, subject: "names", hasCards: true, seconds: 6, speed: 0 },
     params: ({ restart }) => ({ name: restart?.process }),
   },
   // Like those around it, it is paused, because a proposal that comes a few seconds later can be vetoed instead of contested.
-  { id: "roadmap", step: 2, subject: "flaw", seconds: 10, speed: 0, params: () => ({ step: "supervision" }) },
+  { id: "roadmap", step: 2, subject: "flaw", seconds: 7, speed: 0, params: () => ({ step: "supervision" }) },
   {
-    ...{ id: "propose", step: 3, subject: "cluster", seconds: 7, speed: 0 },
+    ...{ id: "propose", step: 3, subject: "cluster", seconds: 6, speed: 0 },
     startUs: ({ isVoteOpen, nowUs }) => (isVoteOpen ? nowUs + VOTE_US : undefined),
     ask: { label: `Propose ${PROPOSAL.value}`, action: () => PROPOSAL },
     isOver: isGiven("propose"),
@@ -152,7 +154,7 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     isOver: ({ decision }) => decision?.atUs != null,
   },
   {
-    ...{ id: "contest", step: 3, subject: "ballots", seconds: 10, speed: 0 },
+    ...{ id: "contest", step: 3, subject: "ballots", seconds: 8, speed: 0 },
     params: ({ decision }) => ({ proposal: decision?.proposal }),
   },
   {
@@ -179,14 +181,14 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
       step: 4,
       subject: "cluster",
       hasCards: true,
-      seconds: 8,
+      seconds: 7,
       speed: RESCUE_SPEED,
       holds: true,
     },
     isOver: hasVoteOnCure,
   },
   {
-    ...{ id: "vote", step: 5, subject: "cluster", seconds: 7, speed: 0 },
+    ...{ id: "vote", step: 5, subject: "cluster", seconds: 6, speed: 0 },
     startUs: midVoteUs,
     ask: {
       label: "Crash the leader",
@@ -198,9 +200,9 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
     ...{ id: "election", step: 5, subject: "cluster", seconds: 6, speed: RESCUE_SPEED, holds: true },
     isOver: ({ decision, leader }) => leader !== undefined && decision?.outcome !== "open",
   },
-  { id: "log", step: 5, subject: "log", hasCards: true, seconds: 8, speed: 0 },
+  { id: "log", step: 5, subject: "log", hasCards: true, seconds: 7, speed: 0 },
   {
-    ...{ id: "recovery", step: 6, subject: "chart", seconds: 9, speed: 1, holds: true, endsOnResult: true },
+    ...{ id: "recovery", step: 6, subject: "chart", seconds: 8, speed: 1, holds: true, endsOnResult: true },
     isOver: (facts, sinceUs) =>
       facts.incident?.status === "fixed" &&
       isRescued(facts) &&
@@ -208,8 +210,37 @@ export const SCENES: readonly [Scene, ...Scene[]] = [
       facts.nowUs - sinceUs >= SETTLED_US,
   },
   {
-    ...{ id: "reason", step: 6, subject: "ballots", seconds: 8, speed: 0 },
+    ...{ id: "reason", step: 6, subject: "ballots", seconds: 7, speed: 0 },
     params: ({ decision }) => ({ proposal: decision?.proposal }),
+  },
+  {
+    id: "calm",
+    step: 6,
+    subject: "chart",
+    seconds: 3,
+    speed: 0,
+    ask: { label: "End the surge", action: ({ offers }) => offers.traffic?.action },
+    isOver: ({ offers }) => offers.traffic?.isReverse !== true,
+  },
+  {
+    id: "again",
+    step: 6,
+    subject: "chart",
+    seconds: 6,
+    speed: 0,
+    startUs: ({ nowUs }) => nowUs + CALM_US,
+    ask: { label: "10× traffic", action: ({ offers }) => offers.traffic?.action },
+    isOver: ({ offers }) => offers.traffic?.isReverse === true,
+  },
+  {
+    id: "reflex",
+    step: 6,
+    subject: "chart",
+    seconds: 5,
+    speed: 1,
+    holds: true,
+    endsOnResult: true,
+    isOver: ({ nowUs }, sinceUs) => nowUs - sinceUs >= CALM_US,
   },
   {
     ...{ id: "rewind", step: 7, subject: "rows", seconds: 6, speed: 0, looksBack: true },

@@ -32,9 +32,9 @@ export const STEPS = [
       "A vote takes a tenth of a second, so the demo stops time in the middle of it. The proposal is already in the Raft log, which a majority of the nodes holds. The rings are election timers: the first to run out asks the others to make it leader. Agents send their votes again, and the new leader finishes the count. The lost agents restart elsewhere from their checkpoints.",
   },
   {
-    title: "The agents fix the overload",
+    title: "The agents fix it, and are ready next time",
     notes:
-      "Point at the capacity, which jumps above the traffic although one machine is still down. Then recall the first vote. In quiet traffic a request waits for its batch to be computed, so a larger batch is only slower. Under load it waits mostly in the queue, which a larger batch empties. The agents have not changed; the measurements have.",
+      "Point at the capacity, which jumps above the traffic although one machine is still down. In quiet traffic a larger batch was only slower. Under load a request waits mostly in the queue, which a larger batch empties. After the cure, the agents vote on a range of sizes that a controller may use without a trial. It lowers the size when the surge ends, and raises it within a fraction of a second in the next. Compare the two surges in the chart.",
   },
   {
     title: "Rewind the cluster",
@@ -44,6 +44,6 @@ export const STEPS = [
   {
     title: "The agents against a fixed size",
     notes:
-      "One surge could be survived with a large fixed size. This is a new run of 80 seconds, played fast: a peak, slow machines, and another peak. Green marks the sizes that work. It was measured beforehand, by repeating this run with every fixed size, and the agents cannot see it. Peaks need large batches and slow machines need small ones, so no level line stays in the green. The purple line is the agents' choice; they lose requests each time until they have followed. Ask the audience for a size, and drag the blue handle there. Then choose “Try it yourself”, and let them break something.",
+      "One surge could be survived with a large fixed size. This is a new run of 80 seconds, played fast: a peak, slow machines, and another peak. Green marks the sizes that work. It was measured beforehand, by repeating this run with every fixed size, and the agents cannot see it. Peaks need large batches and slow machines need small ones, so no level line stays in the green. The purple line is the size in force. Here the agents approve a range at the start, so the controller follows each change. Ask the audience for a size, and drag the blue handle there. Then choose “Try it yourself”, and let them break something.",
   },
 ] as const;
