@@ -57,7 +57,10 @@ test("a cured surge keeps its cards on Telemetry and after a rewind, and a kill 
 
   await page.getByRole("button", { name: "Kill an agent" }).click();
   await advance(page, 2.1);
-  await expect(cards(page)).toHaveText([/Traffic surge.*Agent killed/, /requests failed.*The surge goes on/]);
+  await expect(cards(page)).toHaveText([
+    /Traffic surge.*Agent killed/,
+    /requests were late or failed.*The surge goes on/,
+  ]);
   await page.getByRole("button", { name: "Compare without one fault" }).click();
   await page.getByRole("menuitem", { name: /^Traffic surge/ }).click();
   await expect(page.getByLabel("Change in B")).toHaveValue("input 0");

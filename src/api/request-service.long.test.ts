@@ -239,7 +239,7 @@ test("a heavier service: its figures agree, its agents show no model, and a harm
   expect(new Set(show("overview").data.picture.agents.map(({ score }) => score))).toEqual(new Set([null]));
 });
 
-test("a return to the value of an earlier surge is called a return", async () => {
+test("a second surge is told as the controller's, in the titles of the user's settings", async () => {
   const traffic = [
     [3, 5],
     [14, 1],
@@ -250,16 +250,18 @@ test("a return to the value of an earlier surge is called a return", async () =>
     "at 22 s: force workers = 3",
   ]);
   goTo(47);
-  expect(incidentText(readIncidents(run).at(-1))).toMatch(/returned to (workers = )?\d+/);
+  expect(incidentText(readIncidents(run).at(-1))).toMatch(
+    /The controller raised the workers to \d+ .* pre-approved/,
+  );
   const summary = briefLines(run, summarizePlatform(run.world.nodes)).join("\n");
-  expect(summary).toMatch(/returned to \d+ at 4.*return to workers = \d+, by agent/s);
+  expect(summary).toMatch(
+    /pre-approved range: \d+ to \d+\n +the controller made \d+ moves?, the last .* at 4/,
+  );
   expect(summary).toContain("  workers = 3, by user");
   expect(summary).toMatch(/Response time \(ms, whole run\): p50/);
   expect(summary).not.toMatch(/app\.\w/);
   const events = notableEvents(run).map((event) => tellEvent(event, String, "operator", run.world));
-  const accepted = events.filter((text) => /is accepted: workers/.test(text));
-  expect(accepted[0]).not.toContain("return");
-  expect(accepted.join("\n")).toContain("This is a return to an earlier setting.");
+  expect(events.join("\n")).toMatch(/the controller moves the setting “workers” from 3 to \d+\./);
   expect(events.join("\n")).toContain("the setting “Traffic factor” from 1 to 5");
   expect(events.filter((text) => /app\.\w|in_time/.test(text))).toEqual([]);
   expect(events.join("\n")).toContain("The setting “workers” is 3 from version");

@@ -10,9 +10,8 @@ import { listTimeline } from "#analysis/incident/timeline-text.ts";
 import { variableLabel, withTitles } from "#analysis/narration/variable-wording.ts";
 import type { Run } from "#analysis/run/run.ts";
 import { isTrainingBesideService, listedObjectives } from "#analysis/trials/in-play.ts";
-import { missedAt } from "#analysis/trials/returns.ts";
 import { missesText } from "#analysis/variants/objective-costs.ts";
-import { percentText } from "#beam/base/index.ts";
+import { percentText, pluralize } from "#beam/base/index.ts";
 import { sum } from "#beam/numeric/index.ts";
 import type { World } from "#beam/world/world.ts";
 import {
@@ -28,6 +27,7 @@ import {
   readCurrentGoals,
   readGoalLevels,
   readOwnService,
+  readRangeName,
   readSettleHints,
   readSource,
   readStatus,
@@ -249,37 +249,35 @@ function hasOwnMetric(nodes: World["nodes"], variable: string): boolean {
   return ["live", "measure"].includes(readSource(nodes, variable) ?? "");
 }
 
-/**
- * What the first and the newest change of a variable did to its metric, as measured in the probations that they passed.
- * A return has no such figures, because its probation still measures the harm of the values that it left.
- */
+/** What the first and the newest change of a variable did to its metric, as measured in the probations that they passed. */
 function effectLines(run: Run, variable: string, { trials = [], interests = [] }: Summary): string[] {
-  const changes = readTimedProposals(run).flatMap((timed) => {
-    const change = timed.proposal.changes.find((one) => one.variable === variable);
-    if (change === undefined || timed.activeUs === undefined) return [];
-    return { ...timed, ...change, missed: timed.isReturn ? missedAt(run.world.nodes, timed.openedUs) : [] };
-  });
-  const lines = changes.flatMap(({ proposal, isReturn, value, baseValue, missed, activeUs = 0 }, at) => {
-    if (isReturn) {
-      const reason = missed.length === 0 ? "" : `, which missed "${missed.join('" and "')}"`;
-      return {
-        text: `returned to ${valueText(value)} at ${formatSeconds(activeUs / 1e6)} from ${valueText(baseValue)}${reason}`,
-        isRepair: missed.length > 0,
-      };
-    }
+  const lines = readTimedProposals(run).flatMap(({ proposal, rollbacks }) => {
+    const change = proposal.changes.find((one) => one.variable === variable);
     const trial = trials.findLast(
       (one) => one.proposal === proposal.number && one.purpose === "probation" && one.verdict === "harmless",
     );
-    const effect = trial && !changes[at + 1]?.missed.length ? effectText(trial, interests) : undefined;
-    return effect === undefined
-      ? []
-      : {
-          text: `the change to ${valueText(value)}: ${withTitles(run.world.scenario, effect)}`,
-          isRepair: false,
-        };
+    // A short probation has missed the harm of a change that the guard undid later.
+    const effect = trial && !rollbacks.some(({ warning }) => warning) && effectText(trial, interests);
+    return change && effect
+      ? `    the change to ${valueText(change.value)}: ${withTitles(run.world.scenario, effect)}`
+      : [];
   });
-  const shown = [lines[0], lines.findLast(({ isRepair }) => isRepair), lines.at(-1)];
-  return lines.filter((line) => shown.includes(line)).map(({ text }) => `    ${text}`);
+  return lines.filter((_, at) => at === 0 || at === lines.length - 1);
+}
+
+/** A variable's pre-approved range, and what the controller has done within it. */
+function controlLines(variable: string, { ranges = [], moves: all = [] }: Summary): string[] {
+  const range = ranges.find((one) => one.variable === variable);
+  const moves = all.filter((one) => one.variable === variable && one.value !== one.from);
+  const last = moves.at(-1);
+  return [
+    ...(range ? [`    pre-approved range: ${valueText(range.start)} to ${valueText(range.bound)}`] : []),
+    ...(last
+      ? [
+          `    the controller made ${pluralize(moves.length, "move")}, the last from ${valueText(last.from)} to ${valueText(last.value)} at ${formatSeconds(last.atUs / 1e6)}`,
+        ]
+      : []),
+  ];
 }
 
 /** Each changed variable has a line, and the others share one. Those of the agents' training come last. */
@@ -287,15 +285,23 @@ function variableLines(run: Run, summary: Summary): string[] {
   const { nodes, scenario } = run.world;
   const isOwn = ({ name }: { readonly name: string }): boolean => hasOwnMetric(nodes, name);
   const all = readVariableValues(nodes)
-    .filter(({ name }) => !isTrainingBesideService(nodes, name))
+    .filter(({ name }) => !isTrainingBesideService(nodes, name) && !readRangeName(nodes, name))
     .toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
-  const changed = all.filter(({ version }) => version > 1);
+  const changed = all.filter(
+    ({ name, version }) => version > 1 || summary.moves?.some(({ variable }) => variable === name),
+  );
   const textOf = ({ name }: { readonly name: string }): string =>
     `${variableLabel(scenario, name)} = ${valueText(summary.variables[name]?.value)}`;
+  const noteOf = ({ name, standing }: (typeof all)[number]): string => {
+    const agreed = summary.variables[name]?.agreed;
+    if (agreed !== undefined) return `; set by the controller, and last agreed as ${valueText(agreed)}`;
+    return standing ? `; ${standing}` : "";
+  };
   return [
     ...(changed.length === 0 ? [] : ["changed variables:"]),
     ...changed.flatMap((one) => [
-      `  ${textOf(one)} (initially ${valueText(one.spec.initial)}${one.standing ? `; ${one.standing}` : ""})`,
+      `  ${textOf(one)} (initially ${valueText(one.spec.initial)}${noteOf(one)})`,
+      ...controlLines(one.name, summary),
       ...(isOwn(one) ? effectLines(run, one.name, summary) : []),
     ]),
     ...listLines("unchanged variables", all.filter((one) => !changed.includes(one)).map(textOf)),
@@ -328,7 +334,7 @@ function tuningLines(
     ...rollbacks
       .slice(-1)
       .flatMap(({ atUs, restored, reason }) => [
-        `last rollback, at ${formatSeconds(atUs / 1e6)}, to ${valuesText(restored)}:`,
+        `${rollbacks.length > 1 ? `last of ${rollbacks.length} rollbacks` : "last rollback"}, at ${formatSeconds(atUs / 1e6)}, to ${valuesText(restored)}:`,
         `  ${reason}`,
       ])
       .map(titled),
@@ -360,8 +366,10 @@ function proposalLine(proposal: Proposal): string {
     accept + reject === 0 || (decidedBy ?? "protocol") !== "protocol"
       ? ""
       : ` (${accept} for, ${reject} against)`;
-  const why = RULE_TEXTS[`${outcome} ${decidedBy}`] ?? "";
-  return `  ${proposal.isReturn ? "return to " : ""}${variable} = ${valueText(value)}, by ${by}: ${result}${votes}${why}`;
+  const why = proposal.isInForce
+    ? ", after the controller had set it"
+    : (RULE_TEXTS[`${outcome} ${decidedBy}`] ?? "");
+  return `  ${variable} = ${valueText(value)}, by ${by}: ${result}${votes}${why}`;
 }
 
 /** Which interests have vetoed a proposal, and why. */

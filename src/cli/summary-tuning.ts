@@ -1,11 +1,18 @@
-/** Shortens the platform's `trials`, `rollbacks` and ballots to tables that fit a terminal. */
+/** Shortens the platform's `trials`, `rollbacks`, `moves` and ballots to tables that fit a terminal. */
 
-import type { BallotRow, InterestRow, RollbackRow, TrialRow } from "#mabeam/platform/index.ts";
+import type {
+  BallotRow,
+  InterestRow,
+  PlatformSummary,
+  RollbackRow,
+  TrialRow,
+} from "#mabeam/platform/index.ts";
 import { readableUnit } from "#mabeam/tuning/model/index.ts";
 
-const TRIALS_SHOWN = 12;
+const ROWS_SHOWN = 12;
 const VALUE_LENGTH_MAX = 40;
 
+type MoveRow = NonNullable<PlatformSummary["moves"]>[number];
 type Fields = Readonly<Record<string, unknown>>;
 
 /** A variable's value, with more digits than a page shows, because users copy it into their configuration. */
@@ -60,6 +67,10 @@ function rollbackRow({ atUs, restored, reason }: RollbackRow): Fields {
   return { atUs: tenthsOf(atUs), restored: valuesText(restored), reason };
 }
 
+function moveRow({ atUs, variable, from, value, cause }: MoveRow): Fields {
+  return { atUs: tenthsOf(atUs), variable, from, to: value, cause };
+}
+
 function ballotRow({ interest, reason, isVeto, ...agents }: BallotRow): Fields {
   const counts = (["for", "against", "abstained", "corrected"] as const).flatMap((side) =>
     agents[side].length === 0 ? [] : `${agents[side].length} ${side}`,
@@ -76,6 +87,13 @@ function proposalRow(proposal: Fields & { readonly ballots?: readonly BallotRow[
   return proposal.ballots ? { ...proposal, ballots: proposal.ballots.map(ballotRow) } : proposal;
 }
 
+/** The title and the rows of a table that may be long. */
+function newest(name: string, rows: readonly Fields[]): readonly [string, readonly Fields[]] {
+  const title =
+    rows.length > ROWS_SHOWN ? `${name}, the newest ${ROWS_SHOWN} (--json lists ${rows.length})` : name;
+  return [title, rows.slice(-ROWS_SHOWN)];
+}
+
 /** A user's own summary may have fields of the same names, and stays as it is. */
 export function withTuningTables(summary: Fields): Fields {
   const has = (list: unknown, field: string): boolean =>
@@ -85,15 +103,14 @@ export function withTuningTables(summary: Fields): Fields {
   const interests = (has(summary["interests"], "agents") ? summary["interests"] : []) as InterestRow[];
   const entries = Object.entries(summary).map(([key, value]) => {
     if (key === "rollbacks") return [key, (value as RollbackRow[]).map(rollbackRow)];
+    if (key === "moves") return newest(key, (value as MoveRow[]).map(moveRow));
     if (key === "proposals" && interests.length > 0) return [key, (value as Fields[]).map(proposalRow)];
     if (key === "interests" && interests.length > 0) return [key, interests.map(interestRow)];
     if (key !== "trials") return [key, value];
-    const trials = value as TrialRow[];
-    const title =
-      trials.length > TRIALS_SHOWN
-        ? `trials, the newest ${TRIALS_SHOWN} (--json lists ${trials.length})`
-        : key;
-    return [title, trials.slice(-TRIALS_SHOWN).map((trial) => trialRow(trial, interests))];
+    return newest(
+      key,
+      (value as TrialRow[]).map((trial) => trialRow(trial, interests)),
+    );
   });
   return Object.fromEntries(entries);
 }

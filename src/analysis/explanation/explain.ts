@@ -1,7 +1,7 @@
 /** Explains an event in a few steps of domain events and inputs. */
 
 import { EVENT_KIND, type EventId, INPUT_NODE, type Term, type TraceRecord } from "#beam/kernel/index.ts";
-import type { ByEvent, DomainEvent, EventWith } from "#beam/world/domain-log.ts";
+import { type ByEvent, type DomainEvent, type EventWith, eventsNamed } from "#beam/world/domain-log.ts";
 import { nodeIndexOf } from "#beam/world/input.ts";
 import { lostDependencyReason } from "#foundation/health/index.ts";
 import { readServices } from "#mabeam/platform/index.ts";
@@ -12,7 +12,15 @@ import { requestBehind } from "../run/proposers.ts";
 import type { Run } from "../run/run.ts";
 import { type Cause, lastOf, type Origin, type Past, type Rule, type RuleOn, type Rules } from "./past.ts";
 import { CLUSTER_RULES, leaderSilence } from "./rules-cluster.ts";
-import { driftBehind, evidenceFor, objectiveMissed, overrulingOf, TUNING_RULES } from "./rules-tuning.ts";
+import {
+  causeWithoutTrial,
+  driftBehind,
+  evidenceFor,
+  loadBehind,
+  objectiveMissed,
+  overrulingOf,
+  TUNING_RULES,
+} from "./rules-tuning.ts";
 import { cureBehind, faultBehind, faultOfProcess, newestFault } from "./silence.ts";
 
 const STEPS_MAX = 5;
@@ -38,6 +46,8 @@ function requestFor(target: string, { atUs }: DomainEvent, { run }: Past, kinds 
 
 const opened: Rule<"variables.proposal_opened" | "variables.proposal_refused"> = (event, past) => {
   const request = requestBehind(past.run, event);
+  const withoutTrial = request === undefined && causeWithoutTrial(event, past);
+  if (withoutTrial) return withoutTrial;
   const agent = textOf(event, "proposer");
   const trial = lastOf(past, "agent.trial_finished", { agent });
   const won = evidenceFor(event, past);
@@ -57,15 +67,20 @@ const suspected: Rule<"coordination.participant_suspected"> = (event, past) => {
   return fault ?? requestFor(agent, event, past, /set_agent_behaviour/) ?? "no_fault";
 };
 
-const decided: Rule<"variables.proposal_decided"> = (event, past) =>
-  textOf(event, "state") === "expired"
-    ? after("coordination.participant_suspected")(event, past)
-    : (overrulingOf(event, past) ?? evidenceFor(event, past) ?? after("variables.vote_cast")(event, past));
+const decided: Rule<"variables.proposal_decided"> = (event, past) => {
+  if (textOf(event, "state") === "expired") return after("coordination.participant_suspected")(event, past);
+  // An earlier trial of the controller's value is not what this vote followed.
+  const evidence = causeWithoutTrial(event, past) ? undefined : evidenceFor(event, past);
+  return overrulingOf(event, past) ?? evidence ?? after("variables.vote_cast")(event, past);
+};
 
-const rolledBack: Rule<"variables.rolled_back"> = (event, past) =>
-  textOf(event, "reason") === "probation"
+const rolledBack: Rule<"variables.rolled_back"> = (event, past) => {
+  const reason = textOf(event, "reason");
+  if (reason === "warning") return loadBehind(event, past);
+  return reason === "probation"
     ? lastOf(past, "tuning.trial_ended", { verdict: "harmful" })
     : requestFor(textOf(event, "variable"), event, past, /rollback/);
+};
 
 /** The causes of proposals, votes and new versions of a variable, and of requests about an agent. */
 const PROPOSAL_RULES: Rules = {
@@ -128,7 +143,8 @@ const ALERTS: Readonly<Record<string, Rule<"alerts.raised">>> = {
   served_accuracy: objectiveMissed,
   request_errors: objectiveMissed,
   request_latency: objectiveMissed,
-  change_rolled_back: (_, past) => lastOf(past, "variables.rolled_back", { reason: "probation" }),
+  change_rolled_back: (_, { events }) =>
+    eventsNamed(events, "variables.rolled_back").findLast(({ data }) => data.reason !== "operator"),
   proposal_stalled: (event, past) =>
     lastOf(past, "coordination.participant_suspected") ?? leaderSilence(event, past),
   search_stalled: (event, past) =>

@@ -1,6 +1,8 @@
-/** The causes of trials, of their verdicts, and of the missed objectives that lead to them. */
+/** The causes of trials, of their verdicts, of the controller's moves and the guard's warnings, and of missed objectives. */
 
 import { type DomainEvent, eventsNamed } from "#beam/world/domain-log.ts";
+import { readRangeName, readTeam } from "#mabeam/platform/index.ts";
+import { findProposal } from "#mabeam/variables/index.ts";
 import { textOf } from "../narration/facts.ts";
 import { observedSpec, roleOf } from "../run/action-role.ts";
 import type { InputNote } from "../run/input-note.ts";
@@ -125,7 +127,39 @@ function conditionsBehind(event: DomainEvent, past: Past): Cause {
   return Math.max(order?.number ?? 0, load?.number ?? 0) || "conditions";
 }
 
+/**
+ * What has led to a proposal that needs no trial: the controller's move to its value, or the cure at which a learnt range ends.
+ * A declared range is proposed at the start. Undefined for any other proposal.
+ */
+export function causeWithoutTrial(event: DomainEvent, past: Past): Cause | undefined {
+  const { nodes } = past.run.world;
+  const proposal = findProposal(
+    readTeam(nodes),
+    textOf(event as DomainEvent<"variables.activated">, "proposal"),
+  );
+  const [change] = proposal?.changes ?? [];
+  if (proposal?.isInForce)
+    return lastOf(past, "tuning.controller_moved", { variable: change?.variable ?? "" });
+  const range = change && readRangeName(nodes, change.variable);
+  if (range === undefined) return undefined;
+  return (
+    lastOf(past, "variables.activated", { variable: range.variable, value: String(change?.value) }) ??
+    "search"
+  );
+}
+
+/** The user's recent change of the load. Beside a fault, nothing shows whether that or the conditions are the cause. */
+export function loadBehind(event: DomainEvent, past: Past): Cause | undefined {
+  const { atUs } = event;
+  const hasFault = past.run.faults.some(({ fromUs, toUs }) => fromUs <= atUs && (toUs ?? Infinity) > atUs);
+  return (
+    listRetunings("live", NOTICED_US, event, past).at(-1)?.number ?? (hasFault ? undefined : "conditions")
+  );
+}
+
 export const TUNING_RULES: Rules = {
+  "tuning.controller_moved": loadBehind,
+  "tuning.guard_warned": loadBehind,
   "tuning.trial_started": trial,
   "tuning.trial_ended": trial,
   "tuning.conditions_changed": conditionsBehind,

@@ -31,11 +31,12 @@ export function readActionIncident(whole: History, { action, cure, overUs }: Mem
     ? addTeam(history, request, settledUs, harmEndUs)
     : followTuning(history, followed, harmEndUs ?? harm?.later?.lastUs, retunes);
   const tuned = tuning.responses.filter(
-    ({ kind }) => kind !== "tuning_off" || cluster.responses.length === 0,
+    ({ kind }) => (kind !== "tuning_off" && kind !== "wait") || cluster.responses.length === 0,
   );
   const responses = completeResponses(run, action, [...cluster.responses, ...tuned], retunes);
-  const impact =
-    clients && tuning.changedUs ? readImpact(history, { ...span, changedUs: tuning.changedUs }) : harm;
+  const { changedUs } = tuning;
+  const isControlled = findResponse(tuning, "control") !== undefined;
+  const impact = clients && changedUs ? readImpact(history, { ...span, changedUs, isControlled }) : harm;
   const facts = {
     ...{ id: `input ${note.number}`, atUs, cause, nodes, responses, impact, remaining: [], breaches: [] },
     inputs: [action, cure].flatMap(listParts).map((one) => one.note.number),

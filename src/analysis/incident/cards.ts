@@ -3,6 +3,7 @@
 import { pluralize } from "#beam/base/index.ts";
 import { fieldOf } from "#beam/world/faults/action.ts";
 import type { OutcomeTone } from "#beam/world/messages.ts";
+import type { MoveRecord, Warning } from "#mabeam/tuning/model/index.ts";
 import { formatCount } from "../figures/numbers.ts";
 import { variableTitle } from "../narration/variable-wording.ts";
 import { CARD_WORDS_MAX, card, cardText, countWords, type IncidentCard } from "./card.ts";
@@ -11,6 +12,20 @@ import { responseSentences } from "./response-text.ts";
 import { dipSentence, resultCard } from "./result-card.ts";
 import { describeStep } from "./team-text.ts";
 import { inLowerCase, settingsText, shortValue } from "./words.ts";
+
+const WARNINGS: Readonly<Record<Warning, string>> = {
+  backlog: "Requests began to pile up",
+  slo: "An objective was missed",
+  level: "The tuned metric got worse",
+  constraint: "A constraint was broken",
+  model: "The agents' models were ruined",
+};
+
+const MOVE_REASONS: Partial<Record<MoveRecord["cause"], string>> = {
+  late: "Answers began to come late",
+  load_rose: "Traffic was rising",
+  load_fell: "Traffic had fallen",
+};
 
 /** One to three cards, as far as the incident has come and has a measured result. A timeline has only its result. */
 export function incidentCards(incident: Incident): readonly IncidentCard[] {
@@ -87,8 +102,12 @@ function problemCard(incident: Incident): IncidentCard {
       return card("problem", [`A trial of ${settingsText(cause.changes)} did harm.`]);
     case "change":
       return card("problem", [`The change to ${settingsText(cause.changes)} did harm.`]);
-    case "missed":
-      return card("problem", [`An objective was missed with ${settingsText(cause.changes, "from")}.`]);
+    case "warning":
+      return card("problem", [`${WARNINGS[cause.warning]} with ${settingsText(cause.changes)}.`]);
+    case "range":
+      return card("neutral", ["The agents planned for an overload."]);
+    case "control":
+      return card("neutral", [`${MOVE_REASONS[cause.reason] ?? WARNINGS.backlog}.`]);
     case "search":
       return card("neutral", [
         cause.interest === null
@@ -131,6 +150,8 @@ function responseCard(incident: Incident): IncidentCard {
     return card("response", [], [...states, ...told.map(([first]) => first)]);
   if (whole.length === 0)
     return card("neutral", [!findResponse(incident, "damage") && idleSentence(incident)]);
+  // However long the variable's title is, the card says why no trial was needed.
+  if (told.length === 1 && findResponse(incident, "control")) return card("response", whole, states);
   if (countWords(whole) <= CARD_WORDS_MAX || told.length === 1)
     return card("response", [], [...whole, ...states]);
   return card("response", [...training, ...told.map(([first]) => first)]);

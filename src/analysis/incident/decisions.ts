@@ -4,11 +4,14 @@ import {
   type InterestVote,
   isReturn,
   listTeamVariables,
+  type RangeChange,
+  readControl,
   readEvidence,
   readInterestMetric,
   readInterestVote,
   readOwnService,
   readProposals,
+  readRangeChange,
   readSource,
   readTeam,
   readTuning,
@@ -29,6 +32,8 @@ declare module "#beam/world/scenario.ts" {
   }
 }
 
+export type Rollback = ResponseOf<"rollback"> & { readonly atUs: number };
+
 /** The replicated state holds no times, so they come from the run's scoreboard. */
 export interface TimedProposal {
   readonly proposal: Proposal;
@@ -38,17 +43,20 @@ export interface TimedProposal {
   readonly isTeams: boolean;
   /** Whether the agents went back to earlier values with it. */
   readonly isReturn: boolean;
+  readonly range: RangeChange | undefined;
   readonly openedUs: number;
   readonly decidedUs: number | undefined;
   readonly activeUs: number | undefined;
   readonly rolledBackUs: number | undefined;
+  /** Its own, and those by which the guard went further back from it. Oldest first. */
+  readonly rollbacks: readonly Rollback[];
 }
 
 /** Oldest first. A limit that agents write without a vote is left out. */
-export function readTimedProposals({
-  world: { nodes, nowUs, scenario },
-  scoreboard,
-}: Run): readonly TimedProposal[] {
+export function readTimedProposals(run: Run): readonly TimedProposal[] {
+  const { world, scoreboard } = run;
+  const { nodes, nowUs, scenario } = world;
+  const undos = readUndos(run);
   const [team, teamVariables] = [readTeam(nodes), listTeamVariables(scenario)];
   return team.proposals.flatMap((proposal) => {
     const { id, state, changes, electorate, proposer } = proposal;
@@ -67,14 +75,53 @@ export function readTimedProposals({
     const timeOf = ({ version }: { readonly version: number }): number | undefined =>
       scoreboard.activations.findLast((one) => one.variable === name && one.version === version)?.atUs ??
       decidedUs;
+    const rolledBackUs = undoing && timeOf(undoing);
+    const rollbacks = undos.flatMap((one) => (one.proposal === proposal.number ? one.rollback : []));
+    if (rolledBackUs !== undefined && undoing?.rollback?.reason !== "warning")
+      rollbacks.unshift({
+        kind: "rollback",
+        atUs: rolledBackUs,
+        changes: changesOf(run, proposal),
+        isHarmful: proposal.probation === "failed",
+      });
     return {
       ...{ proposal, source: readSource(nodes, name), isUsers, openedUs, decidedUs },
       isTeams: teamVariables.includes(name) && !isUsers,
       isReturn: isReturn(nodes, id),
       activeUs: own && timeOf(own),
-      rolledBackUs: undoing && timeOf(undoing),
+      range: changes[0] && readRangeChange(nodes, changes[0]),
+      rolledBackUs,
+      rollbacks,
     };
   });
+}
+
+/** The guard's rollbacks, each with the number of the newest proposal that it has undone. */
+function readUndos(run: Run): readonly { readonly proposal: number; readonly rollback: Rollback }[] {
+  const team = readTeam(run.world.nodes);
+  return readTuning(run.world.nodes).rollbacks.flatMap(({ proposal, changes, cause, atUs: loggedUs }) => {
+    const [first] = changes;
+    if (typeof cause === "number" || first === undefined) return [];
+    const restoring = variableOf(team, first.variable)?.history.findLast(
+      ({ rollback }) => rollback?.reason === "warning" && rollback.to === first.baseVersion,
+    );
+    const activation = run.scoreboard.activations.findLast(
+      ({ variable, version }) => variable === first.variable && version === restoring?.version,
+    );
+    const rollback: Rollback = {
+      kind: "rollback",
+      atUs: activation?.atUs ?? loggedUs,
+      changes: changesOf(run, { changes }),
+      isHarmful: false,
+      warning: cause,
+    };
+    return { proposal, rollback };
+  });
+}
+
+/** Whether its acceptance gives the nodes another value. A vote on a range, or on the controller's value, does not. */
+export function changesValue({ proposal, range }: TimedProposal): boolean {
+  return range === undefined && !proposal.isInForce;
 }
 
 export function changesOf({ world }: Run, { changes }: Pick<Trial, "changes">): readonly Change[] {
@@ -85,17 +132,18 @@ export function changesOf({ world }: Run, { changes }: Pick<Trial, "changes">): 
   }));
 }
 
-/** Of these values, those that a later change or a rollback has replaced. `to` is the value in force. */
+/** Of these values, those that a later change, move or rollback has replaced. `to` is the value in force. */
 export function findReplaced({ world }: Run, told: readonly Change[]): readonly Change[] {
   const team = readTeam(world.nodes);
   return told.flatMap(({ words, to: from }) => {
-    const to = String(variableOf(team, words.name)?.history.at(-1)?.value ?? from);
+    const agreed = variableOf(team, words.name)?.history.at(-1)?.value;
+    const to = String(readControl(world.nodes, words.name)?.value ?? agreed ?? from);
     return to === from ? [] : { words, from, to };
   });
 }
 
 export function readDecision(run: Run, timed: TimedProposal): ResponseOf<"decision"> {
-  const { proposal, decidedUs } = timed;
+  const { proposal, decidedUs, range } = timed;
   const { state, protocol = "majority" } = proposal;
   const isOpen = decidedUs === undefined;
   const vote = readInterestVote(run.world.nodes, proposal.id);
@@ -108,7 +156,8 @@ export function readDecision(run: Run, timed: TimedProposal): ResponseOf<"decisi
     openedUs: timed.openedUs,
     changes: changesOf(run, proposal),
     outcome: isOpen ? "open" : ended,
-    isReturn: timed.isReturn,
+    ...(range && { range: { ...range, words: variableWords(run.world.scenario, range.variable) } }),
+    ...(proposal.isInForce && { isInForce: true }),
     ...(proposal.changes.some(({ value, proposedValue = value }) => proposedValue !== value) && {
       isAmended: true,
     }),

@@ -10,7 +10,9 @@ import {
   readClientFigures,
   readCurrentGoals,
   readInterestVote,
+  readMoves,
 } from "#mabeam/platform/index.ts";
+import type { MoveRecord } from "#mabeam/tuning/model/index.ts";
 import { readTrafficSeconds } from "../cluster/traffic.ts";
 import { isAccepted, isByInterest } from "../narration/vote-wording.ts";
 import { observedSpec } from "../run/action-role.ts";
@@ -34,6 +36,7 @@ export interface History {
   /** Undefined in a run that serves no requests. */
   readonly clients: Clients | undefined;
   readonly proposals: readonly TimedProposal[];
+  readonly moves: readonly MoveRecord[];
   readonly nodes: NodeStates;
 }
 
@@ -76,7 +79,8 @@ function computeHistory(run: Run): History {
     const next = faults.slice(at + 1).find(({ affectsClients }) => affectsClients);
     return follow({ run, proposals, clients }, fault, next?.note.record.atUs ?? Infinity);
   });
-  return { run, actions, clients, proposals, nodes: nodeHistory.observations.at(-1)?.nodes ?? [] };
+  const moves = readMoves(run.world.nodes);
+  return { run, actions, clients, proposals, moves, nodes: nodeHistory.observations.at(-1)?.nodes ?? [] };
 }
 
 function follow(

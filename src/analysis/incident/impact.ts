@@ -11,6 +11,7 @@ import {
 import { failedShareOf } from "../cluster/picture-data.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 import type { Run } from "../run/run.ts";
+import { changesValue } from "./decisions.ts";
 import {
   type Clients,
   endUsOf,
@@ -36,9 +37,11 @@ export interface ImpactSpan {
   readonly isBystander?: boolean;
   /** When a value was changed in response. */
   readonly changedUs?: number | undefined;
+  /** Whether the controller has responded. It often prevents harm, and the late answers until then are still the cost. */
+  readonly isControlled?: boolean;
 }
 
-type Source = Pick<History, "clients" | "proposals"> & Partial<Pick<History, "run">>;
+type Source = Pick<History, "clients" | "proposals"> & Partial<Pick<History, "run" | "moves">>;
 
 export function readImpact(history: Source, span: ImpactSpan): Impact | null {
   const { clients } = history;
@@ -69,7 +72,7 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
     isMeasured: last !== undefined,
     // Failures count also within the error budget, but a few late answers are normal.
     failed: isBystander ? 0 : countCost(during).failed,
-    late: lastHarmed ? countCost(trimToMisses(clients, during)).late : 0,
+    late: lastHarmed || span.isControlled ? countCost(trimToMisses(clients, during)).late : 0,
     harmedSeconds: harmed.length,
     ...(lastLater && {
       later: { ...countCost(costedLater), lastUs: endUsOf(lastCosted ?? lastLater) },
@@ -109,14 +112,17 @@ const DISPROVING_SECONDS = 3;
 
 function readCapacities(
   { seconds }: Clients,
-  { proposals }: Source,
+  { proposals, moves = [] }: Source,
   { atUs, changedUs = Infinity }: ImpactSpan,
 ): Pick<Impact, "capacityBefore" | "capacityAfter" | "isBeyondCapacity"> {
   // A training setting has no effect on the capacity.
   const changesUs = proposals
-    .flatMap(({ source, isTeams, activeUs, rolledBackUs }) =>
-      source === "live" || isTeams ? [activeUs ?? [], rolledBackUs ?? []].flat() : [],
-    )
+    .filter(({ source, isTeams }) => source === "live" || isTeams)
+    .flatMap((one) => [
+      ...(changesValue(one) && one.activeUs !== undefined ? [one.activeUs] : []),
+      ...one.rollbacks.map((rollback) => rollback.atUs),
+    ])
+    .concat(moves.map((move) => move.atUs))
     .sort((a, b) => a - b);
   // A figure from before a change belongs to an earlier value.
   const measuredBetween = (fromUs: number, toUs: number): readonly number[] =>

@@ -12,7 +12,8 @@
 import type { ApplicationExit } from "#beam/world/application-exits.ts";
 import type { FaultEffect } from "#beam/world/faults/fault-declaration.ts";
 import type { Action } from "#beam/world/input.ts";
-import type { TelemetrySample } from "#mabeam/platform/index.ts";
+import type { RangeChange, TelemetrySample } from "#mabeam/platform/index.ts";
+import type { MoveRecord, Warning } from "#mabeam/tuning/model/index.ts";
 import type { Priority } from "#mabeam/variables/index.ts";
 import type { StateChange } from "../application/states.ts";
 import type { FailedRestart } from "../crash/failed-restart.ts";
@@ -111,9 +112,9 @@ export interface TimelineBar {
   readonly steps: readonly { readonly atUs: number | null; readonly text: string; readonly isCure?: true }[];
 }
 
-/** A `check` puts some nodes back to the old value, to see whether a change does harm. */
+/** A `check` puts some nodes back to the old value, to see whether a change does harm. A `move` is the controller's. */
 export interface TimelineMark {
-  readonly kind: "trial" | "check" | "change" | "rollback";
+  readonly kind: "trial" | "check" | "change" | "move" | "rollback";
   readonly fromUs: number;
   /** Null while a trial or a check runs. */
   readonly toUs: number | null;
@@ -149,8 +150,12 @@ export type Cause =
   | { readonly kind: "load"; readonly fromPerSecond: number; readonly toPerSecond: number }
   /** The agents tried or agreed on values that they then measured as harmful. */
   | { readonly kind: "trial" | "change"; readonly changes: readonly Change[] }
-  /** An objective was missed with the `from` values, and the agents left them for earlier ones. That does not prove them the cause. */
-  | { readonly kind: "missed"; readonly changes: readonly Change[] }
+  /** The guard warned while the `to` values were in force, and undid them. That does not prove them the cause. */
+  | { readonly kind: "warning"; readonly warning: Warning; readonly changes: readonly Change[] }
+  /** The agents voted on a pre-approved range. */
+  | { readonly kind: "range" }
+  /** The controller moved a value, and the clients' figures show no large change of the load. */
+  | { readonly kind: "control"; readonly reason: MoveRecord["cause"] }
   /** The agents' routine search found other values, and was not reacting to harm. */
   | { readonly kind: "search"; readonly interest: string | null; readonly isTraining: boolean }
   /** These agents of a user's own team made proposals, for reasons that only their code knows. */
@@ -242,6 +247,8 @@ export type Response = { readonly atUs: number | null } & (
   | { readonly kind: "election"; readonly leader: string | null }
   | { readonly kind: "failover" | "rejoin"; readonly agents: number; readonly nodes: readonly number[] }
   | { readonly kind: "no_majority" | "no_failover" | "no_restart" | "tuning_off" }
+  /** No trial starts for now, because the harm may pass by itself. */
+  | { readonly kind: "wait" }
   /** A long run no longer keeps the proposals that a user's own team made in the incident's time. */
   | { readonly kind: "votes_dropped" }
   /** A killed process was not replaced, and its node stopped. `failure` says why, while the run keeps that crash. */
@@ -277,9 +284,25 @@ export type Response = { readonly atUs: number | null } & (
       readonly count: number;
       readonly running: number;
     }
+  /** The controller's moves within a pre-approved range, from `atUs` to `lastUs`. */
+  | {
+      readonly kind: "control";
+      readonly lastUs: number;
+      readonly changes: readonly Change[];
+      /** Why it made the first move. */
+      readonly reason: MoveRecord["cause"];
+      /** Whether it has left the value to the trials, or has come back to where it began. */
+      readonly hasFailed: boolean;
+    }
   | Decision
   | { readonly kind: "probation"; readonly isQueued: boolean }
-  | { readonly kind: "rollback"; readonly changes: readonly Change[]; readonly isHarmful: boolean }
+  /** The `from` values are in force again. `warning` is present if the guard has restored them. */
+  | {
+      readonly kind: "rollback";
+      readonly changes: readonly Change[];
+      readonly isHarmful: boolean;
+      readonly warning?: Warning;
+    }
   /** What had stopped with a killed supervisor runs again, and a lookup finds it. `processes` is empty if only names were lost. */
   | { readonly kind: "dependants"; readonly processes: readonly string[] }
   /** A step or an outcome in the words of the action's feature. */
@@ -295,8 +318,10 @@ export interface Decision {
   readonly openedUs: number;
   readonly changes: readonly Change[];
   readonly outcome: "open" | "accepted" | "rejected" | "undecided";
-  /** Whether the agents go back to values that were in force before. */
-  readonly isReturn: boolean;
+  /** Present if it is about a pre-approved range. `words` are those of the variable that the controller moves. */
+  readonly range?: RangeChange & { readonly words: VariableWords };
+  /** Present if the controller had the values in force already. */
+  readonly isInForce?: true;
   /** Present if the agents decided on other values than those proposed. */
   readonly isAmended?: true;
   /** The rule that decided, or `protocol`. */

@@ -12,9 +12,16 @@ import { eventsOfNames } from "../run/event-index.ts";
 import type { InputNote } from "../run/input-note.ts";
 import type { Run } from "../run/run.ts";
 import { isBackground } from "../trials/in-play.ts";
-import { missedAt } from "../trials/returns.ts";
 import { readActionIncident } from "./action-incident.ts";
-import { changesOf, findReplaced, readDecision, readLiveTrials, type TimedProposal } from "./decisions.ts";
+import { type Control, listControls, MOVE_PAUSE_US } from "./controller-moves.ts";
+import {
+  changesOf,
+  findReplaced,
+  type Rollback,
+  readDecision,
+  readLiveTrials,
+  type TimedProposal,
+} from "./decisions.ts";
 import { type Episode, findEpisodes } from "./episodes.ts";
 import { findPeriods, type Harm, isMissed, isMostlyLate, isOver, MEASURED_AFTER_US } from "./harm.ts";
 import { findBreaches, findRemaining, type History, readAlerts, readHistory } from "./history.ts";
@@ -117,11 +124,14 @@ function withPresent(history: History, incident: Incident): Incident {
   };
 }
 
-/** The values that an incident's last decision, check or rollback has left in force. */
+/** The values that an incident's last decision, check, move or rollback has left in force. */
 function listValuesSet({ run, proposals }: History, incident: Incident): readonly Change[] {
-  const last = incident.responses.findLast(({ kind }) => /^(decision|rollback|probation)$/.test(kind));
+  const last = incident.responses.findLast(({ kind }) =>
+    /^(decision|rollback|probation|control)$/.test(kind),
+  );
   if (last?.atUs == null) return [];
   if (last.kind === "rollback") return last.changes.map((one) => ({ ...one, to: one.from }));
+  if (last.kind === "control") return last.hasFailed ? [] : last.changes;
   if (last.kind === "decision" && last.team) return last.team.steps > 0 ? last.changes : [];
   const number = findResponse(incident, "decision")?.proposal;
   const timed = proposals.find(({ proposal, isUsers, openedUs }) =>
@@ -218,12 +228,13 @@ function readHarm(history: History, harm: Harm, costFromUs: number): Incident {
   const settledUs = harmEndUs + SECOND_US;
   const measured = explainHarm(run, harm, clients?.seconds ?? [], proposals);
   const retunes = measured.kind === "load" ? "live" : null;
-  const span = { sinceUs: atUs, untilUs: settledUs, harmEndUs, retunes };
+  const span = { sinceUs: atUs, leadUs: SECOND_US, untilUs: settledUs, harmEndUs, retunes };
   const { responses, phase, changedUs } = followAgents(run, proposals, span);
   const decision = findResponse({ responses }, "decision");
+  const undo = findResponse({ responses }, "rollback");
   const cause: Cause =
-    measured.kind === "unknown" && decision?.isReturn
-      ? { kind: "missed", changes: decision.changes }
+    measured.kind === "unknown" && undo?.warning
+      ? { kind: "warning", warning: undo.warning, changes: undo.changes }
       : measured;
   const facts = { ...SETTLED, id: `harm ${atUs}`, atUs, cause, responses, phase };
   return {
@@ -236,35 +247,45 @@ function readHarm(history: History, harm: Harm, costFromUs: number): Incident {
   };
 }
 
-/** The agents' changes and rollbacks after `sinceUs`, except those that an incident tells as its response. */
+/** The agents' changes, the controller's moves and the rollbacks after `sinceUs`, except those that an incident tells as its response. */
 function changes(
   history: History,
   harms: readonly Candidate[],
   sinceUs = 0,
   toldProposal?: number,
 ): readonly Candidate[] {
-  const candidate = (atUs: number | undefined, read: (atUs: number) => Incident): Candidate | [] => {
-    if (atUs === undefined || atUs <= sinceUs) return [];
+  const candidate = (
+    atUs: number,
+    read: () => Incident,
+    knownUs = atUs + MEASURED_AFTER_US,
+  ): Candidate | [] => {
+    if (atUs <= sinceUs) return [];
     if (harms.some(({ fromUs = 0, finalUs }) => atUs >= fromUs && atUs <= finalUs - SECOND_US)) return [];
-    const dueUs = Math.ceil((atUs + MEASURED_AFTER_US) / SECOND_US) * SECOND_US + 1;
-    return { dueUs, finalUs: dueUs, read: () => read(atUs) };
+    const dueUs = Math.ceil(knownUs / SECOND_US) * SECOND_US + 1;
+    return { dueUs, finalUs: dueUs, read };
   };
-  const ofTuner = history.proposals
-    .filter(
-      ({ isUsers, isTeams, proposal }) =>
-        !isUsers && !isTeams && !isBackground(history.run.world.nodes, proposal),
-    )
-    .flatMap((timed) =>
-      [
-        candidate(timed.proposal.number === toldProposal ? undefined : timed.activeUs, (atUs) =>
-          readChange(history, timed, atUs),
-        ),
-        candidate(timed.rolledBackUs, (atUs) => readRollback(history, timed, atUs)),
-      ].flat(),
-    );
-  const ofTeam =
-    history.run.world.scenario.teamReader?.listSeries(history, harms, sinceUs, toldProposal) ?? [];
-  return [...ofTeam, ...ofTuner];
+  const { run, proposals, moves } = history;
+  const ofTuner = proposals
+    .filter(({ isTeams, proposal }) => !isTeams && !isBackground(run.world.nodes, proposal))
+    .flatMap((timed) => {
+      const { proposal, isUsers, activeUs, rollbacks } = timed;
+      // The controller's value has been told with its move.
+      const isNews = !isUsers && !proposal.isInForce && proposal.number !== toldProposal;
+      return [
+        isNews && activeUs !== undefined
+          ? candidate(activeUs, () => readChange(history, timed, activeUs))
+          : [],
+        ...rollbacks
+          .filter(({ warning }) => !isUsers || warning)
+          .map((one) => candidate(one.atUs, () => readRollback(history, timed, one))),
+      ].flat();
+    });
+  // Harm tells the moves of the second before it too.
+  const ofController = listControls(run, moves)
+    .filter(({ atUs }) => !harms.some(({ fromUs = 0 }) => atUs < fromUs && atUs >= fromUs - SECOND_US))
+    .flatMap((one) => candidate(one.atUs, () => readControl(history, one), one.lastUs + MOVE_PAUSE_US));
+  const ofTeam = run.world.scenario.teamReader?.listSeries(history, harms, sinceUs, toldProposal) ?? [];
+  return [...ofTeam, ...ofTuner, ...ofController];
 }
 
 export const SETTLED = {
@@ -285,10 +306,9 @@ function readChange(history: History, timed: TimedProposal, atUs: number): Incid
   const fromUs = Math.max(atUs - LOAD_LEAD_US, (previous?.activeUs ?? 0) - 3 * SECOND_US);
   const winner = proposal.stakes?.stances.find(({ decision }) => decision === "accept")?.interest;
   const interest = readInterests(run.world.nodes).find(({ id }) => id === winner)?.title ?? null;
-  const motive: Cause =
-    timed.isReturn && missedAt(run.world.nodes, timed.openedUs).length > 0
-      ? { kind: "missed", changes: changesOf(run, proposal) }
-      : { kind: "search", interest, isTraining: source === "training" };
+  const motive: Cause = timed.range
+    ? { kind: "range" }
+    : { kind: "search", interest, isTraining: source === "training" };
   const span = { atUs, settledUs: atUs + 2 * SECOND_US, isBystander: true, changedUs: atUs };
   return {
     ...SETTLED,
@@ -302,18 +322,49 @@ function readChange(history: History, timed: TimedProposal, atUs: number): Incid
   };
 }
 
-function readRollback({ run }: History, { proposal, activeUs }: TimedProposal, atUs: number): Incident {
-  const undone = changesOf(run, proposal);
+function readControl(history: History, control: Control): Incident {
+  const { run, clients, moves } = history;
+  const { atUs, lastUs, reason } = control;
+  const previousUs = moves.findLast((one) => one.atUs < atUs)?.atUs ?? 0;
+  const fromUs = Math.max(atUs - LOAD_LEAD_US, previousUs - 3 * SECOND_US);
+  // The controller is quicker than the clients' figures, which show the new load only afterwards.
+  const load = findLoadChange(clients?.seconds ?? [], fromUs, lastUs + 2 * SECOND_US, 1);
+  const isItsReason = load && load.toPerSecond < load.fromPerSecond === (reason === "load_fell");
+  const event = eventsOfNames(run.domain, "tuning.controller_moved").find((one) => one.atUs >= atUs);
   return {
     ...SETTLED,
+    id: `move ${atUs}`,
+    atUs,
+    cause: isItsReason ? load : { kind: "control", reason },
+    responses: [control],
+    impact: readImpact(history, {
+      atUs,
+      settledUs: lastUs + 2 * SECOND_US,
+      isBystander: true,
+      changedUs: lastUs,
+    }),
+    endUs: lastUs,
+    why: event ? eventIdText(event.node, event.seq) : null,
+  };
+}
+
+function readRollback({ run }: History, { proposal, activeUs }: TimedProposal, rollback: Rollback): Incident {
+  const { atUs, changes: undone, warning } = rollback;
+  const common = {
+    ...SETTLED,
     id: `rollback ${proposal.number}`,
-    atUs: activeUs ?? atUs,
-    cause: { kind: "change", changes: undone },
-    responses: [{ kind: "rollback", atUs, changes: undone, isHarmful: true }],
     impact: null,
-    status: "fixed",
     endUs: atUs,
     why: findEvent(run, "variables.rolled_back", proposal.number),
+  };
+  if (warning)
+    return { ...common, atUs, cause: { kind: "warning", warning, changes: undone }, responses: [rollback] };
+  return {
+    ...common,
+    atUs: activeUs ?? atUs,
+    cause: { kind: "change", changes: undone },
+    responses: [{ ...rollback, isHarmful: true }],
+    status: "fixed",
   };
 }
 

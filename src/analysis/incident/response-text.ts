@@ -3,7 +3,7 @@
 import { listed, nodeName, pluralize } from "#beam/base/index.ts";
 import { failedRestartText } from "../crash/failed-restart.ts";
 import { formatCount, formatRoundedDuration } from "../figures/numbers.ts";
-import { variableTitle, withCapitalArticle } from "../narration/variable-wording.ts";
+import { describeRange, variableTitle, withCapitalArticle } from "../narration/variable-wording.ts";
 import { type Decision, findResponse, type Incident, type Response, type ResponseOf } from "./incident.ts";
 import { describeSteps } from "./team-text.ts";
 import { nodesText, settingsText, shortValue } from "./words.ts";
@@ -42,6 +42,8 @@ export function responseSentences(response: Response, incident: Incident): reado
       return ["Nothing has restarted it."];
     case "tuning_off":
       return ["Tuning is off, so the agents change nothing."];
+    case "wait":
+      return waitSentences(incident);
     case "votes_dropped":
       return ["The run no longer keeps the votes of that time."];
     case "restart":
@@ -62,6 +64,8 @@ export function responseSentences(response: Response, incident: Incident): reado
         : [`No supervisor restarted it, and ${nodeName(response.node)} stopped.`];
     case "trials":
       return [trialsSentence(response, incident)];
+    case "control":
+      return controlSentences(response, incident);
     case "decision":
       return decisionSentences(response, incident);
     case "probation":
@@ -73,7 +77,7 @@ export function responseSentences(response: Response, incident: Incident): reado
       ];
     case "rollback":
       return [
-        `The cluster rolled back to ${settingsText(response.changes, "from")}.`,
+        `The ${response.warning ? "guard" : "cluster"} rolled back to ${settingsText(response.changes, "from")}.`,
         ...(response.isHarmful ? ["It had measured the harm."] : []),
       ];
     case "refusal":
@@ -111,6 +115,22 @@ function restartSentences(restart: ResponseOf<"restart">, { cause, responses }: 
   ];
 }
 
+function waitSentences(incident: Incident): readonly string[] {
+  return findResponse(incident, "rollback")
+    ? ["No trial starts until that has had time to work."]
+    : ["The agents wait before they try anything.", "A sudden outage may pass by itself."];
+}
+
+function controlSentences(control: ResponseOf<"control">, incident: Incident): readonly string[] {
+  if (control.hasFailed) return ["The controller could not fix it."];
+  const deed = `The controller ${changeText(control)}`;
+  if (findResponse(incident, "trials") || findResponse(incident, "decision")) return [`${deed}.`];
+  // Only an action has an exact time.
+  const delay =
+    incident.cause.kind === "action" ? ` after ${formatRoundedDuration(control.lastUs - incident.atUs)}` : "";
+  return [`${deed}${delay}.`, "The agents had pre-approved this range, so it needed no trial."];
+}
+
 function trialsSentence(trials: ResponseOf<"trials">, { phase }: Incident): string {
   const { words, running } = trials;
   const isRacing = phase === "racing" && running > 0;
@@ -145,17 +165,21 @@ function decisionSentences(decision: Decision, incident: Incident): readonly str
     return [`${agents} are ${phase === "searching" && !team ? "trying" : "voting on"} ${values}.`];
   if (outcome === "undecided") return [`The vote on ${values} ended without a decision.`];
   if (outcome === "rejected") return [`${agents} rejected ${values}.`, ...reasonSentences(decision)];
-  if (trials && decision.isReturn) return [`They returned to ${values}.`];
   const [only] = changes.length === 1 ? changes : [];
   if (trials && only?.words.isLabel)
     return [`They voted to set ${variableTitle(only.words)} to ${shortValue(only.to)}.`];
   if (trials) return [`They ${decision.decidedBy === "limit" ? "chose" : "voted for"} ${values}.`];
-  const deed = isOwn ? "accepted it" : changeText(decision);
+  const deed = isOwn ? "accepted it" : describeDeed(decision);
   return [`${agents} ${deed}.`, ...reasonSentences(decision)];
 }
 
-export function changeText({ changes, isReturn }: Pick<Decision, "changes" | "isReturn">): string {
-  if (isReturn) return `returned to ${settingsText(changes)}`;
+function describeDeed(decision: Decision): string {
+  const { range, isInForce, changes } = decision;
+  if (range) return `voted to ${describeRange(range.words, range)}`;
+  return isInForce ? `voted to keep ${settingsText(changes)}` : changeText(decision);
+}
+
+export function changeText({ changes }: Pick<Decision, "changes">): string {
   const [first] = changes;
   const step = Number(first?.to) - Number(first?.from);
   if (first === undefined || changes.length > 1 || !step) return `switched to ${settingsText(changes)}`;

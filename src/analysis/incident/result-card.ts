@@ -161,7 +161,8 @@ function ownResult(incident: Incident): Result {
   }
   switch (status) {
     case "routine":
-      if (cause.kind === "missed") return ["neutral", ["The earlier setting is in force again."]];
+      if (cause.kind === "warning") return ["neutral", ["That needed no trial and no vote."]];
+      if (cause.kind === "range") return ["neutral", [rangeSentence(incident)]];
       if (team === undefined) return ["good", gainAndCost(incident)];
       // Nothing says what a user's team is after, so its change is not called good.
       return ["neutral", team.steps === 0 ? ["Nothing changed."] : gainAndCost(incident)];
@@ -191,6 +192,12 @@ function ownResult(incident: Incident): Result {
   ];
 }
 
+function rangeSentence(incident: Incident): string {
+  return findResponse(incident, "decision")?.range?.kind === "withdraw"
+    ? "Every change needs a trial again."
+    : "Within that range, it needs no trial or vote.";
+}
+
 function harmlessResult(incident: Incident): Result {
   const { impact, cause } = incident;
   const decision = findResponse(incident, "false_vote") ? undefined : findResponse(incident, "decision");
@@ -202,11 +209,13 @@ function harmlessResult(incident: Incident): Result {
     (cause.retunes === null || (cause.retunes === "live" && impact?.capacityBefore === null));
   const cost = costSentences(incident, isLasting && !findResponse(incident, "false_vote"));
   const tone = impact?.isSilent ? "warning" : "good";
-  const isAccepted = decision?.outcome === "accepted";
+  const isAccepted =
+    decision?.outcome === "accepted" || findResponse(incident, "control")?.hasFailed === false;
   if (isAccepted && !impact?.later) return [tone, [...gainAndCost(incident), ...cost]];
   if (decision && !isAccepted && isOrder) return ["neutral", ["Nothing changed.", ...cost]];
   const isFault = cause.kind !== "action" || cause.role === "fault";
-  const title = isAccepted ? "There was no harm at first." : "Nothing had to be repaired.";
+  const hasAnswered = isAccepted || (impact?.later && findResponse(incident, "trials"));
+  const title = hasAnswered ? "There was no harm at first." : "Nothing had to be repaired.";
   const verdict = isAccepted || (isFault && (!cost[0] || impact?.later)) ? [title] : [];
   const firing = impact?.later && describeFiring(incident);
   if (firing) return ["warning", [...verdict, ...cost, `${firing}.`]];
@@ -231,7 +240,7 @@ function openSentences(incident: Incident): Sentences {
   const { status, impact, dip } = incident;
   const isHarmed = Boolean(impact?.harmedSeconds);
   if (impact?.failed && impact.harmNow === "lateness" && !impact.usesErrorBudget)
-    return ["Requests no longer fail, but answers are late.", ...costSentences(incident, false)];
+    return ["Requests no longer fail, but answers are late.", ...costSentences(incident, true)];
   const title =
     status === "unresolved" ? (isHarmed ? "Nothing has fixed it." : "Not fixed.") : "Not fixed yet.";
   if (dip?.fell && dip.recovered === null && !isHarmed)
@@ -261,7 +270,8 @@ function isFixedByAgents(incident: Incident): boolean {
   const hasHelped = decision?.team
     ? decision.team.steps > 0 && decision.openedUs < (endUs ?? 0) && incident.repairedUs === null
     : decision?.outcome === "accepted";
-  return !hasEnded && (hasHelped || findResponse(incident, "rollback") !== undefined);
+  const isControlled = findResponse(incident, "control")?.hasFailed === false;
+  return !hasEnded && (hasHelped || isControlled || findResponse(incident, "rollback") !== undefined);
 }
 
 function endSentence(incident: Incident): string {
@@ -286,35 +296,32 @@ function endSentence(incident: Incident): string {
 
 function costSentences({ impact }: Incident, isOpen: boolean): readonly string[] {
   if (impact === null || !impact.isMeasured) return [];
-  const { harmedSeconds, failed, later, isSilent, usesErrorBudget } = impact;
+  const { harmedSeconds, failed, late, later, isSilent, usesErrorBudget } = impact;
   const budget = harmedSeconds > 0 ? "" : ", within the error budget";
-  const own = harmedSeconds > 0 || failed > 0 ? [`${harmText(impact, isOpen)}${budget}.`] : [];
+  const own = harmedSeconds > 0 || failed + late > 0 ? [`${harmText(impact, isOpen)}${budget}.`] : [];
   if (later) {
     const totals = describeTotals(later.failed, later.late) || "answers came late";
     return [...own, `Later, ${totals}, the last at ${later.lastUs / SECOND_US} s.`];
   }
   if (harmedSeconds > 0) return own;
   if (isSilent) return [SILENCE, ...own];
-  if (failed > 0) return own;
+  if (own.length > 0) return own;
   if (usesErrorBudget) return [`The objective was met${isOpen ? " so far" : ""}.`];
   return [isOpen ? "No request has failed so far." : "No request failed."];
 }
 
-/** "3 requests failed and 1 answer came late". Empty if there are none. */
+/** One figure, as on the Tuning page: "3 requests failed", "4 requests were late or failed". Empty if there are none. */
 export function describeTotals(failed: number, late: number): string {
+  if (failed > 0 && late > 0) return `${formatCount(failed + late)} requests were late or failed`;
   const count = (n: number, noun: string): string => pluralize(n, noun).replace(String(n), formatCount(n));
-  const parts = [
-    failed && `${count(failed, "request")} failed`,
-    late && `${count(late, "answer")} came late`,
-  ];
-  return parts.filter(Boolean).join(" and ");
+  if (failed > 0) return `${count(failed, "request")} failed`;
+  return late > 0 ? `${count(late, "answer")} came late` : "";
 }
 
 function harmText({ failed, late, worstP95Ms, usesErrorBudget }: Impact, isOpen: boolean): string {
   const suffix = isOpen ? " so far" : "";
-  // Where some failures are normal, they alone would understate the harm.
-  if (failed > 0 && late && usesErrorBudget)
-    return `${formatCount(failed + late)} requests were late or failed${suffix || " in this incident"}`;
+  if (failed > 0 && late > 0)
+    return describeTotals(failed, late) + (suffix || (usesErrorBudget ? " in this incident" : ""));
   const verb = isOpen ? `${failed > 1 ? "have" : "has"} failed` : "failed";
   if (failed > 0) return `${counted(failed, "request")} ${verb}${suffix}`;
   if (!late) return `The p95 latency reached ${formatLatency(worstP95Ms)}`;
@@ -334,16 +341,17 @@ function gainAndCost(incident: Incident): Sentences {
     change < -CAPACITY_CHANGE_MIN
       ? `capacity fell to ${formatCount(after)} requests a second`
       : loss && effectClause(loss);
+  const capacity =
+    Math.abs(change) > CAPACITY_CHANGE_MIN &&
+    `Capacity ${change > 0 ? "rose" : "fell"} to ${formatCount(after)} requests a second.`;
   // The cards name a team's present value, so the capacity of an earlier one would be misread.
-  if (team)
-    return incident.replaced || Math.abs(change) <= CAPACITY_CHANGE_MIN
-      ? []
-      : [`Capacity ${change > 0 ? "rose" : "fell"} to ${formatCount(after)} requests a second.`];
+  if (team) return incident.replaced || !capacity ? [] : [capacity];
+  if (findResponse(incident, "control")) return [capacity || "The new value took effect."];
   const gained =
     change > CAPACITY_CHANGE_MIN && !(gain && isOfOwnService)
-      ? `Capacity rose to ${formatCount(after)} requests a second.`
+      ? capacity
       : gain && `${withCapitalArticle(effectClause(gain))}.`;
-  return [gained ?? "The new value took effect.", price && `In return, ${price}.`];
+  return [gained || "The new value took effect.", price && `In return, ${price}.`];
 }
 
 function effectClause({ name, before, after, isGain }: Effect): string {

@@ -32,6 +32,7 @@ export function describeMark(mark: TimelineMark): string {
     trial: `The agents ${toUs === null ? "are trying" : "tried"} ${values} on ${nodes}${isHarmful ? ", and found harm" : ""}`,
     check: `A check for harm put ${nodes} back to ${values}`,
     change: byTeam ? `The agents ${describeStep(byTeam)}` : `The cluster changed to ${values}`,
+    move: `The controller changed to ${values}`,
     rollback: `The cluster rolled back to ${values}`,
   }[kind];
   return `${spanText(mark)}: ${text}.`;

@@ -8,7 +8,8 @@ import { groupBy, pluralize, SECOND_US } from "#beam/base/index.ts";
 import { settingText } from "../narration/variable-wording.ts";
 import { compareTimes, readActionIncident } from "./action-incident.ts";
 import { nameRows } from "./action-words.ts";
-import { changesOf, readLiveTrials } from "./decisions.ts";
+import { changeOfMove } from "./controller-moves.ts";
+import { changesOf, changesValue, readLiveTrials } from "./decisions.ts";
 import { type Episode, findBreakerEndUs, type Member } from "./episodes.ts";
 import { isHarmed, listSeconds } from "./harm.ts";
 import type { History } from "./history.ts";
@@ -107,7 +108,10 @@ function readBar({ run }: History, { action }: Member, record: Incident, own: Re
     ...own
       // The lack of a majority belongs to no single fault, so the card tells it.
       .filter(({ kind }) => kind !== "no_majority")
-      .filter(({ kind }) => isOwn || !/^(trials|decision|rollback|tuning_off|votes_dropped)$/.test(kind))
+      .filter(
+        ({ kind }) =>
+          isOwn || !/^(control|trials|decision|rollback|wait|tuning_off|votes_dropped)$/.test(kind),
+      )
       .map((one) => ({ atUs: one.atUs, text: describeStep(one, record) })),
     ...(cure ? [{ atUs: cure.atUs, text: inLowerCase(cure.text), isCure: true as const }] : []),
     ...(dip && fall ? [{ atUs: dip.lowestUs, text: inLowerCase(fall.slice(0, -1)) }] : []),
@@ -149,7 +153,11 @@ function describeStep(response: Response, record: Incident): string {
   }
 }
 
-function readMarks({ run, proposals }: History, fromUs: number, toUs: number): readonly TimelineMark[] {
+function readMarks(
+  { run, proposals, moves }: History,
+  fromUs: number,
+  toUs: number,
+): readonly TimelineMark[] {
   const trials = readLiveTrials(run, ["search", "vote", "holdback"])
     .flatMap((trial) => trial.periods.map((period) => ({ ...trial, period })))
     .filter(({ period }) => period.fromUs <= toUs && (period.toUs ?? Infinity) > fromUs);
@@ -176,26 +184,26 @@ function readMarks({ run, proposals }: History, fromUs: number, toUs: number): r
       ...(first.period.fromUs > first.startedUs && { isResumed: true }),
     };
   });
-  const ofChanges = proposals.flatMap(({ proposal, isTeams, activeUs, rolledBackUs }) => {
-    const mark = (kind: "change" | "rollback", atUs = Infinity): TimelineMark | [] => {
-      if (atUs < fromUs || atUs > toUs) return [];
-      const values = settingsText(changesOf(run, proposal), kind === "change" ? "to" : "from");
-      const byTeam =
-        isTeams && kind === "change" && changesOf(run, proposal).filter(({ from, to }) => from !== to);
-      if (byTeam && byTeam.length === 0) return [];
-      return {
-        kind,
-        fromUs: atUs,
-        toUs: atUs,
-        values,
-        isHarmful: false,
-        nodes: [],
-        ...(byTeam && { byTeam }),
-      };
-    };
-    return [mark("change", activeUs), mark("rollback", rolledBackUs)].flat();
+  const mark = (kind: TimelineMark["kind"], atUs: number, values: string): TimelineMark => {
+    return { kind, fromUs: atUs, toUs: atUs, values, isHarmful: false, nodes: [] };
+  };
+  const ofChanges = proposals.flatMap((timed) => {
+    const { proposal, isTeams, activeUs } = timed;
+    const changes = changesOf(run, proposal);
+    const byTeam = isTeams ? changes.filter(({ from, to }) => from !== to) : undefined;
+    if (activeUs === undefined || !changesValue(timed) || byTeam?.length === 0) return [];
+    return { ...mark("change", activeUs, settingsText(changes)), ...(byTeam && { byTeam }) };
   });
-  return [...ofTrials, ...ofChanges].sort((a, b) => a.fromUs - b.fromUs);
+  const ofRollbacks = proposals
+    .flatMap(({ rollbacks }) => rollbacks)
+    .map(({ atUs, changes }) => mark("rollback", atUs, settingsText(changes, "from")));
+  const ofMoves = moves
+    .filter(({ from, value }) => from !== value)
+    .map((move) => mark("move", move.atUs, settingsText([changeOfMove(run, move)])));
+  const instants = [...ofChanges, ...ofRollbacks, ...ofMoves].filter(
+    (one) => one.fromUs >= fromUs && one.fromUs <= toUs,
+  );
+  return [...ofTrials, ...instants].sort((a, b) => a.fromUs - b.fromUs);
 }
 
 /** "batch sizes of 4, 8 and 16", for the trials that run at once. */

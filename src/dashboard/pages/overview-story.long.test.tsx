@@ -60,7 +60,7 @@ test("a surge is told from the full queues to the kept value, and a forced value
   expect(cards()[1]).toContain("The agents are trying 2 batch sizes at once.");
   expect(document.querySelectorAll("[data-trial]")).toHaveLength(2);
   await until(() => cards().length === 3);
-  expect(cards()[2]).toMatch(/^Not fixed yet\. \d+ requests have failed/);
+  expect(cards()[2]).toMatch(/^Not fixed yet\. \d+ requests were late or failed so far/);
   // Decisions tells the same trial, and no earlier vote.
   expect(outcomeOf(createProposalsView().render(run(), { playing: false }, {}).data)).toEqual({
     tone: "warning",
@@ -83,7 +83,7 @@ test("a surge is told from the full queues to the kept value, and a forced value
     return incident().status === "fixed" && live.probation === "passed";
   });
   expect(cards().join()).toMatch(
-    /They voted for a batch size of \d+\..*Fixed in \d s\. \d+ requests failed\./,
+    /They voted for a batch size of \d+\..*Fixed in \d s\. [\d\s]+ requests were late or failed\./,
   );
   // The search and the trade-off on Decisions have the same figure for the old value, also after the probation.
   const { interests, points } = createProposalsView().render(run(), { playing: false }, {}).data.conflict;

@@ -67,9 +67,10 @@ export function listDatedCards(incident: Incident): readonly IncidentCard[] {
   const [{ atUs, endUs, status, cause }, cards] = [incident, incidentCards(incident)];
   if (endUs === null) return cards;
   const subject = cause.kind === "action" && cause.role !== "fault" ? "action" : "incident";
-  const [change, other] = findResponse(incident, "decision")?.changes ?? [];
+  const [change, other] = incident.responses.find((one) => "changes" in one)?.changes ?? [];
   const settings = change && !other ? nameSetting(change) : "The settings";
-  const routine = cause.kind === "team" ? "The first vote ended" : `${settings} changed`;
+  const changed = cause.kind === "range" ? "The vote ended" : `${settings} changed`;
+  const routine = cause.kind === "team" ? "The first vote ended" : changed;
   const lead = status === "routine" ? routine : `The ${subject} began`;
   const time = `${lead} at ${formatSeconds(atUs / SECOND_US)}.`;
   const [first, last] = [cards[0], cards.at(-1)];

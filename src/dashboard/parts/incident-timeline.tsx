@@ -180,10 +180,16 @@ function Bars({
 }
 
 function Marks({ marks, scale }: Pick<Timeline, "marks"> & { readonly scale: Scale }): ReactNode {
-  const changes = marks.filter(({ kind }) => kind === "change" || kind === "rollback");
+  const changes = marks.filter(({ kind }) => kind !== "trial" && kind !== "check");
   const named = changes.length > 0 ? changes : marks.slice(-1);
   const places = placeMarkNotes(named.map(({ fromUs, toUs }) => [scale(fromUs), scale(toUs)]));
-  const verb = { trial: "trial of", check: "check with", change: "", rollback: "back to" };
+  const verb = {
+    trial: "trial of",
+    check: "check with",
+    change: "",
+    move: "controller:",
+    rollback: "back to",
+  };
   return (
     <>
       {marks.map((mark) => (
@@ -198,7 +204,8 @@ function Marks({ marks, scale }: Pick<Timeline, "marks"> & { readonly scale: Sca
       ))}
       {named.map(({ kind, values, fromUs }, at) => {
         const notePlace = places[at];
-        const text = `${verb[kind]} ${kind === "change" ? values.replace(/^(an?|the) /, "") : values}`.trim();
+        const text =
+          `${verb[kind]} ${kind === "change" || kind === "move" ? values.replace(/^(an?|the) /, "") : values}`.trim();
         return notePlace && <Note key={`${kind} ${fromUs} ${values}`} place={notePlace} parts={[text]} />;
       })}
     </>

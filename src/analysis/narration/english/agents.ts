@@ -2,25 +2,26 @@
 
 import type { DeclaredMessages } from "#beam/world/messages.ts";
 
-/** The platform supplies the state `by_rule` and the field `note`, which no event records. */
+/** The platform supplies the states `by_rule` and `in_force`, which no event records. */
 export const PROPOSAL_DECIDED = {
   importance: 3,
   novice: {
     by: "state",
     cases: {
-      accepted: "{settings} is accepted[ with {accepts:vote|votes} for][ and {rejects} against].[ {note}]",
+      accepted: "{settings} is accepted[ with {accepts:vote|votes} for][ and {rejects} against].",
       rejected: "The agents reject {settings} ({accepts} for, {rejects} against): nothing changes.",
-      by_rule: "{settings} is {verdict}: {rule}.[ {note}]",
+      in_force: "The agents vote to keep {settings}, which the controller has set.",
+      by_rule: "{settings} is {verdict}: {rule}.",
     },
     otherwise: "The vote on {settings} ended without a decision: nothing changes.",
   },
   operator: {
     by: "state",
     cases: {
-      accepted:
-        "Proposal {number} is accepted: {settings}[, with {accepts} for][ and {rejects} against].[ {note}]",
+      accepted: "Proposal {number} is accepted: {settings}[, with {accepts} for][ and {rejects} against].",
       rejected: "Proposal {number} is rejected: {settings} ({accepts} for, {rejects} against).",
-      by_rule: "Proposal {number} is {verdict}: {settings}, because {rule}.[ {note}]",
+      in_force: "Proposal {number} is accepted: {settings}, which the controller has set.",
+      by_rule: "Proposal {number} is {verdict}: {settings}, because {rule}.",
     },
     otherwise: "Proposal {number} has ended as {state}: {settings} ({accepts} for, {rejects} against).",
   },
@@ -113,6 +114,7 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
       by: "reason",
       cases: {
         probation: "The new value did harm and was rolled back: {variable:subject} is {value} again.",
+        warning: "The guard undid the recent changes: {variable:subject} is {value} again.",
       },
       otherwise: "An operator rolled back the last change: {variable:subject} is {value} again.",
     },
@@ -121,6 +123,8 @@ export const AGENTS_MESSAGES: DeclaredMessages = {
       cases: {
         probation:
           "{variable:subject} was rolled back to {value} after its probation, as its version {version}.",
+        warning:
+          "The guard rolled {variable:subject} back: version {version} restores {value} of version {restored}.",
       },
       otherwise:
         "An operator rolled {variable:subject} back: version {version} restores {value} of version {restored}.",

@@ -12,9 +12,9 @@ import { type ObjectiveReading, readObjectives, readTroubles } from "../slo/read
 import type { Outcomes } from "../slo/report.ts";
 import { readOutcomeTotals } from "../slo/totals.ts";
 import { readUnservedUs } from "../slo/unserved.ts";
+import { readApprovedRanges, readControl, readMoves } from "./control.ts";
 import { type BallotRow, type InterestRow, readInterests } from "./interests.ts";
 import { readProposals, readVariableValues } from "./proposals.ts";
-import { isReturn } from "./returns.ts";
 import { takePlatformSample } from "./sample.ts";
 import { type Observed, observedIn } from "./status.ts";
 import { type Difference, readStoredHistory } from "./stored-history.ts";
@@ -39,6 +39,16 @@ export interface PlatformSummary {
   readonly unservedUs?: number;
   readonly trials: readonly TrialRow[];
   readonly rollbacks: readonly RollbackRow[];
+  /** The pre-approved ranges, within which the controller may move a variable from `start` as far as `bound`. Absent without any. */
+  readonly ranges?: readonly { readonly variable: string; readonly start: number; readonly bound: number }[];
+  /** The controller's moves, oldest first. `cause` is `backlog`, `late`, `load_rose`, `load_fell` or `hand_over`. Absent without any. */
+  readonly moves?: readonly {
+    readonly variable: string;
+    readonly from: number;
+    readonly value: number;
+    readonly cause: string;
+    readonly atUs: number;
+  }[];
   /** Absent in a run without interests. */
   readonly interests?: readonly InterestRow[];
   /** Processes without a supervisor. */
@@ -50,7 +60,10 @@ export interface PlatformSummary {
   /** Mean validation accuracy (R² for regression) of the running agents, and of their control models; null when none is running. */
   readonly accuracy: number | null;
   readonly baselineAccuracy: number | null;
-  readonly variables: Readonly<Record<string, { readonly value: Term; readonly version: number }>>;
+  /** `value` is the one in force. While that is the controller's, `agreed` is the value of `version`. */
+  readonly variables: Readonly<
+    Record<string, { readonly value: Term; readonly version: number; readonly agreed?: Term }>
+  >;
   /** Oldest first. A proposal that changes several variables has a row for each. */
   readonly proposals: readonly {
     readonly variable: string;
@@ -61,8 +74,8 @@ export interface PlatformSummary {
     readonly against: number;
     /** Such as `open`, `accepted`, `rejected`, `expired`, `stale`, `withdrawn` or `rolled_back`. */
     readonly outcome: Exclude<ProposalState, "active" | "settled"> | "refused";
-    /** Present if the agents went back to a live value that was in force before. */
-    readonly isReturn?: boolean;
+    /** Present if the controller had the value in force already, so that it had no trial. */
+    readonly isInForce?: boolean;
     /** Where a protocol has amended the proposal: the value that was proposed. */
     readonly proposed?: VariableValue;
     readonly result?: ProtocolResult;
@@ -104,10 +117,13 @@ export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observ
   }));
   const { cacheHits, queued, drained } = readConfig(nodes);
   const { events, gaps, differences } = readStoredHistory(nodes);
-  const variables = readVariableValues(nodes).map(({ name, spec, value, version }) => [
-    name,
-    { value: decodeValue(spec, value), version },
-  ]);
+  const variables = readVariableValues(nodes).map(({ name, spec, value, version }) => {
+    const agreed = decodeValue(spec, value);
+    const control = readControl(nodes, name);
+    return [name, control ? { value: control.value, version, agreed } : { value: agreed, version }];
+  });
+  const ranges = readApprovedRanges(nodes).map(({ variable, start, bound }) => ({ variable, start, bound }));
+  const moves = readMoves(nodes);
   const mistake = readMistake(nodes);
   const errors = [
     ...new Map(
@@ -122,6 +138,8 @@ export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observ
     ...(unservedUs > 0 && { unservedUs }),
     trials: readTrials(nodes),
     rollbacks: readRollbacks(nodes),
+    ...(ranges.length > 0 && { ranges }),
+    ...(moves.length > 0 && { moves }),
     ...(interests.length > 0 && { interests }),
     orphans: nodes.flatMap((node) => node.slots.filter(readTree(node).isOrphan)).length,
     eventsEmitted: emitted,
@@ -145,7 +163,7 @@ export function summarizePlatform(nodes: readonly Node[], world?: Partial<Observ
 function proposalRows(nodes: readonly Node[]): PlatformSummary["proposals"] {
   type Placed = { readonly position: number; readonly row: PlatformSummary["proposals"][number] };
   const opened = readProposals(nodes).flatMap(
-    ({ id, number, changes, by, state, against, for: inFavour, result, byInterest }): Placed[] => {
+    ({ number, changes, by, state, against, for: inFavour, result, byInterest, isInForce }): Placed[] => {
       const outcome = state === "active" || state === "settled" ? "accepted" : state;
       return changes.map(({ variable, value, proposedValue: proposed }) => ({
         position: number,
@@ -156,7 +174,7 @@ function proposalRows(nodes: readonly Node[]): PlatformSummary["proposals"] {
           for: inFavour,
           against,
           outcome,
-          ...(isReturn(nodes, id) && { isReturn: true }),
+          ...(isInForce && { isInForce }),
           ...(proposed !== undefined && { proposed }),
           ...(result && { result }),
           ...(byInterest && {

@@ -360,15 +360,34 @@ function checkTimeline({ timeline, atUs, endUs }: Incident, whole: Raw, nowUs: n
   const unique = (some: readonly { readonly atUs: number }[]): readonly number[] =>
     [...new Set(some.map((one) => one.atUs))].filter(isInside);
   // A limit that an agent writes without a vote is no change of a tuned value.
-  const decided = eventsNamed(events, "variables.proposal_decided").map(({ data }) => data.proposal);
+  // Nor is a vote on a range, or on the value to which the controller has last moved.
+  const moves = eventsNamed(events, "tuning.controller_moved").filter(({ data }) => data.from !== data.value);
+  const activations = eventsNamed(events, "variables.activated");
+  const isInForce = ({ atUs: decidedUs, data }: DomainEvent<"variables.proposal_decided">): boolean => {
+    const isEarlier = (one: (typeof moves | typeof activations)[number]): boolean =>
+      one.atUs < decidedUs && one.data.variable === data.variable;
+    const move = moves.findLast(isEarlier);
+    return (
+      String(move?.data.value) === String(data.value) &&
+      (move?.atUs ?? 0) > (activations.findLast(isEarlier)?.atUs ?? 0)
+    );
+  };
+  const decided = eventsNamed(events, "variables.proposal_decided")
+    .filter((one) => !/\.(up|down)_to$/.test(String(one.data.variable)) && !isInForce(one))
+    .map(({ data }) => data.proposal);
   const forced = whole.inputs.flatMap(({ action }) => (action.kind === "force" ? action.target : []));
   const changes = [
-    ...eventsNamed(events, "variables.activated").filter(
+    ...activations.filter(
       ({ data }) => decided.includes(data.proposal) || forced.includes(String(data.variable)),
     ),
     ...eventsNamed(events, "variables.rolled_back"),
   ];
   expect(timesOf("change", "rollback"), "changes").toEqual(unique(changes).toSorted((a, b) => a - b));
+  // A move is dated when the leader writes it, and its event when a majority has it.
+  const moved = marks.flatMap(({ kind, values }) => (kind === "move" ? Number(values.match(/\d+/)) : []));
+  expect(moved.slice(0, unique(moves).length), "moves").toEqual(
+    moves.filter((one) => isInside(one.atUs)).map(({ data }) => data.value),
+  );
   const trials = eventsNamed(events, "tuning.trial_started").filter(
     ({ data }) => data.source === "live" && data.purpose !== "probation",
   );

@@ -4,20 +4,20 @@ import { PROPOSAL_DECIDED } from "#analysis/narration/english/agents.ts";
 import type { WorldMessage } from "#analysis/narration/narrate.ts";
 import { variableNames, withCapitalArticle, withTitles } from "#analysis/narration/variable-wording.ts";
 import { countedBallots, decidingRule } from "#analysis/narration/vote-wording.ts";
-import { RETURN_NOTE } from "#analysis/trials/returns.ts";
 import { figureText } from "#analysis/trials/wording.ts";
 import type { DomainEvent } from "#beam/world/domain-log.ts";
 import type { World } from "#beam/world/world.ts";
 import {
-  isReturn,
   readEvidence,
   readInterestQuantities,
   readInterests,
   readInterestVote,
+  readTeam,
   readTrialResult,
   readTuning,
   TUNING_MESSAGES,
 } from "#mabeam/platform/index.ts";
+import { findProposal } from "#mabeam/variables/index.ts";
 
 type TrialEvent = DomainEvent<
   "tuning.trial_started" | "tuning.trial_ended" | "tuning.vote_overruled" | "tuning.probation_waits"
@@ -69,6 +69,17 @@ function overrulingIn(
   return { ...leadingChange(world, event), reason: side?.reason ?? String(event.data.reason) };
 }
 
+/** The event has the undone values as text, and their rollback has them as data. */
+function undoneIn(
+  { nodes, scenario }: World,
+  { data, atUs }: DomainEvent<"tuning.guard_warned">,
+): { readonly change: string } {
+  const undone = readTuning(nodes).rollbacks.findLast(
+    (one) => one.cause === data.warning && one.atUs <= atUs,
+  );
+  return { change: undone ? variableNames(scenario).settings(undone.changes) : String(data.change) };
+}
+
 /** The search goes on all the time. A harmful change and a missed objective are news. */
 function isRoutine(event: DomainEvent): boolean {
   if (event.name === "tuning.trial_started") return event.data.purpose !== "holdback";
@@ -89,6 +100,10 @@ const FIELDS: { readonly [N in Name]?: NonNullable<WorldMessage<DomainEvent<N>>[
   "tuning.probation_waits": leadingChange,
   "tuning.conditions_changed": studyIn,
   "tuning.slow_effect": studyIn,
+  "tuning.controller_moved": ({ scenario }, { data }) => ({
+    variable: variableNames(scenario).subject(String(data.variable)),
+  }),
+  "tuning.guard_warned": undoneIn,
 };
 
 const LIMIT_CROSSED: WorldMessage<DomainEvent<"tuning.limit_crossed">> = {
@@ -115,8 +130,9 @@ const DECIDED_BY_RULE: WorldMessage<DomainEvent<"variables.proposal_decided">> =
     const rule = (state === "accepted" || state === "rejected") && decidingRule(vote, state);
     const counted = countedBallots(vote);
     const tally = counted && { accepts: counted.accept, rejects: counted.reject };
-    const note = isReturn(nodes, String(proposal)) ? RETURN_NOTE : "";
-    return rule ? { state: "by_rule", verdict: state, rule, note } : { note, ...tally };
+    if (state === "accepted" && findProposal(readTeam(nodes), String(proposal))?.isInForce)
+      return { state: "in_force" };
+    return rule ? { state: "by_rule", verdict: state, rule } : { ...tally };
   },
 };
 

@@ -9,7 +9,7 @@ import { isRoutine } from "#analysis/narration/narrate.ts";
 import { nameVariablesInFull } from "#analysis/narration/variable-wording.ts";
 import { eventIdText } from "#analysis/narration/why.ts";
 import type { Run } from "#analysis/run/run.ts";
-import type { AnyEvent, DomainEvent } from "#beam/world/domain-log.ts";
+import { type AnyEvent, type DomainEvent, eventsNamed } from "#beam/world/domain-log.ts";
 import { readTeam, readTuning } from "#mabeam/platform/index.ts";
 import type { EventRow, Level } from "#worker/assigns/events.ts";
 import { numberParam, textParam, type ViewParams } from "#worker/live-view.ts";
@@ -154,11 +154,19 @@ function groupsOf(run: Run): Group[] {
   const proposalOfTrial = new Map<unknown, string | null>(
     readTuning(nodes).trials.map(({ number, proposal }) => [number, proposal]),
   );
-  for (const event of notableEvents(run).filter(createAlertFilter())) {
-    const { atUs, name } = event;
-    const named = name.startsWith("tuning.")
+  const events = notableEvents(run).filter(createAlertFilter());
+  const rollbacks = eventsNamed(events, "variables.rolled_back");
+  const proposalOf = (event: DomainEvent): unknown => {
+    // The guard's warning is told in the row of the decision that it has undone.
+    if (event.name === "tuning.guard_warned")
+      return rollbacks.findLast(({ atUs }) => atUs <= event.atUs)?.data.proposal;
+    return event.name.startsWith("tuning.")
       ? proposalOfTrial.get(field(event as AnyEvent, "trial"))
       : field(event as AnyEvent, "proposal");
+  };
+  for (const event of events) {
+    const { atUs } = event;
+    const named = proposalOf(event);
     const proposal = typeof named === "string" && named !== "" ? named : null;
     if (proposal === null && isRoutine(event, scenario.messages)) continue;
     const kind = proposal === null ? topicOf(event) : "Decision";

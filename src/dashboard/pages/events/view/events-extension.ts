@@ -9,13 +9,11 @@ import {
 import { decidingRule } from "#analysis/narration/vote-wording.ts";
 import { isYourProposal } from "#analysis/run/proposers.ts";
 import type { Run } from "#analysis/run/run.ts";
-import { RETURN_NOTE } from "#analysis/trials/returns.ts";
 import { formatTerm, type Term } from "#beam/kernel/index.ts";
 import type { AnyEvent, DomainEvent } from "#beam/world/domain-log.ts";
 import type { World } from "#beam/world/world.ts";
 import {
   describeAgentEvent,
-  isReturn,
   type NodeEvent,
   ownTeamOf,
   readEventTotals,
@@ -97,7 +95,6 @@ export function storedEventRow(
       isScripted || rule ? { ...event, data: { ...data, ...added } } : event,
       nameVariablesInFull(world.scenario).settings,
     ) ?? describeServiceEvent(event, world);
-  const note = state && isReturn(world.nodes, String(correlation)) ? `. ${RETURN_NOTE}` : "";
   return {
     id: `${node}/${sequence}`,
     atUs,
@@ -105,7 +102,7 @@ export function storedEventRow(
     type,
     correlation,
     belongsTo: ownerOf(event),
-    text: withCapitalArticle(text) + note,
+    text: withCapitalArticle(text),
   };
 }
 

@@ -90,7 +90,7 @@ describe("a surge from 4 s to 9 s", () => {
   test("the end of the cured surge keeps its change and its failures", () => {
     const [{ impact }] = readIncidents(runs[0]);
     expect(afterSurge).toContain(`a batch size of ${moments[17].variable.value}.`);
-    expect(afterSurge).toContain(`${formatCount(impact.failed)} requests failed.`);
+    expect(afterSurge).toContain(`${formatCount(impact.failed + impact.late)} requests were late or failed.`);
   });
 
   test("the health line names a lost node once the clients are served", () => {

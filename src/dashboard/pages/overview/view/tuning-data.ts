@@ -104,7 +104,7 @@ export function readTuningData(run: Run): TuningData {
 
 function tellsTuning({ cause, responses }: Incident): boolean {
   return (
-    /^(trial|change|missed)$/.test(cause.kind) ||
+    /^(trial|change|warning)$/.test(cause.kind) ||
     (cause.kind === "action" && /^(propose|force)$/.test(cause.action.kind)) ||
     responses.some(({ kind }) => /^(trials|decision|probation|rollback)$/.test(kind))
   );

@@ -67,7 +67,7 @@ test("a command during a surge leaves the surge its response and its cost", () =
   inject(SURGE, 500);
   inject({ kind: "freeze", target: "momentum" }, 4_000);
   expect(text()).toMatch(
-    /Traffic rose .* You froze .* changed to a batch size of \d+\..* \d+ requests failed and /,
+    /Traffic rose .* You froze .* changed to a batch size of \d+\..* [\d\s]+ requests were late or failed/,
   );
 });
 

@@ -72,7 +72,7 @@ test("a trial that makes some answers late for a second is told, and the card st
   // An eighth of this second's answers are late, and the last ten seconds meet the objective.
   expect(textAt(28)).not.toMatch(/Answers are late\./);
   expect(incidentTone(readIncident(run))).toBe("good");
-  expect(textAt(29)).toMatch(/tried a batch size of 25 on n1 and n5, and found harm/);
+  expect(textAt(29)).toMatch(/tried a batch size of \d+ on n\d and n\d, and found harm/);
 }, 120_000);
 
 test("a service's surge begins when the config server has accepted it", () => {

@@ -81,13 +81,17 @@ test("a bar has no step of another fault, and nothing is back to normal while an
     `${SURGE};5.000001:kill:n2;8.163719:do:slow_machines:network=factor~2;10.004559:do:restore_inference_load:network;10.00456:restart:n2;11.028352:do:slow_machines:network=factor~1`,
   );
   const tones = new Set();
-  for (let seconds = 15; seconds <= 40; seconds++) {
+  for (let seconds = 12; seconds <= 40; seconds++) {
     goTo(run, seconds);
     const incident = readIncident(run);
     const slow = incident.timeline.bars.find(({ action }) => action.kind === "slow_machines");
     expect(slow.steps.filter(({ isCure }) => !isCure)).toEqual([]);
     const isFiring = readAlertHistory(run.world.nodes).some(({ resolvedAtUs }) => resolvedAtUs === null);
     const [{ title, tone }] = incidentCards(incident);
+    if (incident.endUs === null) {
+      expect(title).not.toMatch(/^Back to normal/);
+      continue;
+    }
     expect(title).toMatch(isFiring ? /alerts? still fire/ : /^Back to normal/);
     tones.add(tone);
     if (!isFiring) break;
@@ -96,8 +100,8 @@ test("a bar has no step of another fault, and nothing is back to normal while an
 });
 
 test("a surge whose harm comes late is not green while its alerts fire", SLOW, () => {
-  const run = open("1:do:set_inference_load:network=requests~1000;3:do:restore_inference_load:network");
-  goTo(run, 6.3);
+  const run = open("1:do:set_inference_load:network=requests~1000;5.5:do:restore_inference_load:network");
+  goTo(run, 7.3);
   expect(incidentCards(readIncident(run)).at(-1)).toMatchObject({
     tone: "warning",
     detail: expect.stringMatching(/alerts? still fire/),

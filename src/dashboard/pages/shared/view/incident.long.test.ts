@@ -200,7 +200,7 @@ test("a slowdown keeps its late answers when it ends", () => {
 
 test("a restart beside earlier failures does not say that none failed", () => {
   const plan = "at 4.2 s: crash n1\nat 5.2 s: crash n3\nat 6.2 s: crash n5\nat 10.2 s: restart n3";
-  expect(watch(plan, 13, {}, 9).last.text).toMatch(/Since 4 s, \d+ requests failed/);
+  expect(watch(plan, 13, {}, 9).last.text).toMatch(/Since 4 s, \d+ requests (were late or )?failed/);
 });
 
 /** The cards at the end of a plan on the landing preset. */

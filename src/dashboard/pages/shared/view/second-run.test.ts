@@ -15,7 +15,7 @@ const resultOf = (first: RegExp, second: RegExp, forS: number) =>
 
 test("after a kill in a surge, the card has the surge's failures and names no cause", () => {
   expect(resultOf(surge, kill, 4.5)).toMatch(
-    /^No request has failed since \d s\. Since 4 s, \d{3} requests failed and [\d\s]+ answers came late\. The surge goes on\.$/,
+    /^No request has failed since \d s\. Since 4 s, [\d\s]{3,} requests were late or failed\. The surge goes on\.$/,
   );
 }, 60_000);
 

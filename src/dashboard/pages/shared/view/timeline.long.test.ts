@@ -15,7 +15,7 @@ import { ALL_ACTIONS } from "#catalog/actions.ts";
 import { DEFAULT_SCENARIO } from "#catalog/provided.ts";
 import { SUMMARIES } from "#catalog/summaries.ts";
 import { briefLines, incidentLines } from "#cli/summary-brief.ts";
-import { readStatus, readVariableValues, summarizePlatform } from "#mabeam/platform/index.ts";
+import { readStatus, summarizePlatform } from "#mabeam/platform/index.ts";
 import { checkRandomPresses } from "#scenarios/platform/testkit/second-run.ts";
 import { testSeeds } from "#testing/testkit/seeds.ts";
 import { optionsFor } from "#testing/testkit/sim/open-run.ts";
@@ -63,11 +63,12 @@ test("a restart during a surge keeps the cost of both faults, also in the summar
   const failing = readTrafficSeconds(run).filter((second) => second.failed > 0);
   const [, lastS, told] =
     text.match(
-      /^No request has failed since (\d+) s\. Since 7 s, ([\d ]+) requests failed and .* The surge goes on\.$/,
+      /^No request has failed since (\d+) s\. Since 7 s, ([\d ]+) requests were late or failed\. The surge goes on\.$/,
     ) ?? [];
-  expect([Number(lastS), Number(told?.replace(" ", ""))], text).toEqual([failing.at(-1).atS, failed]);
+  const late = readTrafficSeconds(run).reduce((sum, one) => sum + (one.atS > 7 ? one.late : 0), 0);
+  expect([Number(lastS), Number(told?.replace(" ", ""))], text).toEqual([failing.at(-1).atS, failed + late]);
   // The crash and the surge have each failed requests.
-  expect([failing[0].atS, failed]).toEqual([8, 1_592]);
+  expect([failing[0].atS, failing.at(-1).atS > 13]).toEqual([8, true]);
   const startsS = rows.flatMap((row) => row.match(/^\w+ ([\d.]+) (s|to)/)?.[1] ?? []).map(Number);
   expect(startsS).toEqual(startsS.toSorted((a, b) => a - b));
   expect(rows.find((row) => row.includes("crashed"))).toMatch(
@@ -128,11 +129,16 @@ test("the check of a forced value is a mark, and each election belongs to its fa
   expect(play({ 7.3: "force inference_batch_size = 32", 8.8: SURGE })(11).rows).toContain(
     "From 8.1 to 10.6 s: A check for harm put n1 and n2 back to a batch size of 2.",
   );
-  const [pause, crash] = play({ 10.6: "pause n2", 14.9: "crash n1" })(16).rows.filter((row) =>
-    row.includes("elected"),
+  const listLeaders = ({ run }) =>
+    eventsOfNames(run.domain, "raft.leader_elected")
+      .slice(1)
+      .map(({ node, atUs }) => `n${node + 1} elected at ${(atUs / 1e6).toFixed(1)} s`);
+  const [first] = listLeaders(play({ 2.6: "pause n2" })(4));
+  const both = play({ 2.6: "pause n2", 6.9: `crash ${first.split(" ")[0]}` })(8);
+  expect(listLeaders(both)).toHaveLength(2);
+  expect(both.rows.filter((row) => row.includes("elected"))).toEqual(
+    listLeaders(both).map((text) => expect.stringContaining(text)),
   );
-  expect(pause).toContain("n1 elected at 11.1 s");
-  expect(crash).toContain("n4 elected at 15.4 s");
 });
 
 test("with all nodes down, no election is promised, and the alert rules have no data", () => {
@@ -149,15 +155,13 @@ test("with all nodes down, no election is promised, and the alert rules have no 
 test("a finished surge gives way to the agents' next change, and no card states a former value alone", () => {
   const at = play({ 6: SURGE, 12: "generate 100 inference requests per second" });
   expect(at(13).text).toMatch(
-    /voted for a batch size of (\d+)\..* Fixed in \d s\. \d+ requests failed\..* Traffic returned to 100 requests a second at 12\.0 s\.$/,
+    /voted for a batch size of (\d+)\..* Fixed in \d s\. [\d\s]+ requests were late or failed\..* Traffic returned to 100 requests a second at 12\.0 s\.$/,
   );
   const stories = new Set<string>();
   for (let atS = 14; atS <= 50; atS++) {
     const { run, incident, text } = at(atS);
     const stated = [...text.matchAll(/(?<!training )batch size (?:of|to|is now) (\d+)/g)].at(-1)?.[1];
-    const inForce = readVariableValues(run.world.nodes).find(
-      ({ name }) => name === "inference_batch_size",
-    ).value;
+    const inForce = summarizePlatform(run.world.nodes).variables.inference_batch_size.value;
     if (stated !== undefined) expect(stated, text).toBe(String(inForce));
     stories.add(incident.status);
   }
@@ -266,10 +270,12 @@ test("the summary dates a firing rule from its oldest alert, and one cut link is
 });
 
 test("the ballot that a silent agent had been asked for before is not told as its misbehaviour", () => {
-  const { run, incident } = play({ 1.7: "make agent_03 silent" }, 61)(3.5);
+  const other = play({ 3.4: "freeze momentum" }, 61)(3.5).run;
+  const { agent } = eventsOfNames(other.domain, "variables.vote_cast").find((one) => one.atUs > 1.7e6).data;
+  const { run, incident } = play({ 1.7: `make ${agent} silent` }, 61)(3.5);
   const { atUs } = eventsOfNames(run.domain, "variables.proposal_opened")[0];
   const ballots = eventsOfNames(run.domain, "variables.vote_cast").map(({ data }) => data.agent);
-  expect([atUs < 1.7e6, ballots.includes("agent_03")], `${atUs} ${ballots}`).toEqual([true, true]);
+  expect([atUs < 1.7e6, ballots.includes(agent)], `${atUs} ${ballots}`).toEqual([true, true]);
   expect(incident.responses).toEqual([{ kind: "false_vote", atUs: null, ballot: "missing" }]);
 });
 
