@@ -55,8 +55,9 @@ export function applyMove(draft: Draft, { study: id, version, move }: Command<"m
   reviseStudy(draft, id, {
     lastMove: { variable: range.variable, from, value: move.value, cause: move.cause, atUs: nowUs },
   });
+  if (move.cause === "hand_over") reviseMemory(draft, id, () => ({ waitUntilUs: 0 }));
   if (move.value === from) return;
-  const memory = memoryOf(state, study);
+  const memory = memoryOf(draft.state, study);
   reviseStudy(draft, id, {
     memory: afterChange(memory, { ...memory.values, [range.variable]: move.value }, nowUs, "repair"),
   });
@@ -123,7 +124,6 @@ export function applyNote(draft: Draft, { study: id, fields }: Command<"note">):
     base,
     cause: "cure",
     load,
-    latencyUs: 0,
     anchor,
     movedUs,
   });

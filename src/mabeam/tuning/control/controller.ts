@@ -6,16 +6,16 @@
 import { power } from "#beam/numeric/index.ts";
 import { checkValue, type FloatSpec, type IntegerSpec, roundToStep } from "../../variables/index.ts";
 import type { Flow } from "../measure/index.ts";
-import type { Control, FeatureVariable, Ledger, Move, Range } from "../model/index.ts";
+import type { Anchor, Control, FeatureVariable, Ledger, Move, Range } from "../model/index.ts";
 
 /** Capacity is taken to grow with this power of the value. Where it grows faster, as with workers, a move errs on the safe side. */
-const EXPONENT = 0.6;
+const EXPONENT = 0.7;
 /** The capacity that a move aims at, as a multiple of the load. */
 const MARGIN = 1.25;
-/** The least and the largest factor of a move against a backlog, and the factor of a move against late answers. */
-const STEP = { least: 1.2, most: 8, late: 1.4 } as const;
-/** The factor by which both the load and the latency must rise for a move ahead of a backlog. */
-const RISE = 1.12;
+/** The least and the largest factor of a move against a backlog, the largest of the next one, and the factor of a move against late answers. */
+const STEP = { least: 1.2, most: 6, again: 2, late: 1.4 } as const;
+/** A raised value is past the best if it answers less than this share of what the one before it did. */
+const PAST_BEST = 0.85;
 /** A load within this share of an earlier one counts as the same. */
 const SAME_LOAD = 0.75;
 
@@ -27,19 +27,21 @@ export interface Situation {
   readonly start: number;
   readonly value: number;
   readonly control: Control | undefined;
+  readonly anchor: Anchor | null;
   readonly cure: Ledger["cure"];
   /** The last second, or less if the load has just fallen or the value has just changed. */
   readonly flow: Flow;
   readonly backlog: Flow | undefined;
   /** Answers are late although no backlog grows, and the latency is not falling. */
   readonly isLate: boolean;
-  readonly usualLatencyUs: number;
-  readonly hasLoadRisen: boolean;
-  /** The last move was so recent that the latency now shows its effect. */
+  readonly isQueueing: boolean;
+  /** The last move was so recent that the machines can hardly have changed since. */
   readonly isJustMoved: boolean;
+  /** The answers per second and node just before that move. */
+  readonly earlierRate: number;
 }
 
-/** The value with so many times as much of what adds capacity, between the limits, and rounded towards more capacity. */
+/** The value with so many times as much of what adds capacity, between the limits. */
 function scaled(
   { variable, range: { sign, bound }, start }: Situation,
   from: number,
@@ -50,9 +52,28 @@ function scaled(
   // A factor cannot move a value of 0.
   const shift = min > 0 ? 0 : (type === "integer" ? 1 : (max - min) / 100) - min;
   const exact = (from + shift) * (sign > 0 ? factor : 1 / factor) - shift;
-  const rounded =
-    type === "integer" ? sign * Math.ceil(sign * exact - 1e-9) : roundToStep(exact, (exact + shift) / 10);
+  const rounded = type === "integer" ? Math.round(exact) : roundToStep(exact, (exact + shift) / 10);
   return Math.max(min, Math.min(max, sign * Math.min(sign * bound, Math.max(sign * least, sign * rounded))));
+}
+
+/** The same from the present value. A whole number moves by at least 1. */
+function stepped(situation: Situation, factor: number): number {
+  const { value, range, variable } = situation;
+  const next = scaled(situation, value, factor);
+  const isStuck = next === value && variable.spec.type === "integer";
+  return isStuck ? scaled(situation, value + range.sign * Math.sign(factor - 1), 1) : next;
+}
+
+/** The value that the model gives this load. */
+function valueFor(situation: Situation, { value, capacity }: Anchor, load: number, least?: number): number {
+  return scaled(situation, value, factorFor(load, capacity), least);
+}
+
+/** Of the known anchor and what the present value answers, the one that shows more capacity. A draining queue shows all of it. */
+export function updateAnchor(situation: Situation, answered: number): Anchor {
+  const { anchor, value, range } = situation;
+  const isKnown = anchor !== null && range.sign * (valueFor(situation, anchor, answered) - value) <= 0;
+  return isKnown ? anchor : { value, capacity: Math.max(1, answered) };
 }
 
 function factorFor(load: number, capacity: number): number {
@@ -64,69 +85,83 @@ function needsCure({ cure, range, flow, backlog }: Situation): boolean {
   return cure?.variable === range.variable && (backlog ?? flow).load > SAME_LOAD * cure.load;
 }
 
-/** Late answers mean a standing queue or too large a value, such as a batch on slow machines. The latency after a step tells which. */
-function isShortOfCapacity(situation: Situation): boolean {
-  const { control, range, value, start, flow } = situation;
-  if (range.sign * (value - start) <= 0 || needsCure(situation)) return true;
-  if (control?.cause === "late" && situation.isJustMoved)
-    return range.sign * (value - control.from) > 0 === flow.latencyUs < control.latencyUs;
-  if (control?.anchor == null) return situation.hasLoadRisen;
-  const needed = scaled(
-    situation,
-    control.anchor.value,
-    factorFor(MARGIN * flow.load, control.anchor.capacity),
-  );
-  return (
-    range.sign * (needed - value) >= 0 && control.cause !== "cure" && flow.load > SAME_LOAD * control.load
-  );
+/** One step towards the value that the model gives the present load. */
+function approach(situation: Situation, anchor: Anchor): number {
+  const needed = valueFor(situation, anchor, MARGIN * situation.flow.load);
+  const ends = [stepped(situation, STEP.late), stepped(situation, 1 / STEP.late)];
+  return Math.max(Math.min(...ends), Math.min(Math.max(...ends), needed));
 }
 
-function chooseMove(situation: Situation): Omit<Move, "latencyUs"> | undefined {
-  const { control, range, value, flow, backlog } = situation;
-  const anchor = control?.anchor ?? null;
+/**
+ * Late answers without a growing backlog mean a standing queue, or too large a value, such as a batch on slow machines. The model
+ * tells which. If a step down is wrong, a backlog shows that at once, and measures the capacity.
+ */
+function answerLateness(situation: Situation): Pick<Move, "value" | "anchor"> {
+  const { range, value, start, flow, anchor, isQueueing } = situation;
+  if (needsCure(situation)) return { value: range.bound, anchor };
+  if (anchor !== null && !isQueueing && range.sign * (value - start) > 0)
+    return { value: approach(situation, anchor), anchor };
+  const isMeasured = anchor === null || !isQueueing;
+  return {
+    value: stepped(situation, STEP.late),
+    anchor: isMeasured ? { value, capacity: Math.max(1, flow.answered) } : anchor,
+  };
+}
+
+/** Many variables have a best value, beyond which they take capacity away. */
+function isPastBest({
+  control,
+  range,
+  value,
+  flow,
+  backlog,
+  isLate,
+  isJustMoved,
+  earlierRate,
+}: Situation): boolean {
+  const wasRaised = isJustMoved && control !== undefined && range.sign * (value - control.from) > 0;
+  const isShort = backlog !== undefined || (isLate && flow.answered < flow.load);
+  return wasRaised && isShort && flow.answered < PAST_BEST * earlierRate;
+}
+
+function chooseMove(situation: Situation): Move | undefined {
+  const { control, range, value, flow, backlog, anchor, isJustMoved } = situation;
+  if (control !== undefined && isPastBest(situation)) {
+    const back = { value: control.from, capacity: situation.earlierRate };
+    return { cause: "late", value: control.from, load: flow.load, anchor: back };
+  }
   if (backlog !== undefined) {
     const capacity = Math.max(1, backlog.answered, Math.min(flow.answered, backlog.load));
-    const factor = Math.max(STEP.least, Math.min(STEP.most, factorFor(MARGIN * backlog.load, capacity)));
-    const next = scaled(situation, value, needsCure(situation) ? Infinity : factor);
+    const most = isJustMoved && control?.cause === "backlog" ? STEP.again : STEP.most;
+    const factor = Math.max(STEP.least, Math.min(most, factorFor(MARGIN * backlog.load, capacity)));
+    const next = stepped(situation, needsCure(situation) ? Infinity : factor);
     return { cause: "backlog", value: next, load: backlog.load, anchor: { value, capacity } };
   }
-  if (control?.anchor != null && flow.load < SAME_LOAD * control.load && !needsCure(situation)) {
-    const factor = factorFor(MARGIN * flow.load, control.anchor.capacity);
-    const next = scaled(situation, control.anchor.value, factor, control.base);
+  if (control && anchor && flow.load < SAME_LOAD * control.load && !needsCure(situation)) {
+    const next = valueFor(situation, anchor, MARGIN * MARGIN * flow.load, control.base);
     if (range.sign * (next - value) < 0) return { cause: "load_fell", value: next, load: flow.load, anchor };
   }
-  const isRising = flow.load > RISE * (control?.load ?? 0) && flow.latencyUs > RISE * situation.usualLatencyUs;
-  if (anchor !== null && isRising) {
-    // The machines may have become faster since the anchor, so the present value answers at least what it does now.
-    const byAnchor = scaled(situation, anchor.value, factorFor(MARGIN * flow.load, anchor.capacity));
-    const byNow = scaled(situation, value, factorFor(MARGIN * flow.load, Math.max(1, flow.answered)));
-    const next = range.sign * Math.min(range.sign * byAnchor, range.sign * byNow);
-    if (range.sign * (next - value) > 0) return { cause: "load_rose", value: next, load: flow.load, anchor };
-  }
-  if (!situation.isLate) return undefined;
-  const isShort = isShortOfCapacity(situation);
-  // Rounding towards more capacity must not cancel a step down.
-  const next = scaled(situation, value, isShort ? STEP.late : 1 / STEP.late);
-  const isStuck = !isShort && next === value && situation.variable.spec.type === "integer";
-  return {
-    cause: "late",
-    value: isStuck ? scaled(situation, value - range.sign, 1) : next,
-    load: flow.load,
-    anchor,
-  };
+  // The first moment of a surge shows only a part of its load.
+  const isHigher = isJustMoved && control?.cause === "backlog" && SAME_LOAD * flow.load > control.load;
+  if (isHigher && anchor && range.sign * (approach(situation, anchor) - value) > 0)
+    return { cause: "backlog", value: stepped(situation, STEP.least), load: flow.load, anchor };
+  const cause = situation.isLate ? "late" : "backlog";
+  return situation.isLate || situation.isQueueing
+    ? { cause, load: flow.load, ...answerLateness(situation) }
+    : undefined;
 }
 
 /** Undefined if the value is to stay. A value that the variable's `validate` refuses gives way to the next with more capacity. */
 export function planMove(situation: Situation): Move | undefined {
-  const { variable, range, value, flow } = situation;
+  const { variable, range, value } = situation;
   const move = chooseMove(situation);
   if (move === undefined) return undefined;
   let next = move.value;
   while (!checkValue(variable.spec, next, variable.validate).ok) {
-    const further = scaled(situation, next, 1.02);
+    const further = stepped({ ...situation, value: next }, 1.02);
     if (further === next) return undefined;
     next = further;
   }
   const isBackwards = move.cause === "backlog" && range.sign * (next - value) < 0;
-  return next === value || isBackwards ? undefined : { ...move, value: next, latencyUs: flow.latencyUs };
+  return next === value || isBackwards ? undefined : { ...move, value: next };
 }

@@ -6,7 +6,15 @@
 import { variableOf } from "../../variables/index.ts";
 import { harmedSlo } from "../judge/index.ts";
 import { planUndo, updateMemory } from "../live/index.ts";
-import { budgetZ, missesOnMostNodes, newestPulses, outcomesIn, poolPulses } from "../measure/index.ts";
+import {
+  budgetZ,
+  isAnyNodeLate,
+  isStalled,
+  missesOnMostNodes,
+  newestPulses,
+  outcomesIn,
+  poolPulses,
+} from "../measure/index.ts";
 import { isFree, listLooseValues, valuesBeforeRecent } from "../memory/index.ts";
 import {
   findApprovedRange,
@@ -25,7 +33,7 @@ import {
   TUNING,
   type TuningCommand,
 } from "../model/index.ts";
-import { planMove, type Situation } from "./controller.ts";
+import { planMove, type Situation, updateAnchor } from "./controller.ts";
 import { bookTick, planNote } from "./ledger.ts";
 import {
   addPulses,
@@ -40,6 +48,12 @@ import {
 const HAND_OVER_TICKS = 3 * TICKS_PER_SECOND;
 /** The standard deviations by which an SLO is missed when the controller acts on it. */
 const LATE_Z = 2.5;
+
+/** The best of many short measurements is too high, so only this share of one counts as proven capacity. */
+const SURE_SHARE = 0.9;
+
+/** A candidate that has run for so long has shown its direct effect. */
+const TRIAL_SETTLED_US = 3_000_000;
 
 export interface Place {
   readonly view: LoopView;
@@ -70,18 +84,30 @@ function stopTrial({ trials, slos, monitor, pulses, isLosing, backlog }: Tick): 
 
 /** A warning undoes the recent changes, and a loss all since the last repair. */
 function undoChanges(tick: Tick): TuningCommand | undefined {
-  const { memory, backlog, isLosing, nowUs } = tick;
+  const { memory, monitor, slos, backlog, isLosing, hasLoadRisen, nowUs } = tick;
   const isFresh = memory.misses.slos.length === 0 || memory.missedUs > memory.changedUs;
-  if (!tick.isGuardOn || !isFresh || !(isLosing || backlog)) return undefined;
-  const earlier = tick.hasLoadRisen ? listLooseValues(memory) : memory.earlier;
-  const values = isLosing ? earlier[0]?.values : valuesBeforeRecent(earlier, nowUs);
-  return values && planUndo(tick.view, tick.study, { values, warning: isLosing ? "slo" : "backlog" });
+  if (!tick.isGuardOn || !isFresh || memory.earlier.length === 0 || slos.length === 0) return undefined;
+  // Harm that begins in the middle of a trial has been building up, perhaps since an earlier change.
+  const isTrialOld = tick.trials.some(
+    (one) => holdsLease(one) && nowUs - (one.startedUs ?? nowUs) > TRIAL_SETTLED_US,
+  );
+  const isLoss =
+    isLosing ||
+    (backlog && isStalled(backlog, monitor.usual)) ||
+    isAnyNodeLate(slos, isTrialOld ? monitor.pulses : tick.settled, monitor.usual);
+  const earlier = hasLoadRisen || !(isLosing || backlog) ? listLooseValues(memory) : memory.earlier;
+  const values = isLoss ? earlier[0]?.values : backlog && valuesBeforeRecent(earlier, nowUs);
+  const undo = values && planUndo(tick.view, tick.study, { values, warning: isLosing ? "slo" : "backlog" });
+  const doubt = !isLosing && !backlog ? "few_nodes" : hasLoadRisen && !isLoss ? "surge" : undefined;
+  return undo && doubt ? { ...undo, doubt } : undo;
 }
 
 function isLate({ slos, settled, isLosing }: Tick): boolean {
   const [newer, older] = [newestPulses(settled, 2), newestPulses(settled, 4).filter(({ age }) => age >= 2)];
   if (older.length < newer.length || older.length === 0) return false;
-  const isDraining = poolPulses(newer).latencyUs < 0.9 * poolPulses(older).latencyUs;
+  const { growth, arrived } = poolPulses(newestPulses(settled, 5));
+  const isDraining =
+    poolPulses(newer).latencyUs < 0.9 * poolPulses(older).latencyUs || -growth > Math.sqrt(arrived);
   const isMissed = (slo: Slo): boolean =>
     [settled, newestPulses(settled, 5)].every((one) => budgetZ(slo, outcomesIn(slo, one)) > LATE_Z) &&
     missesOnMostNodes(slo, settled);
@@ -89,7 +115,7 @@ function isLate({ slos, settled, isLosing }: Tick): boolean {
 }
 
 function findSituation(tick: Tick): Situation | undefined {
-  const { view, study, memory, monitor, pulses, settled, backlog, hasLoadRisen } = tick;
+  const { view, study, memory, monitor, pulses, settled, backlog } = tick;
   const range = findApprovedRange(view, study);
   const variable = study.variables.find(({ spec }) => spec.name === range?.variable);
   if (range === undefined || variable === undefined || !isFree(view, variable)) return undefined;
@@ -100,7 +126,7 @@ function findSituation(tick: Tick): Situation | undefined {
     poolPulses(newestPulses(pulses, TICKS_PER_SECOND)),
   ];
   // A steep change of the load is believed at once.
-  const load = short.load < long.load / 2 ? short.load : Math.max(long.load, 0.9 * short.load);
+  const { load } = Math.abs(short.load / long.load - 1) * Math.sqrt(short.arrived + 1) > 3 ? short : long;
   const { control } = studyOf(view[TUNING], study.id);
   return {
     variable,
@@ -108,12 +134,14 @@ function findSituation(tick: Tick): Situation | undefined {
     start: findRangeStart(view, range),
     value: Number(memory.values[range.variable]),
     control: control?.variable === range.variable && control.sign === range.sign ? control : undefined,
+    anchor: monitor.anchor ?? control?.anchor ?? null,
     cure: memory.cure,
     flow: { ...poolPulses(newestPulses(settled, 3)), load },
     backlog,
+    isQueueing: tick.isQueueing,
     isLate: isLate(tick),
-    usualLatencyUs: monitor.usual.latencyUs,
-    hasLoadRisen,
+    earlierRate: poolPulses(pulses.filter(({ age }) => Math.abs(age - monitor.pointTicks - 0.5) < 1))
+      .answered,
     isJustMoved: monitor.pointTicks < 2 * TICKS_PER_SECOND,
   };
 }
@@ -121,19 +149,21 @@ function findSituation(tick: Tick): Situation | undefined {
 /** The trials take over from the present value if that has added capacity, and else from the agreed one. */
 function handOver({ view, monitor, memory }: Tick, { control, flow, range }: Situation): Move | undefined {
   if (control?.value == null) return undefined;
-  const hasHelped = flow.answered > 1.1 * (memory.overload?.capacity ?? Infinity);
+  const agreed = Number(variableOf(view, range.variable)?.value);
+  const hasHelped =
+    range.sign * (control.value - agreed) < 0 ||
+    flow.answered > 1.1 * (memory.overload?.capacity ?? Infinity);
   // The agents may also have refused to agree on the value.
   const isKept = hasHelped && monitor.lossTicks < 2 * HAND_OVER_TICKS;
   if (isKept && control.cause === "hand_over") return undefined;
-  const value = isKept ? control.value : Number(variableOf(view, range.variable)?.value);
-  return { cause: "hand_over", value, load: flow.load, latencyUs: flow.latencyUs, anchor: control.anchor };
+  const value = isKept ? control.value : agreed;
+  return { cause: "hand_over", value, load: flow.load, anchor: control.anchor };
 }
 
-function control(tick: Tick): TuningCommand | undefined {
+function control(tick: Tick, situation: Situation | undefined): TuningCommand | undefined {
   const { view, study, monitor, settled, backlog } = tick;
-  const isUnsettled = settled.length === 0 || (backlog === undefined && monitor.noBacklogTicks < 3);
-  const situation = isUnsettled ? undefined : findSituation(tick);
-  if (situation === undefined) return undefined;
+  // One tick is too noisy to judge a move by.
+  if (situation === undefined || settled.every(({ age }) => age < 1)) return undefined;
   const planned = planMove(situation);
   const isNewLoad =
     planned?.cause === "load_fell" || (backlog?.load ?? 0) > 1.5 * (situation.control?.load ?? Infinity);
@@ -145,11 +175,11 @@ function control(tick: Tick): TuningCommand | undefined {
   return move && { kind: "move", study: study.id, version, move };
 }
 
-function chooseAction(tick: Tick): TuningCommand | undefined {
+function chooseAction(tick: Tick, situation: Situation | undefined): TuningCommand | undefined {
   // A user's change has its trial, its probation and its holdback, which must not be disturbed.
   if (tick.trials.some(({ by, isIdle }) => by === "person" && !isIdle)) return undefined;
-  if (tick.hasLoadRisen) return control(tick) ?? undoChanges(tick) ?? stopTrial(tick);
-  return stopTrial(tick) ?? undoChanges(tick) ?? control(tick);
+  if (tick.hasLoadRisen) return control(tick, situation) ?? undoChanges(tick) ?? stopTrial(tick);
+  return undoChanges(tick) ?? stopTrial(tick) ?? control(tick, situation);
 }
 
 export interface Reaction {
@@ -165,13 +195,29 @@ export function watchPulses(place: Place, before: Monitor, fresh: readonly Pulse
   const leased = trials.flatMap((one) => (one.startedUs === null || one.isClusterWide ? [] : one.leased));
   const added = addPulses(before, fresh, JSON.stringify(memory.values));
   const settleUs = 1_000 * Math.max(...study.variables.map(({ definition }) => definition.settleMs ?? 0));
-  const signals = readSignals(added, slos, leased, settleUs);
+  const signals = readSignals(added, {
+    slos,
+    leased,
+    settleUs,
+    knownLoad: studyOf(view[TUNING], study.id).control?.load ?? 0,
+  });
   const tick = { ...place, ...signals, memory, trials, monitor: addSignals(added, signals) };
   const unbooked = before.unbooked + bookTick(tick);
   const fields = planNote(tick, before, unbooked);
+  const situation = findSituation(tick);
+  const action = chooseAction(tick, situation);
+  const shown = newestPulses(signals.settled, 5);
+  const isShown = situation !== undefined && shown.some(({ age }) => age >= 2);
+  const anchor = isShown ? updateAnchor(situation, SURE_SHARE * poolPulses(shown).answered) : before.anchor;
+  const hasNewLoad = action?.kind === "move" && action.move.cause === "load_fell";
   return {
-    monitor: { ...tick.monitor, unbooked: "balance" in fields ? 0 : unbooked },
-    action: chooseAction(tick),
+    monitor: {
+      ...tick.monitor,
+      anchor: signals.backlog === undefined && action?.kind !== "move" ? anchor : null,
+      lossTicks: hasNewLoad ? 0 : tick.monitor.lossTicks,
+      unbooked: "balance" in fields ? 0 : unbooked,
+    },
+    action,
     note: Object.keys(fields).length === 0 ? undefined : { kind: "note", study: study.id, fields },
   };
 }

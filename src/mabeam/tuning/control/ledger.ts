@@ -16,6 +16,8 @@ const PROVEN_TICKS = 10 * TICKS_PER_SECOND;
 const CAPACITY_GAIN = 1.15;
 /** The balance is written when it has moved by so many requests, and by half of itself. */
 const BOOKED_MIN = 10;
+/** A negative balance is paid off with this share of the error budget. */
+const REPAID_SHARE = 0.1;
 
 /**
  * The requests that this tick has saved or cost. Saved are the good answers beyond the capacity of the values that were overloaded.
@@ -27,9 +29,10 @@ export function bookTick({ slos, memory, monitor, pulses, trials, nowUs }: Tick)
   const { overload } = memory;
   const isRelieved = overload !== null && !areSameValues(overload.values, memory.values);
   const spare = isRelieved ? ((flow.answered - overload.capacity) * all.length * PULSE_US) / SECOND_US : 0;
-  const saved = Math.max(0, spare - bad);
-  if (memory.failures.at(-1)?.kind === "late" && nowUs < memory.holdUntilUs && monitor.lossTicks > 0)
-    return saved - bad;
+  const repaid =
+    memory.balance < 0 ? REPAID_SHARE * flow.arrived * Math.max(0, ...slos.map(({ budget }) => budget)) : 0;
+  const saved = Math.max(0, spare - bad) + repaid;
+  if (nowUs < memory.holdUntilUs && monitor.lossTicks > 0) return saved - bad;
   const isSearch = trials.some(({ purpose, isWide }) => purpose === "search" && !isWide);
   if (!isSearch || others.length === 0 || memory.misses.slos.length > 0) return saved;
   return saved - (bad - (countBad(slos, others) * all.length) / others.length);
@@ -37,8 +40,11 @@ export function bookTick({ slos, memory, monitor, pulses, trials, nowUs }: Tick)
 
 /** A sudden outage under the usual load often passes by itself, and a trial may feed it. A growing backlog ends the wait. */
 function planWait({ slos, memory, monitor, pulses, backlog, hasLoadRisen, nowUs }: Tick): Partial<Ledger> {
-  if (nowUs < memory.waitUntilUs)
-    return backlog !== undefined && monitor.lossTicks > TICKS_PER_SECOND ? { waitUntilUs: 0 } : {};
+  if (nowUs < memory.waitUntilUs) {
+    const { growth, arrived } = poolPulses(newestPulses(pulses, TICKS_PER_SECOND));
+    const isOverload = backlog !== undefined && growth > 2 * Math.sqrt(arrived);
+    return isOverload && monitor.lossTicks > TICKS_PER_SECOND ? { waitUntilUs: 0 } : {};
+  }
   const isSudden = monitor.lossTicks > 0 && monitor.lossTicks <= 3 && monitor.wasCalmTicks > PROVEN_TICKS;
   return isSudden && !hasLoadRisen && isOutage(slos, newestPulses(pulses, 1))
     ? { waitUntilUs: nowUs + DRAIN_US }
@@ -76,7 +82,9 @@ function findCure({ view, study, memory, monitor, settled }: Tick): Partial<Ledg
 export function planNote(tick: Tick, before: Monitor, unbooked: number): Partial<Ledger> {
   const { memory, backlog } = tick;
   const balance = Math.round(memory.balance + unbooked);
-  const isDue = Math.abs(unbooked) >= Math.max(BOOKED_MIN, Math.abs(memory.balance) / 2);
+  const isDue =
+    balance < 0 !== memory.balance < 0 ||
+    Math.abs(unbooked) >= Math.max(BOOKED_MIN, Math.abs(memory.balance) / 2);
   const isNewOverload =
     backlog !== undefined && before.noBacklogTicks > TICKS_PER_SECOND && before.lossTicks < TICKS_PER_SECOND;
   return {

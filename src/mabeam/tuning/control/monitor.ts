@@ -8,16 +8,19 @@ import {
   isLosing,
   newestPulses,
   poolPulses,
+  type Usual,
 } from "../measure/index.ts";
-import { PULSE_US, type Pulse, type Slo } from "../model/index.ts";
+import { type Anchor, PULSE_US, type Pulse, type Slo } from "../model/index.ts";
 
 export type Monitor = {
   readonly pulses: readonly AgedPulse[];
   /** The values in force as text, and the ticks since they changed. */
   readonly point: string;
   readonly pointTicks: number;
-  /** Moving averages over calm ticks. */
-  readonly usual: Pick<Flow, "load" | "answered" | "latencyUs">;
+  readonly usual: Usual;
+  readonly usualTicks: number;
+  /** The most capacity that the controlled variable has shown since the last backlog. */
+  readonly anchor: Anchor | null;
   /** For how many ticks there has been no warning, no backlog, and a loss. `wasCalmTicks` is the calm before the present warning. */
   readonly calmTicks: number;
   readonly wasCalmTicks: number;
@@ -33,20 +36,28 @@ export interface Signals {
   /** Those of them that show the values in force alone. */
   readonly settled: readonly AgedPulse[];
   readonly backlog: Flow | undefined;
+  /** A higher load has made the latency rise steeply, so the capacity is nearly used up. */
+  readonly isQueueing: boolean;
   readonly isLosing: boolean;
   readonly hasLoadRisen: boolean;
 }
 
 export const TICKS_PER_SECOND = 1_000_000 / PULSE_US;
 const TICKS_KEPT = 2 * TICKS_PER_SECOND;
+
 /** The usual load is that of the last half minute, so that a slow overload still counts as following its rise. */
-const USUAL_TICKS = { load: 30 * TICKS_PER_SECOND, latency: 2 * TICKS_PER_SECOND } as const;
+const USUAL_S = { load: 30, latencyUs: 10, share: 10, swing: 10 } as const;
+
+/** A latency of this multiple of the usual one is mostly spent in a queue. */
+const QUEUE_FACTOR = 1.4;
 
 export const NEW_MONITOR: Monitor = {
   pulses: [],
   point: "",
   pointTicks: 0,
-  usual: { load: 0, answered: 0, latencyUs: 0 },
+  usual: { load: 0, latencyUs: 0, share: 1, swing: 0 },
+  usualTicks: 0,
+  anchor: null,
   calmTicks: 0,
   wasCalmTicks: 0,
   noBacklogTicks: Number.MAX_SAFE_INTEGER,
@@ -62,20 +73,43 @@ export function addPulses(monitor: Monitor, fresh: readonly Pulse[], point: stri
   return { ...monitor, pulses: [...older, ...fresh.map((one) => ({ ...one, age: 0 }))], point, pointTicks };
 }
 
+interface Context {
+  readonly slos: readonly Slo[];
+  readonly leased: readonly number[];
+  readonly settleUs: number;
+  /** The load that the controller has last moved for; else 0. */
+  readonly knownLoad: number;
+}
+
 /** New values show only after two latencies, or after `settleUs`. Earlier, the requests in flight would pass for a backlog. */
-export function readSignals(
-  monitor: Monitor,
-  slos: readonly Slo[],
-  leased: readonly number[],
-  settleUs: number,
-): Signals {
-  const { usual, pointTicks } = monitor;
+export function readSignals(monitor: Monitor, { slos, leased, settleUs, knownLoad }: Context): Signals {
+  const { pointTicks } = monitor;
+  // The start of the traffic is no surge.
+  const usual = monitor.usualTicks < TICKS_PER_SECOND ? NEW_MONITOR.usual : monitor.usual;
   const pulses = monitor.pulses.filter(({ node }) => !leased.includes(node));
-  const settledTicks = pointTicks - Math.ceil(Math.max(settleUs, 2 * usual.latencyUs) / PULSE_US);
+  const settled = newestPulses(
+    pulses,
+    pointTicks - Math.ceil(Math.max(settleUs, 2 * usual.latencyUs) / PULSE_US),
+  );
   const losing = isLosing(slos, pulses);
-  const backlog = findBacklog(pulses, { usual, settledTicks, isLosing: losing });
-  const hasLoadRisen = hasRisen(backlog ?? poolPulses(newestPulses(pulses, TICKS_PER_SECOND / 2)), usual);
-  return { pulses, settled: newestPulses(pulses, settledTicks), backlog, isLosing: losing, hasLoadRisen };
+  const earlier = poolPulses(pulses.filter(({ age }) => age >= TICKS_PER_SECOND));
+  const backlog = findBacklog(
+    settled,
+    { ...usual, load: Math.max(usual.load, knownLoad, earlier.load) },
+    losing,
+  );
+  const flow = poolPulses(newestPulses(pulses, TICKS_PER_SECOND / 2));
+  const isSlower =
+    usual.load > 0 && pointTicks > 1.5 * TICKS_PER_SECOND && flow.latencyUs > QUEUE_FACTOR * usual.latencyUs;
+  const isQueueing = isSlower && hasRisen(flow, { load: Math.max(usual.load, knownLoad) });
+  return {
+    pulses,
+    settled,
+    backlog,
+    isQueueing,
+    isLosing: losing,
+    hasLoadRisen: hasRisen(backlog ?? flow, usual),
+  };
 }
 
 export function addSignals(monitor: Monitor, { pulses, backlog, isLosing }: Signals): Monitor {
@@ -90,14 +124,22 @@ export function addSignals(monitor: Monitor, { pulses, backlog, isLosing }: Sign
     lossTicks: calmTicks > TICKS_PER_SECOND / 2 ? 0 : monitor.lossTicks + Number(isLosing),
   };
   const flow = poolPulses(newestPulses(pulses, TICKS_PER_SECOND / 2));
-  if (calmTicks < TICKS_PER_SECOND || flow.answered === 0) return counted;
-  const ticks = monitor.usual.load === 0 ? 1 : calmTicks - TICKS_PER_SECOND + 1;
-  const averaged = (key: keyof Monitor["usual"], span: number): number =>
-    monitor.usual[key] + (flow[key] - monitor.usual[key]) / Math.min(span, ticks);
+  const hasBegun = pulses.some(({ age, answered }) => age >= TICKS_PER_SECOND / 2 && answered > 0);
+  if (calmTicks < TICKS_PER_SECOND || !hasBegun || flow.answered === 0 || flow.load === 0) return counted;
+  const now = { ...flow, share: flow.answered / flow.load, swing: flow.growth * flow.growth };
+  const usualTicks = monitor.usualTicks + 1;
+  // The load and the latency are averaged afresh after each warning, and the latency also under new values.
+  const freshTicks = Math.min(usualTicks, calmTicks - TICKS_PER_SECOND + 1);
+  const averaged = (key: keyof Usual, ticks: number): number =>
+    monitor.usual[key] + (now[key] - monitor.usual[key]) / Math.min(USUAL_S[key] * TICKS_PER_SECOND, ticks);
   const usual = {
-    load: averaged("load", USUAL_TICKS.load),
-    answered: averaged("answered", USUAL_TICKS.load),
-    latencyUs: averaged("latencyUs", USUAL_TICKS.latency),
+    load: averaged("load", freshTicks),
+    latencyUs: averaged(
+      "latencyUs",
+      Math.min(freshTicks, Math.max(1, monitor.pointTicks - TICKS_PER_SECOND)),
+    ),
+    share: averaged("share", usualTicks + TICKS_PER_SECOND),
+    swing: averaged("swing", usualTicks),
   };
-  return { ...counted, calmTicks: monitor.usual.load === 0 ? TICKS_PER_SECOND : calmTicks, usual };
+  return { ...counted, usual, usualTicks };
 }

@@ -9,7 +9,6 @@ import {
   type Estimate,
   eventsIn,
   excessOf,
-  excessOverBudgets,
   hasMoreBad,
   isClearlyMissed,
   isMissed,
@@ -123,44 +122,6 @@ export function repairedSlo(
     return !one.judgesModel && isMissed(one, old) && hasMoreBad(old, outcomesIn(one, tested));
   });
   return slo && findingOf(slo, outcomesIn(slo, control), outcomesIn(slo, tested));
-}
-
-/** Whether a node's last windows miss no SLO, and are clearly better than readings that miss one. */
-function endsHealthy(slos: readonly Slo[], own: readonly Reading[], reference: readonly Reading[]): boolean {
-  const last = own.slice(-LAST_WINDOWS);
-  return (
-    slos.every((slo) => slo.judgesModel || !isMissed(slo, outcomesIn(slo, last))) &&
-    repairedSlo(slos, last, reference) !== undefined
-  );
-}
-
-/** The rounds without the leased nodes that were healthy before their lease, while the others were not. They can show no repair. */
-export function withoutHealthyNodes(
-  slos: readonly Slo[],
-  before: readonly Reading[],
-  rounds: readonly Round[],
-): readonly Round[] {
-  const leased = new Set(readingsIn(rounds, "trial").map(({ node }) => node));
-  const others = byNode(before.filter(({ node }) => !leased.has(node))).flatMap((own) =>
-    own.slice(-LAST_WINDOWS),
-  );
-  const healthy = byNode(before)
-    .filter((own) => endsHealthy(slos, own, others))
-    .map((own) => own[0]?.node);
-  return rounds.map(({ trial, control }) => ({
-    trial: trial.filter(({ node }) => !healthy.includes(node)),
-    control,
-  }));
-}
-
-/** A node that has just recovered is compared with its time since then. Otherwise its recovery would count as a trial's effect. */
-export function sinceRecovery(slos: readonly Slo[], before: readonly Reading[]): readonly Reading[] {
-  const outdated = byNode(before).flatMap((own) => {
-    const lastBad = own.slice(0, -LAST_WINDOWS).findLastIndex((one) => excessOverBudgets(slos, [one]) > 0);
-    const earlier = own.slice(0, lastBad + 1);
-    return endsHealthy(slos, own, earlier) ? earlier : [];
-  });
-  return before.filter((one) => !outdated.includes(one));
 }
 
 /**

@@ -49,7 +49,6 @@ import {
   repairsConstraint,
   requestRateOf,
   type SloFinding,
-  withoutHealthyNodes,
 } from "./guards.ts";
 
 /** The least gain that is worth a change. */
@@ -140,8 +139,7 @@ function slosMetOnlyOnTrial(given: Case, rounds: readonly Round[]): readonly Slo
 }
 
 /** Whether the candidate improves a missed SLO. A small share of few requests shows only over all rounds and the time before. */
-export function repairOf(whole: Case): Repair | undefined {
-  const given = { ...whole, during: withoutHealthyNodes(whole.slos, whole.before, whole.during) };
+export function repairOf(given: Case): Repair | undefined {
   const rounds = settledRounds(given.during, given.delayUs, 0);
   const recent = recentRepair(given);
   if (recent !== undefined || rounds.length < ROUNDS_MIN.harmless) return recent;

@@ -286,12 +286,12 @@ function takesSmallSteps(scene: Scene): boolean {
 function isSmallStep(scene: Scene, values: Values): boolean {
   const { study, memory, agreed, sampler } = scene;
   const proven = valuesBeforeRecent(listLooseValues(memory), sampler.sampling.nowUs) ?? agreed;
-  const flat = scene.observations.filter(
-    ({ verdict, excess }) => !excess && (verdict === "no_gain" || verdict === "not_sure"),
-  );
+  const flat = scene.observations.filter(({ verdict, excess }) => !excess && verdict === "no_gain");
   return study.variables.every(({ spec, candidates }) => {
     if (!isNumeric(spec) || candidates !== undefined) return true;
     const to = Number(values[spec.name]);
+    const back = Number(memory.withdrawn?.[spec.name]);
+    if ((to - Number(proven[spec.name])) * (back - to) >= 0) return true;
     return [proven, ...flat.map((one) => one.values)].some((point) => {
       const from = Number(point[spec.name]);
       const isNeighbour = spec.type === "integer" && Math.abs(to - from) <= 1;

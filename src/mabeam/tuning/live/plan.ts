@@ -85,7 +85,8 @@ function isShownGain(scene: Scene, values: Values): boolean {
 /** The search for a gain pauses after the guard has undone a change, and while it has cost more than tuning has saved. */
 function isGainOnHold(scene: Scene): boolean {
   const { memory, sampler } = scene;
-  return !isUrgent(scene) && (memory.balance < 0 || sampler.sampling.nowUs < memory.holdUntilUs);
+  const isHeld = sampler.sampling.nowUs < memory.holdUntilUs && !memory.misses.isSevere;
+  return isHeld || (memory.balance < 0 && !isUrgent(scene));
 }
 
 /** The values to try next; several only while an SLO is missed on most nodes. */

@@ -38,7 +38,7 @@ export function isGuardOn(ctx: Context): boolean {
 export function planUndo(
   view: LoopView,
   study: LiveStudy,
-  { values, warning }: Pick<Undo, "values" | "warning">,
+  { values, ...reason }: Pick<Undo, "values" | "warning" | "doubt">,
 ): Undo | undefined {
   const from = valuesInForce(view, Object.keys(values));
   const free = Object.entries(changedValues(values, from)).filter(([name, value]) =>
@@ -51,7 +51,7 @@ export function planUndo(
   );
   return free.length === 0
     ? undefined
-    : { kind: "undo", from, values: { ...from, ...Object.fromEntries(free) }, warning };
+    : { kind: "undo", from, values: { ...from, ...Object.fromEntries(free) }, ...reason };
 }
 
 function restore(
@@ -72,7 +72,7 @@ function restore(
   });
 }
 
-export function applyUndo(draft: Draft, { from, values, warning }: Undo): void {
+export function applyUndo(draft: Draft, { from, values, warning, doubt }: Undo): void {
   const { state } = draft;
   const changes = changesTo(state, values);
   const { study } = criteriaOf(draft.loop, changes);
@@ -85,9 +85,11 @@ export function applyUndo(draft: Draft, { from, values, warning }: Undo): void {
   restore(draft, wanted, warning);
   const { nowUs } = state[TUNING];
   const before = updateMemory(state, study, nowUs);
-  const undone = afterUndo(before, valuesInForce(draft.state, Object.keys(from)), nowUs);
+  const restored = valuesInForce(draft.state, Object.keys(from));
+  const undone = afterUndo(before, restored, nowUs, doubt);
   // Harm that came late also leaves late. Only an overload cannot wait for that.
-  const waitUntilUs = followsRise(before) || warning === "constraint" ? 0 : nowUs + DRAIN_US;
+  const waitUntilUs =
+    doubt === "surge" || followsRise(before) || warning === "constraint" ? 0 : nowUs + DRAIN_US;
   reviseStudy(draft, study.id, { memory: { ...undone, waitUntilUs } });
   changeEpoch(draft, study.id, "undo", before);
   reviseStudy(draft, study.id, { load: studyOf(state[TUNING], study.id).load });

@@ -53,10 +53,13 @@ export {
   type Flow,
   findBacklog,
   hasRisen,
+  isAnyNodeLate,
   isLosing,
+  isStalled,
   listRequestSlos,
   newestPulses,
   poolPulses,
+  type Usual,
 } from "./pulses.ts";
 export {
   CORRELATION,

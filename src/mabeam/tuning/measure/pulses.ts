@@ -20,7 +20,7 @@ export type Flow = {
 /** The numbers of newest ticks in which a backlog and a loss are looked for. A steep one shows in few, and a slight one in many. */
 const HORIZONS = { backlog: [1, 2, 4, 8, 16], loss: [1, 3, 10] } as const;
 /** The factors by which the latency and the load must have risen to count as higher. */
-const RISE = { latency: 1.2, load: 1.3 } as const;
+const RISE = { latency: 1.2, load: 1.2 } as const;
 /** The answers may differ from the arrivals by this share in calm times. Beyond that, they count something else, such as batches. */
 const RATES_ALIKE = 0.15;
 
@@ -53,7 +53,10 @@ export function countBad(slos: readonly Slo[], pulses: readonly Pulse[]): number
 
 /** Whether the load is clearly above the usual one, by more than Poisson arrivals vary. */
 export function hasRisen({ load, arrived }: Flow, usual: Pick<Flow, "load">): boolean {
-  return load > RISE.load * usual.load && arrived * (1 - usual.load / load) > 2 * Math.sqrt(arrived);
+  return (
+    load > RISE.load * usual.load &&
+    arrived * (1 - usual.load / load) > 3 * Math.sqrt((arrived * usual.load) / load)
+  );
 }
 
 /** Whether most nodes miss an SLO beyond doubt, and still do in the newest ticks. */
@@ -68,35 +71,48 @@ export function isLosing(slos: readonly Slo[], pulses: readonly AgedPulse[]): bo
   );
 }
 
-interface Past {
-  /** In calm times. */
-  readonly usual: Pick<Flow, "load" | "answered" | "latencyUs">;
-  /** How many of the newest ticks show the present values alone. */
-  readonly settledTicks: number;
-  readonly isLosing: boolean;
+/** Whether some node answers far more slowly than usual, and queues requests or misses an SLO. Failures alone are more often a fault. */
+export function isAnyNodeLate(slos: readonly Slo[], pulses: readonly AgedPulse[], usual: Usual): boolean {
+  const nodes = byNode(newestPulses(pulses, 5));
+  const noise = 4 * Math.sqrt(Math.max(2, usual.swing / nodes.length));
+  return nodes.some((own) => {
+    const [flow, last] = [poolPulses(own), newestPulses(own, 3)];
+    const slowdown = poolPulses(last).latencyUs / usual.latencyUs;
+    const isQueueing = slowdown > 4 && flow.growth > noise && !hasRisen(flow, usual);
+    return isQueueing || (slowdown > 2 && slos.some((slo) => isClearlyMissed(slo, outcomesIn(slo, last))));
+  });
+}
+
+/** Moving averages over calm times. `share` is the answers for each arrival, and `swing` the variance of the growth in half a second. */
+export type Usual = Pick<Flow, "load" | "latencyUs"> & { readonly share: number; readonly swing: number };
+
+/** Whether the answers have all but stopped, although requests keep coming. */
+export function isStalled({ load, answered }: Flow, usual: Usual): boolean {
+  return 4 * answered < Math.min(load, usual.load);
 }
 
 /**
- * The shortest stretch over which a backlog has grown beyond noise, while the latency has risen. A step in the latency adds to the
- * requests in flight once, and only an overload goes on adding. So unless the load has risen, both halves must show the growth.
+ * The shortest stretch of these pulses over which a backlog has grown beyond noise on most nodes. A step in the latency or the load
+ * adds to the requests in flight once, and only an overload goes on adding. So the growth counts if the answers have stalled, if they
+ * have had time to follow a surge, or if both halves of the stretch show it while answers get slower or are lost.
  */
-export function findBacklog(
-  pulses: readonly AgedPulse[],
-  { usual, settledTicks, isLosing }: Past,
-): Flow | undefined {
-  if (usual.load === 0 || Math.abs(usual.answered - usual.load) > RATES_ALIKE * usual.load) return undefined;
-  const last = poolPulses(newestPulses(pulses, 1));
-  if (!isLosing && last.latencyUs <= RISE.latency * usual.latencyUs) return undefined;
-  for (const ticks of HORIZONS.backlog.filter((one) => one <= settledTicks)) {
+export function findBacklog(pulses: readonly AgedPulse[], usual: Usual, isLosing: boolean): Flow | undefined {
+  if (usual.load === 0 || Math.abs(usual.share - 1) > RATES_ALIKE) return undefined;
+  const isSlower = isLosing || poolPulses(newestPulses(pulses, 1)).latencyUs > RISE.latency * usual.latencyUs;
+  for (const ticks of HORIZONS.backlog.filter((one) => pulses.some(({ age }) => age >= one - 1))) {
     const own = newestPulses(pulses, ticks);
     const flow = poolPulses(own);
-    const inFlight = Math.max(4, (flow.answered * (own.length / ticks) * usual.latencyUs) / SECOND_US);
-    const noise = 3 * Math.sqrt(2 * inFlight) + inFlight / 4 + flow.arrived / 50;
+    const isSurge = hasRisen(flow, usual);
+    const latencyUs = Math.max(usual.latencyUs, Math.min(flow.latencyUs, 3 * usual.latencyUs));
+    const inFlight = ((flow.answered * own.length) / ticks) * (latencyUs / SECOND_US);
+    const variance = Math.max(8, 2 * inFlight, isSurge || isLosing ? 0 : 2 * usual.swing);
+    if (flow.growth <= 3 * Math.sqrt(variance) + flow.arrived / 50) continue;
+    const nodes = byNode(own);
+    if (2 * nodes.filter((one) => poolPulses(one).growth > 0).length <= nodes.length) continue;
     const newer = poolPulses(newestPulses(pulses, ticks / 2)).growth;
-    const isSteady = ticks >= 4 && 4 * Math.min(newer, flow.growth - newer) > flow.growth;
-    const onMostNodes =
-      2 * byNode(own).filter((one) => poolPulses(one).growth > 0).length > byNode(own).length;
-    if (flow.growth > noise && onMostNodes && (isSteady || hasRisen(flow, usual))) return flow;
+    const isSteady = isSlower && ticks >= 4 && 4 * Math.min(newer, flow.growth - newer) > flow.growth;
+    const hasHadTime = ticks * PULSE_US > usual.latencyUs && 3 * flow.growth > flow.arrived;
+    if (isSteady || (isSurge && (isSlower || hasHadTime)) || isStalled(flow, usual)) return flow;
   }
   return undefined;
 }

@@ -65,12 +65,13 @@ function movesTowards({ values, from }: Failure, agreed: Values, point: Values):
 export function failuresNow({ failures, load, misses, missedUs, values }: Memory): readonly Failure[] {
   return failures.filter((one) => {
     // An outage shows that conditions have changed, perhaps in a way that the load does not tell.
-    if (misses.isSevere && one.atUs < missedUs) return false;
+    const isExplained = one.kind === "overload" && misses.followsLoad;
+    if (misses.isSevere && one.atUs < missedUs && !isExplained) return false;
     // An SLO outranks the objective, so a value that was only slow before the miss may be its cure, or better than its cure.
     const mayBeCure = (misses.slos.length > 0 && one.atUs < missedUs) || isAtOrBeyond(one, values);
     if (one.kind === "slow" && mayBeCure) return false;
-    // A new trial would overlook late harm again, so only a missed SLO is worth that risk.
-    if (one.kind === "late") return misses.slos.length === 0;
+    // A new trial would overlook late harm again, so only a severe miss is worth that risk.
+    if (one.kind === "late") return !misses.isSevere;
     if (one.kind === "elsewhere") return isSameLoad(one.load, load) && !misses.isSevere;
     if (isSameLoad(one.load, load) || one.kind === "slow") return isSameLoad(one.load, load);
     const factor = Number(load) / Number(one.load);

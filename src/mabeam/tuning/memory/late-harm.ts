@@ -2,7 +2,7 @@
 
 import { ln } from "#beam/numeric/index.ts";
 import { typicalLevel } from "../measure/index.ts";
-import type { EarlierValues, Values, Warning } from "../model/index.ts";
+import type { Doubt, EarlierValues, Values, Warning } from "../model/index.ts";
 import { currentReadings, isBeyond, LEVEL, listBreached, settleUsOf, type Watch } from "./developments.ts";
 import { isSameLoad } from "./failures.ts";
 import { DELAY_MAX_US, followsRise, listLooseValues } from "./remember.ts";
@@ -16,9 +16,9 @@ const MINOR_MISS_US = 3_000_000;
 function isWorseThan(watch: Watch, { loss, load }: EarlierValues): boolean {
   const { study, memory } = watch;
   const rise = load && memory.load ? ln(memory.load / load) : 0;
-  // A lower load can explain only a worse rate.
+  // Queues make a latency rise faster than its load. A lower load can explain only a worse rate.
   const explained = study.objective.statistic === "rate" ? Math.abs(rise) : Math.max(0, rise);
-  const gain = explained + (isSameLoad(load, memory.load) ? REGRESSION.gain : LEVEL.gain);
+  const gain = 2 * explained + (isSameLoad(load, memory.load) ? REGRESSION.gain : LEVEL.gain);
   return [LEVEL.windows, REGRESSION.windows].every((windows) => {
     const level = typicalLevel(
       study.objective,
@@ -33,7 +33,7 @@ function isWorseThan(watch: Watch, { loss, load }: EarlierValues): boolean {
 /** Undefined while the changes since the last repair are not suspected of any harm. */
 export function findLateHarm(
   watch: Watch,
-): { readonly values: Values; readonly warning: Warning } | undefined {
+): { readonly values: Values; readonly warning: Warning; readonly doubt?: Doubt } | undefined {
   const { memory, nowUs } = watch;
   const { misses, missedUs, earlier } = memory;
   const undoable = followsRise(memory) ? listLooseValues(memory) : earlier;
@@ -46,7 +46,7 @@ export function findLateHarm(
     nowUs < memory.holdUntilUs ? [] : undoable.filter(({ leftUs }) => nowUs - leftUs < DELAY_MAX_US);
   if (misses.slos.length > 0)
     return recent[0] && nowUs - missedUs > MINOR_MISS_US
-      ? { values: recent[0].values, warning: "slo" }
+      ? { values: recent[0].values, warning: "slo", doubt: "few_nodes" }
       : undefined;
   const better = recent.find((one) => isWorseThan(watch, one));
   return better && { values: better.values, warning: "level" };

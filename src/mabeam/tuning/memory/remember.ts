@@ -3,6 +3,7 @@
 import { sumBy } from "#beam/numeric/index.ts";
 import { byNode } from "../measure/index.ts";
 import {
+  type Doubt,
   type EarlierValues,
   type Failure,
   isProbation,
@@ -77,14 +78,24 @@ export function valuesBeforeRecent(earlier: readonly EarlierValues[], nowUs: num
   return earlier.find(({ leftUs }) => nowUs - leftUs < RECENT_US)?.values;
 }
 
-/** The guard has gone back to these values. The search pauses, and does not repeat the recent steps or else the last one. */
-export function afterUndo(before: Memory, values: Values, nowUs: number): Memory {
+/**
+ * The guard has gone back to these values. The search then pauses, and does not repeat the recent steps, or else the last one.
+ * In doubt it avoids less: only the undone values if few nodes were harmed, and nothing after a surge that has done no harm.
+ */
+export function afterUndo(before: Memory, values: Values, nowUs: number, doubt?: Doubt): Memory {
+  if (doubt === "surge")
+    return { ...afterChange(before, values, nowUs, "rollback"), withdrawn: before.values };
   const undone = before.earlier.slice(
     before.earlier.findLastIndex((one) => areSameValues(one.values, values)),
   );
   const from = valuesBeforeRecent(undone, nowUs) ?? undone.at(-1)?.values ?? values;
-  const failed = withFailure(before, { values: before.values, from, kind: "late", atUs: nowUs });
-  const memory = afterChange(failed, values, nowUs, "rollback");
+  const failed = withFailure(before, {
+    values: before.values,
+    from,
+    kind: doubt ? "elsewhere" : "late",
+    atUs: nowUs,
+  });
+  const { withdrawn: _outdated, ...memory } = afterChange(failed, values, nowUs, "rollback");
   return { ...memory, missedWith: null, overload: null, holdUntilUs: nowUs + RECENT_US };
 }
 

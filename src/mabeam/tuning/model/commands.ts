@@ -1,7 +1,7 @@
 /** The measurements that travel to the coordinator as messages, and the commands in which it writes them to the log. */
 
 import type { Override } from "#foundation/config/index.ts";
-import type { Move, Warning } from "./control.ts";
+import type { Doubt, Move, Warning } from "./control.ts";
 import type { Assessment, Development, Ledger } from "./memory.ts";
 import type { Finding, Reading } from "./readings.ts";
 import type { Audit, Observation, TrialChange, Values, Versions } from "./state.ts";
@@ -100,7 +100,13 @@ export type TuningCommand =
   /** The controller's next value, in place of this version of its variable. */
   | { readonly kind: "move"; readonly study: string; readonly version: number; readonly move: Move }
   /** The guard rolls the variables back to values that they had before. `from` is what it saw in force. */
-  | { readonly kind: "undo"; readonly from: Values; readonly values: Values; readonly warning: Warning }
+  | {
+      readonly kind: "undo";
+      readonly from: Values;
+      readonly values: Values;
+      readonly warning: Warning;
+      readonly doubt?: Doubt;
+    }
   /** The guard ends the lease of a trial whose nodes miss an SLO. */
   | { readonly kind: "stop"; readonly trial: number; readonly finding: Finding }
   | { readonly kind: "note"; readonly study: string; readonly fields: Partial<Ledger> }

@@ -20,18 +20,22 @@ export type Pulse = Counted & {
  */
 export type Warning = "backlog" | "slo" | "level" | "constraint" | "model";
 
+/** What else may explain a warning: a surge that has lost no request yet, or a fault of the few nodes that show it. */
+export type Doubt = "surge" | "few_nodes";
+
 /** A variable, the direction in which it adds capacity, and how far it may go that way. */
 export type Range = { readonly variable: string; readonly sign: 1 | -1; readonly bound: number };
+
+/** A value, and the requests per second that a node has answered with it at most. */
+export type Anchor = { readonly value: number; readonly capacity: number };
 
 export type Move = {
   readonly value: number;
   /** `hand_over`: the controller has failed, and leaves the value to the trials. `cure`: they have found it. */
-  readonly cause: "backlog" | "late" | "load_rose" | "load_fell" | "hand_over" | "cure";
-  /** Requests per second and node, and their mean latency, just before the move. */
+  readonly cause: "backlog" | "late" | "load_fell" | "hand_over" | "cure";
+  /** Requests per second and node, just before the move. */
   readonly load: number;
-  readonly latencyUs: number;
-  /** A value that was overloaded, and the requests per second that a node answered with it. */
-  readonly anchor: { readonly value: number; readonly capacity: number } | null;
+  readonly anchor: Anchor | null;
 };
 
 export type MoveRecord = Pick<Move, "value" | "cause"> & {

@@ -29,8 +29,10 @@ export {
   whyNotProposable,
 } from "./config.ts";
 export {
+  type Anchor,
   boundName,
   type Control,
+  type Doubt,
   findApprovedRange,
   findRangeStart,
   listControllable,

@@ -114,6 +114,8 @@ export type Memory = Ledger & {
   readonly breached: readonly string[];
   /** The values since the last repair, oldest first. */
   readonly earlier: readonly EarlierValues[];
+  /** The values that the guard has last undone as a precaution. */
+  readonly withdrawn?: Values;
   readonly failures: readonly Failure[];
   /** The last winner of a trial on all nodes. Trials on some nodes had misled the search under that load. */
   readonly clusterWin?: { readonly values: Values; readonly load: number | null; readonly atUs: number };

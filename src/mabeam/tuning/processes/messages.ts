@@ -45,7 +45,6 @@ export const TUNING_MESSAGES = {
       cases: {
         backlog: "A backlog is growing, so the controller moves {variable} from {from} to {value}.",
         late: "Answers are late, so the controller moves {variable} from {from} to {value}.",
-        load_rose: "The load is rising, so the controller moves {variable} from {from} to {value}.",
         load_fell: "The load has fallen, so the controller moves {variable} from {from} to {value}.",
       },
       otherwise: "The controller could not end the overload, and leaves {variable} to the trials at {value}.",
