@@ -47,8 +47,6 @@ export interface Case extends Pick<TrialReadings, "before" | "during" | "stop" |
   readonly share: number;
   /** An earlier trial of these variables has moved the other nodes too, so they share a resource. */
   readonly isShared?: boolean;
-  /** The SLOs that earlier moves in this direction have missed. A short trial without bad events does not clear them. */
-  readonly slosAtRisk?: readonly string[];
   /** The keys of the constraints that the agreed values are known to break. */
   readonly breached?: readonly string[];
   /** The effect in an earlier, inconclusive trial of the same change. */

@@ -91,23 +91,20 @@ export function mayHarmSlo(
 
 /**
  * Whether `tested` may be within a budget only by chance, because it has had few requests. That is suspected if it has twice
- * the reference's share of bad events, and always for the SLOs in `atRisk`. A tiny budget could never be proved, so half of it is
+ * the reference's share of bad events. A tiny budget could never be proved, so half of it is
  * enough once no more requests will come (`isLast`).
  */
 export function lacksMargin(
   slos: readonly Slo[],
   tested: readonly Reading[],
   reference: readonly Reading[],
-  {
-    atRisk = [],
-    isLast,
-  }: { readonly atRisk?: readonly string[] | undefined; readonly isLast?: boolean } = {},
+  isLast = false,
 ): boolean {
   return slos.some((slo) => {
     const [own, other] = [outcomesIn(slo, tested), outcomesIn(slo, reference)];
     if (slo.judgesModel || eventsIn(own) === 0 || isOverBudget(slo, other)) return false;
     if (isLast && 2 * badShare(own) <= slo.budget) return false;
-    return (atRisk.includes(slo.id) || badShare(own) > 2 * badShare(other)) && budgetZ(slo, own) > -MARGIN_Z;
+    return badShare(own) > 2 * badShare(other) && budgetZ(slo, own) > -MARGIN_Z;
   });
 }
 

@@ -243,7 +243,7 @@ export function hasDoubts(given: Case, study: LiveStudy, effect: LastingEffect):
     effect.rawGain <= 0 ||
     (given.stop === null && (quantileGain(study.objective, effect.control, effect.trial)?.gain ?? 0) < 0) ||
     mayHarmSlo(slos, readingsIn(during, "trial"), readingsIn(during, "control")) ||
-    lacksMargin(slos, whole, [...before, ...control], { atRisk: given.slosAtRisk, isLast }) ||
+    lacksMargin(slos, whole, [...before, ...control], isLast) ||
     isOutsideConstraints(given, effect.rounds) ||
     study.constraints.some((goal) => mayBreak(goal, directEffect(goal, before, effect.rounds))) ||
     (ended?.error != null && -ended.gain > SPILLOVER_Z * ended.error) ||

@@ -13,7 +13,6 @@ import {
   settledReadings,
   settleUsOf,
   type Watch,
-  weakNodeFor,
 } from "../memory/index.ts";
 import {
   controlledValues,
@@ -233,14 +232,8 @@ function nodesInOrder(
   const typical = typicalLevel(goal, before);
   const last = newest(readingsOf(loop, { view, heard }, namesIn(loop, [trial])), 1);
   const oldestUs = Math.max(...last.map(({ ageUs }) => ageUs));
-  const { memory } = studyOf(view[TUNING], trial.study);
-  const weak =
-    memory && !trial.isWide
-      ? weakNodeFor(memory, { ...memory.values, ...valuesOf(trial.changes) })
-      : undefined;
   const rankOf = (node: number): number => {
     if (trial.leased.includes(node)) return trial.leased.indexOf(node) - heard.length;
-    if (node === weak) return -1;
     const own = sampleIn(
       goal,
       before.filter((one) => one.node === node),

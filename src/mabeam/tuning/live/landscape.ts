@@ -43,17 +43,12 @@ import { sharesResource } from "./verdicts.ts";
 const FLAT = { undecided: 0.1, any: 0.03 } as const;
 /** Candidates whose excess differs by less are ranked by their objective. */
 export const EXCESS_ALIKE = 0.03;
-/** The least gain that is worth a third trial of a point, or a trial of the values just before a missed SLO. */
+/** The least gain that is worth a third trial of a point. */
 const WORTH_RISK = 0.15;
 /** As shares of a variable's range: a small step, and how far from the proven values it may end. Rounding needs the difference. */
 const SMALL_STEP = { length: 0.13, radius: 0.15 } as const;
-/** A variable rests so long after so many trials without any effect: at peak load, of cautious steps, and of full ones. */
-const INERT = { restUs: 600_000_000, atPeak: 1, cautious: 2, full: 4 } as const;
-
-/** Whether an interest searches under a load that has overloaded the cluster. A poor candidate then costs many requests. */
-export function isPeakLoad({ speaker, sampler, study }: Scene): boolean {
-  return speaker !== undefined && studyOf(sampler.view[TUNING], study.id).control !== undefined;
-}
+/** A variable rests so long after so many trials without any effect: of cautious steps, and of full ones. */
+const INERT = { restUs: 600_000_000, cautious: 2, full: 4 } as const;
 
 function isInert(scene: Scene, name: string, isCautious: boolean): boolean {
   const { history, trials, sampler, speaker } = scene;
@@ -79,7 +74,7 @@ function isInert(scene: Scene, name: string, isCautious: boolean): boolean {
   return (
     !hasEffect &&
     !hasWonJointly &&
-    flat.length >= (isPeakLoad(scene) ? INERT.atPeak : isCautious ? INERT.cautious : INERT.full) &&
+    flat.length >= (isCautious ? INERT.cautious : INERT.full) &&
     sampler.sampling.nowUs - (flat.at(-1)?.endedUs ?? 0) < INERT.restUs
   );
 }
@@ -170,29 +165,6 @@ export function deepensExcess(scene: Scene, centre: Values, values: Values): boo
   if (scene.speaker?.isPastLimit && trendsFor(scene.speaker.interest).every((trend) => trend === 1))
     return false;
   return loop.interests.some((one) => pastLimit.includes(one.id) && trendsFor(one).includes(-1));
-}
-
-/** Whether the move goes towards a value that has missed an SLO for little gain. What lies between is not worth the risk. */
-function risksSlo({ speaker }: Scene, probes: readonly Probe[], centre: Values, values: Values): boolean {
-  const isAlike = (wall: Values): boolean =>
-    Object.keys(centre).every(
-      (name) =>
-        Math.sign(Number(wall[name]) - Number(centre[name])) ===
-        Math.sign(Number(values[name]) - Number(centre[name])),
-    );
-  const isPoor = ({ kind, isRefused, gain }: Probe): boolean =>
-    kind === "wall" && !isRefused && gain !== null && gain > 0 && gain < WORTH_RISK;
-  return speaker !== undefined && probes.some((one) => isPoor(one) && isAlike(one.values));
-}
-
-/** At peak load, an interest does not go a way that has always harmed it, nor go on after its candidate has done harm. */
-function isUnsafeAtPeak(scene: Scene, centre: Values, values: Values): boolean {
-  const { speaker, sampler, trials } = scene;
-  if (speaker === undefined || speaker.isPastLimit || !isPeakLoad(scene)) return false;
-  return (
-    trendsOf(sampler.view[TUNING], speaker.interest, centre, values).includes(-1) ||
-    trials.some(({ interest, verdict }) => interest !== undefined && verdict === "harmful")
-  );
 }
 
 /** An interest that has passed its limit restarts the search. The vetoes from just before still hold for everyone else. */
@@ -318,10 +290,9 @@ export function landscapeAround(scene: Scene, winner: Trial | undefined): Landsc
     lossOfLevel(study.objective, own.loss) <= lossOf(study.objective, study.target) &&
     (own.excess ?? 0) === 0;
   const isCautious =
-    isPeakLoad(scene) ||
-    (speaker?.hasLimit === true
+    speaker?.hasLimit === true
       ? !speaker.isPastLimit || won !== undefined
-      : study.target !== null && (isTargetMet || won !== undefined));
+      : study.target !== null && (isTargetMet || won !== undefined);
   const probes = probesAround(scene, centre);
   const triesOf = (values: Values): number =>
     sumBy(
@@ -366,9 +337,7 @@ export function landscapeAround(scene: Scene, winner: Trial | undefined): Landsc
       observationAt(scene, values) === undefined &&
       triesOf(values) < 3 &&
       mayTry(scene, values) &&
-      !isUnsafeAtPeak(scene, centre, values) &&
       !repeatsVeto(scene, values) &&
-      !risksSlo(scene, probes, centre, values) &&
       keepsLimits(values),
   };
 }

@@ -38,7 +38,6 @@ import { clusterPlan, DRAIN_US } from "./cluster-plan.ts";
 import {
   deepensExcess,
   EXCESS_ALIKE,
-  isPeakLoad,
   isUrgent,
   isWithinLimit,
   landscapeAround,
@@ -52,8 +51,6 @@ import { isSearchPaused } from "./study-memory.ts";
 /** A winner is proposed after at most so many further trials. */
 const FURTHER_TRIALS_MAX = 3;
 const WINNER_WAIT_US = 10_000_000;
-/** A miss has used up error budget, so the interests risk no trial for so long after it began. */
-const AFTER_MISS_US = 20_000_000;
 /** A winner that leaves its interest past the limit waits for at most so many further trials. */
 const RESTORING_TRIALS_MAX = 8;
 
@@ -142,8 +139,7 @@ function pointAfterWin(scene: Scene, winners: readonly Trial[], best: Trial): Va
       own?.effect !== undefined && excessOverLimit(own.interest, own.limit, own.effect.candidate) > 0;
     const isVetoed = positions.some(crossesLimit);
     // One vote on a value within the limit is quicker than a vote and a probation for each step.
-    if (!isShort || !isOpposed || isVetoed || isPeakLoad(scene) || further >= RESTORING_TRIALS_MAX)
-      return undefined;
+    if (!isShort || !isOpposed || isVetoed || further >= RESTORING_TRIALS_MAX) return undefined;
     // Conditions that have discarded one search's winners may change again before the next search ends.
     if (hasLostWinner(scene)) return undefined;
     const landscape = landscapeAround(scene, best);
@@ -242,13 +238,7 @@ export function planLive(sampler: Sampler, study: LiveStudy, winners: readonly T
   if (loop.interests.length === 0) return planIn(scene, winners);
   const repairs = winners.filter((one) => one.interest === undefined || outcomeOf(one) !== "neutral");
   const repair = repairs.length > 0 || needsRepair(scene) ? planIn(scene, repairs) : undefined;
-  const { misses, missedUs } = scene.memory;
-  const isRecovering =
-    misses.slos.length === 0 && missedUs !== 0 && sampler.sampling.nowUs - missedUs < AFTER_MISS_US;
-  return (
-    repair ??
-    (misses.isSevere || (isRecovering && winners.length === 0) ? undefined : planForInterest(scene, winners))
-  );
+  return repair ?? (scene.memory.misses.isSevere ? undefined : planForInterest(scene, winners));
 }
 
 // Candidates that an interest takes from what earlier trials did to all interests, beside those of its own pattern search.
@@ -314,7 +304,7 @@ function excessOf(scene: Scene, trials: readonly Trial[], interest: Interest): n
 function tradeOff(scene: Scene): Values | undefined {
   const { speaker, study, sampler, agreed } = scene;
   const { loop, view } = sampler;
-  if (!speaker?.isPastLimit || isPeakLoad(scene)) return undefined;
+  if (!speaker?.isPastLimit) return undefined;
   const { epoch } = studyOf(view[TUNING], study.id);
   const trials = scene.history.filter((one) => one.epoch === epoch && one.effects && !one.isWide);
   const isVetoed = (name: string): boolean =>

@@ -32,7 +32,7 @@ import {
   withPrior,
   Z_95,
 } from "../measure/index.ts";
-import { afterTrial, followsRise, settleUsOf, slosAtRisk, withSettling } from "../memory/index.ts";
+import { afterTrial, followsRise, settleUsOf, withSettling } from "../memory/index.ts";
 import {
   agreedValues,
   criteriaOf,
@@ -130,10 +130,6 @@ export function caseOf({ state, loop, hasDefect }: Draft, trial: Started): Case 
     settleUs: settleUsOf({ settleUs }, memory),
     // A surge cannot wait for late effects, which the cure's probation still watches.
     delayUs: trial.isWide && memory?.misses.followsLoad ? 0 : (memory?.settleUs ?? 0),
-    slosAtRisk:
-      trial.purpose === "search" && memory !== undefined
-        ? slosAtRisk(memory, { ...memory.values, ...valuesOf(trial.changes) })
-        : [],
     breached: memory?.breached ?? [],
     roundsLeft: trial.roundsMax - trial.rounds,
     share: trial.leased.length / trial.nodes.length,

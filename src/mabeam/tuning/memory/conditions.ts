@@ -13,11 +13,10 @@ const FRESH_FAILURE_US = 60_000_000;
 
 /** The miss is over. If other values have ended it, those that it began with have failed under this load. */
 function afterMiss(before: Memory, nowUs: number): Memory {
-  const { missedWith, values, misses } = before;
+  const { missedWith, values } = before;
   const memory = { ...before, misses: NO_MISSES, missedWith: null, waitUntilUs: 0 };
   if (missedWith === null) return memory;
-  const failure = { values: missedWith, from: values, kind: "overload", atUs: nowUs } as const;
-  return withFailure(memory, misses.followsLoad ? failure : { ...failure, slos: misses.slos });
+  return withFailure(memory, { values: missedWith, from: values, kind: "overload", atUs: nowUs });
 }
 
 function withMisses(before: Memory, { misses }: Assessment, followsLoad: boolean, nowUs: number): Memory {

@@ -16,8 +16,6 @@ import {
 const SAME_LOAD = 1.25;
 /** A failure holds up to this multiple of its load. */
 const FAILURE_LOAD_MAX = 2;
-/** A failure under up to this multiple of the present load is still a reason for caution. */
-const WARNING_LOAD_MAX = 5;
 /** Some changes show neither in the load nor in the objective's level, so old evidence is dropped anyway. */
 export const EVIDENCE_US = 300_000_000;
 
@@ -87,19 +85,6 @@ export function isRuledOut(memory: Memory, point: Values): boolean {
       ? movesTowards(one, memory.values, point)
       : isAtOrBeyond(one, point) && !isAtOrBeyond(one, memory.values),
   );
-}
-
-/** The node that alone has failed on an earlier move this way, under any load. A trial without it would overlook the same harm. */
-export function weakNodeFor({ failures, values }: Memory, point: Values): number | undefined {
-  return failures.findLast((one) => one.node !== undefined && movesTowards(one, values, point))?.node;
-}
-
-/** The SLOs that moves in this direction have missed, also under a load at which their values are no longer ruled out. */
-export function slosAtRisk({ failures, values, load, misses }: Memory, point: Values): readonly string[] {
-  if (misses.slos.length > 0) return [];
-  return failures
-    .filter((one) => Number(one.load) <= WARNING_LOAD_MAX * Number(load) && movesTowards(one, values, point))
-    .flatMap(({ slos }) => slos ?? []);
 }
 
 /** Whether a severe miss began before the last change, which therefore has not caused it. */

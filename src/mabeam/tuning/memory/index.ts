@@ -13,8 +13,6 @@ export {
   isOlderOutage,
   isRuledOut,
   isSameLoad,
-  slosAtRisk,
-  weakNodeFor,
 } from "./failures.ts";
 export { findLateHarm } from "./late-harm.ts";
 export {

@@ -1,14 +1,11 @@
 /** How a study's memory changes with new agreed values, and with the end of a trial. */
 
-import { sumBy } from "#beam/numeric/index.ts";
-import { byNode } from "../measure/index.ts";
 import {
   type Doubt,
   type EarlierValues,
   type Failure,
   isProbation,
   type Memory,
-  type Reading,
   type Trial,
   type Values,
   valuesOf,
@@ -21,8 +18,6 @@ export const DELAY_MAX_US = 30_000_000;
 const RECENT_US = 20_000_000;
 /** The requests that the search may cost before tuning has saved any. */
 export const ALLOWANCE = 25;
-/** A node with this share of the bad events has failed alone. */
-const ALONE_SHARE = 0.9;
 const KEPT = { failures: 24, earlier: 12 } as const;
 
 export const NO_MISSES: Memory["misses"] = { slos: [], isSevere: false, followsLoad: false };
@@ -104,19 +99,6 @@ export function withSettling(memory: Memory, settleUs: number): Memory {
   return { ...memory, settleUs: Math.max(memory.settleUs, Math.min(DELAY_MAX_US, settleUs)) };
 }
 
-/** The node with nearly all the bad events that have stopped a trial on several nodes, if there is one. */
-function onlyHarmedNode({ finding, readings, purpose }: Trial): Pick<Failure, "node"> {
-  if (finding?.kind !== "slo" || finding.isElsewhere) return {};
-  const tested =
-    (purpose === "holdback" ? readings?.before : readings?.during.flatMap(({ trial }) => trial)) ?? [];
-  const badIn = (some: readonly Reading[]): number =>
-    sumBy(some, ({ outcomes }) => outcomes[finding.slo]?.bad ?? 0);
-  const [first] =
-    byNode(tested).find((own) => own.length < tested.length && badIn(own) > ALONE_SHARE * badIn(tested)) ??
-    [];
-  return first === undefined ? {} : { node: first.node };
-}
-
 /** A trial has reached a verdict. `settleUs`: how long its change was seen to take to show. */
 export function afterTrial(before: Memory, trial: Trial, nowUs: number, settleUs = 0): Memory {
   const { verdict, finding, decidedBy, changes } = trial;
@@ -136,8 +118,6 @@ export function afterTrial(before: Memory, trial: Trial, nowUs: number, settleUs
     from,
     kind: isProbation(trial) ? "rollback" : isElsewhere ? "elsewhere" : isGuarded ? "direct" : "slow",
     atUs: nowUs,
-    ...(finding?.kind === "slo" && { slos: [finding.slo] }),
-    ...onlyHarmedNode(trial),
   });
 }
 

@@ -72,10 +72,6 @@ export type Failure = {
    * find it, so it rules out every step from `from` towards the values.
    */
   readonly kind: "direct" | "slow" | "rollback" | "overload" | "elsewhere" | "late";
-  /** The SLOs that the values have missed. */
-  readonly slos?: readonly string[];
-  /** The one of the trial's nodes that had nearly all the bad events. */
-  readonly node?: number;
   readonly atUs: number;
 };
 
