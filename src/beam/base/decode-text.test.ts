@@ -78,6 +78,16 @@ it.each([
   expect([...bytes].map((byte) => decoder.decode(Uint8Array.of(byte), false).error)).toContain(error);
 });
 
+it.each([utf16("\uFEFF東京"), utf16("\uFEFF東京").swap16(), utf16("東京")])(
+  "reads utf-16 in the order of its byte order mark, whole or byte by byte",
+  (bytes) => {
+    const encoding = findEncoding("UTF-16");
+    expect(decodeFile(bytes, { encoding }).value).toBe("東京");
+    const decoder = new FileDecoder({ encoding });
+    expect([...bytes].map((byte) => decoder.decode(Uint8Array.of(byte), false).value).join("")).toBe("東京");
+  },
+);
+
 it("never garbles a syllable that Windows adds to EUC-KR", () => {
   const { value, error } = decodeFile(Uint8Array.of(0x0a, 0x8c, 0x63), { encoding: "euc-kr" });
   expect(["\n똠", `line 2: ${NOT_TABLE_TEXT}`]).toContain(value ?? error);

@@ -25,27 +25,37 @@ const BYTE_ORDER_MARKS: Readonly<Record<string, readonly number[]>> = {
   "utf-16be": [0xfe, 0xff],
 };
 const MARK_BYTES_MAX = 3;
+/** The byte order mark gives its byte order, and without one it is little-endian. */
+const UTF_16 = "utf-16";
 
 /** Decodes a file chunk by chunk. An error names the first line that is not text, and is final. */
 export class FileDecoder {
-  readonly #decoder: InstanceType<typeof TextDecoder>;
+  #decoder: InstanceType<typeof TextDecoder>;
   readonly #refusal: string;
   /** The characters that no text has. */
   readonly #forbidden: RegExp;
   /** The file's first bytes. They are kept only if the user has named an encoding, which they may contradict. */
   readonly #head: number[] | undefined;
+  /** Until the first byte of a file whose byte order is open. */
+  #bigEndian: InstanceType<typeof TextDecoder> | undefined;
   #line = 1;
 
   constructor(options: DecodeOptions = {}) {
     const { encoding = "utf-8", keepsByteOrderMark = false } = options;
     this.#refusal = "encoding" in options ? NOT_TABLE_TEXT : NOT_TEXT;
-    this.#decoder = new TextDecoder(encoding, { fatal: true, ignoreBOM: keepsByteOrderMark });
+    const strict = { fatal: true, ignoreBOM: keepsByteOrderMark };
+    this.#decoder = new TextDecoder(encoding, strict);
+    this.#bigEndian = encoding === UTF_16 ? new TextDecoder("utf-16be", strict) : undefined;
     // Node lacks the syllables that Windows adds to EUC-KR, and reads the first byte of many as a control character.
     this.#forbidden = this.#decoder.encoding === "euc-kr" ? /[\0\x80-\x9f]/ : /\0/;
     this.#head = options.encoding === undefined ? undefined : [];
   }
 
   decode(chunk: Uint8Array, isLast: boolean): Result<string> {
+    if (this.#bigEndian !== undefined && chunk.length > 0) {
+      if (chunk[0] === 0xfe && (chunk[1] ?? 0xff) === 0xff) this.#decoder = this.#bigEndian;
+      this.#bigEndian = undefined;
+    }
     const { encoding } = this.#decoder;
     this.#head?.push(...chunk.subarray(0, MARK_BYTES_MAX - this.#head.length));
     for (const [marked, mark] of Object.entries(BYTE_ORDER_MARKS))
@@ -108,6 +118,7 @@ const CODE_PAGES: ReadonlyMap<string, string> = new Map([
 
 /** The standard name of an encoding, such as `windows-1251` for `CP1251`. Undefined if the host knows none of that name. */
 export function findEncoding(label: string): string | undefined {
+  if (/^(utf-?16|ucs-2|unicode)$/i.test(label)) return UTF_16;
   try {
     return new TextDecoder(CODE_PAGES.get(label.toLowerCase()) ?? label).encoding;
   } catch {

@@ -11,7 +11,8 @@ type Lines = ReadingChoice["lines"];
 /** What Excel and Windows save in each region. */
 const ENCODINGS: readonly (readonly [name: string, text: string])[] = [
   ["", "UTF-8"],
-  ["utf-16le", "UTF-16 LE (Unicode text)"],
+  ["utf-16", "UTF-16 (Unicode text)"],
+  ["utf-16le", "UTF-16 LE"],
   ["utf-16be", "UTF-16 BE"],
   ["windows-1252", "Western (Windows-1252)"],
   ["macintosh", "Western (Mac Roman)"],
