@@ -44,6 +44,8 @@ interface Wait {
 /** Bounds the cost of each wait for many tasks. A cycle through one of the others is found when fewer are left. */
 const AWAITED_MAX = 32;
 const KEPT_MAX = 20;
+/** A cycle that closes again within this time has only lost one of its tasks. */
+const REOPENED_US = 1_000;
 const MEMBERS_NAMED_MAX = 6;
 
 const findProcess = (nodes: readonly Node[], pid: Pid): Process | undefined => nodes[pid.node]?.find(pid);
@@ -229,7 +231,7 @@ export class DeadlockLog {
     // Several tasks of one process may each close such a cycle, and it closes one again whenever a result wakes it.
     const known = this.found.findLast(
       (one) =>
-        one.members.some(this.#isWaiting) &&
+        (one.members.some(this.#isWaiting) || nowUs - (one.endedUs ?? nowUs) <= REOPENED_US) &&
         one.members.some(({ pid }) => members.some((member) => member.pid === pid)) &&
         one.members.every(({ name }) => members.some((member) => member.name === name)),
     );

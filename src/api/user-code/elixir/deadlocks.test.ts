@@ -102,6 +102,19 @@ const CASES: readonly (readonly [what: string, code: string, sentence?: string])
     "Room.run(:a, fn -> Enum.to_list(Task.async_stream(1..9, &if(&1 == 1, do: Room.ping(:a), else: Process.sleep(&1)), timeout: :infinity, max_concurrency: 2)) end)",
     "a waits for Task.async_stream, which waits for Task, which calls a",
   ],
+  ...[
+    "max_concurrency: 1",
+    "max_concurrency: 2",
+    "max_concurrency: 4",
+    "max_concurrency: 2, ordered: false",
+  ].map(
+    (options) =>
+      [
+        `a stream that kills its stuck tasks, with ${options}`,
+        `Room.run(:a, fn -> Enum.to_list(Task.async_stream(1..4, fn _ -> Room.ping(:a) end, timeout: 50, on_timeout: :kill_task, ${options})) end)`,
+        "a waits for Task.async_stream, which waits for Task, which calls a",
+      ] as const,
+  ),
   [
     "an unordered stream that is cut short",
     "Room.run(:a, fn -> Enum.take(Task.async_stream(1..2, &if(&1 == 1, do: Room.ping(:a), else: Process.sleep(5)), ordered: false), 1) end)",
