@@ -70,6 +70,21 @@ const FILES = {
     use MABEAM.Simulation, nodes: 1
     def workload, do: Process.sleep(1000) && spawn(fn -> raise "oops" end) && workload()
   end`,
+  "loop.ex": `defmodule Job do
+    use GenServer
+    def start_link(_), do: GenServer.start_link(Job, nil, name: Job)
+    def init(_), do: {:ok, nil, 200}
+    def handle_info(:timeout, _),
+      do: if(Application.get_env(:p, :down), do: {:stop, :provider_down, nil}, else: {:noreply, nil, 200})
+  end
+  defmodule Sim do
+    use MABEAM.Simulation, nodes: 1
+    def children, do: [%{id: :jobs, start: {Supervisor, :start_link, [[Job], [strategy: :one_for_one, max_restarts: 99]]}}]
+    def fault_down, do: Application.put_env(:p, :down, true)
+    def cure_down, do: Application.put_env(:p, :down, false)
+  end`,
+  "loop.txt": "at 1.1 s: fault down for 2 s\nat 10.1 s: fault down",
+  "kills.txt": [1, 2, 3].map((seconds) => `at ${seconds} s: kill n1:Job`).join("\n"),
   "app.ex": `defmodule Sim do
     use MABEAM.Simulation, nodes: 2
     def unused, do: :net_kernel.allow([])
@@ -93,6 +108,13 @@ it.each([
   ["run app.ex --set edition=4", 0, "I am n1."],
   ["run app.ex --set join=seeded", 0, "n1 is connected to n2."],
   ["run crashing.ex --until 2500ms", 0, /passed, with 2 crashes that no fault caused\n {2}warning .*oops/],
+  [
+    "run loop.ex --faults loop.txt --until 11.1s --summary",
+    0,
+    /crash loop: Job crashed 10 times in 1\.8\ss\. It lasted until 3\.0 s\.\ncrash loop: Job has crashed 5 times in .* It goes on\./,
+  ],
+  ["run loop.ex --faults loop.txt --until 11s --summary --json", 0, /"crashLoops":.*"count": ?10/s],
+  ["run loop.ex --faults kills.txt --until 5s --summary", 0, /^(?!.*crash loop).*Job +<n1\.\d+> +3/s],
   ["campaign crashing.ex --seeds 1 --threads 1", 0, /oops.*\n.*0 failed, 1 passed with a warning/],
   ["run configured", 1, "it has 6 shards"],
   ["run misconfigured", 2, ":env must give each variable a string"],

@@ -1,5 +1,6 @@
 /** `run SCENARIO`: one run at full speed; prints its result, as text or JSON. */
 
+import type { CrashLoop } from "#analysis/incident/crash-loop.ts";
 import { outcomesOf } from "#analysis/run/input-outcomes.ts";
 import type { Run } from "#analysis/run/run.ts";
 import { isTrainingObjectiveBesideService } from "#analysis/trials/in-play.ts";
@@ -38,6 +39,7 @@ import {
   whyNoBestFixed,
   whyNotComparable,
 } from "./compare-untuned.ts";
+import { crashLoopLine, watchCrashLoops } from "./crash-loops.ts";
 import { printLog } from "./elixir-log.ts";
 import { failedGuessOf, failedGuessText } from "./failed-guess.ts";
 import {
@@ -154,6 +156,7 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const stream = flags.has("json") ? process.stderr : process.stdout;
   const write = (line: string): unknown => stream.write(line);
   const endLog = hasElixirLog(plan) ? await printLog(run, write, logLinesMax(flags)) : undefined;
+  const listLoops = plan.scenario.id === ELIXIR_APPLICATION ? watchCrashLoops(run) : () => [];
   const startedMs = performance.now();
   runPlan(run, plan);
   endLog?.();
@@ -168,18 +171,10 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const report = { ...result, ...(hashMatches === undefined ? {} : { hashMatchesJournal: hashMatches }) };
   const { world } = run;
   const hasSummary = asksForSummary(flags) || (plan.scenario.id === ELIXIR_APPLICATION && !flags.has("json"));
-  const hasScore =
-    !flags.has("json") &&
-    world.scenario.trainedModel !== undefined &&
-    Boolean(plan.parameters["data" satisfies keyof PlatformParameters]);
   const comparison = flags.has("compare-untuned")
     ? compareUntuned(run, plan, flags.has("best-fixed"))
     : undefined;
-  const read = tryReading(world, () => {
-    const summary = hasSummary || hasScore ? readObservedSummary(run) : undefined;
-    if (summary === undefined || flags.has("json")) return { summary };
-    return { lines: hasSummary ? summaryText(run, summary, flags) : tableResultLines(summary) };
-  });
+  const read = tryReading(world, () => readResults(run, flags, hasSummary, listLoops()));
   const outcomes = outcomesOf(run);
   const scripted = run.world.scenario.script?.length ?? 0;
   const text = {
@@ -215,6 +210,25 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   );
   if (violation !== undefined || text.isHashWrong) return 1;
   return reportUnfinished(text, flags.has("json")) || Number(text.isPlanMissed);
+}
+
+/** The summary as data for JSON, or else as lines. Without a summary, a run on a user's table still has its score. */
+function readResults(
+  run: Run,
+  flags: ReadonlySet<string>,
+  hasSummary: boolean,
+  crashLoops: readonly CrashLoop[],
+): { readonly summary?: unknown; readonly lines?: readonly string[] } {
+  const { scenario, parameters } = run.world;
+  const hasScore =
+    !flags.has("json") &&
+    scenario.trainedModel !== undefined &&
+    Boolean(parameters["data" satisfies keyof PlatformParameters]);
+  const summary = hasSummary || hasScore ? readObservedSummary(run) : undefined;
+  if (summary === undefined) return {};
+  if (flags.has("json")) return { summary: crashLoops.length > 0 ? { crashLoops, ...summary } : summary };
+  const lines = hasSummary ? summaryText(run, summary, flags) : tableResultLines(summary);
+  return { lines: [...crashLoops.map(crashLoopLine), ...lines] };
 }
 
 /** The exit code of a run without a violation. JSON has no verdict, so the reasons then go to standard error. */

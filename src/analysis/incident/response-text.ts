@@ -4,6 +4,7 @@ import { listed, nodeName, pluralize } from "#beam/base/index.ts";
 import { failedRestartText } from "../crash/failed-restart.ts";
 import { formatCount, formatRoundedDuration } from "../figures/numbers.ts";
 import { variableTitle, withCapitalArticle } from "../narration/variable-wording.ts";
+import type { CrashLoop } from "./crash-loop.ts";
 import { type Decision, findResponse, type Incident, type Response, type ResponseOf } from "./incident.ts";
 import { describeSteps } from "./team-text.ts";
 import { nodesText, settingsText, shortValue } from "./words.ts";
@@ -47,9 +48,7 @@ export function responseSentences(response: Response, incident: Incident): reado
     case "restart":
       return restartSentences(response, incident);
     case "crash_loop":
-      return [
-        `${response.process} ${atUs === null ? "has crashed" : "crashed"} ${formatCount(response.count)} times in ${formatRoundedDuration(response.durationUs)}.`,
-      ];
+      return [describeCrashLoop(response)];
     case "dependants":
       if (atUs !== null && response.processes.length > 0 && response.processes.length <= NAMED_MAX)
         return [`${listed(response.processes)} restarted with it.`];
@@ -179,4 +178,8 @@ function reasonSentences({ decidedBy, tally, limit }: Decision): readonly string
     case "protocol":
       return tally ? [`The vote was ${tally.for} for, ${tally.against} against.`] : [];
   }
+}
+
+export function describeCrashLoop({ process, atUs, count, durationUs }: CrashLoop): string {
+  return `${process} ${atUs === null ? "has crashed" : "crashed"} ${formatCount(count)} times in ${formatRoundedDuration(durationUs)}.`;
 }
