@@ -224,7 +224,9 @@ function restart(aftermath: Aftermath): Step {
   if (event !== undefined) return [{ ...response, atUs: event.atUs }];
   // A process that traps exits survives the signal.
   const isAlive = !isHang && !note.killed && findProcess(run.world, note.pid ?? "") !== undefined;
-  const isReplaced = endedUs !== Infinity && (isHang || endedUs > atUs || note.killed?.name != null);
+  const isReplaced =
+    aftermath.replacedUs !== undefined ||
+    (endedUs !== Infinity && (isHang || endedUs > atUs || note.killed?.name != null));
   if (isAlive || isReplaced) return undefined;
   const isNoticed = eventsNamed(events, "health.changed").some(
     ({ data }) => data.service === process && data.status === "unhealthy",

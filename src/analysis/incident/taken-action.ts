@@ -146,11 +146,10 @@ function findEnd({ world }: Run, action: Known, [lostNode]: readonly number[]): 
   }
   const node = nodeOfProcess(action);
   const downUs = after.find(({ nodes }) => nodes[node] === "down")?.atUs ?? Infinity;
-  const replacedUs = Math.min(findRestart(action)?.atUs ?? Infinity, downUs);
+  const replacedUs = Math.min(findRestart(action)?.atUs ?? action.replacedUs ?? Infinity, downUs);
   if (replacedUs !== Infinity) return endAt(replacedUs, endedBy);
   if (effect === "hang") return recorded;
-  // A process without a restart event may have come back with its supervisor, so its name decides. The fault of an unnamed one ends
-  // at once.
+  // Something other than a supervisor may have started it again, so its name decides. The fault of an unnamed one ends at once.
   const name = note.killed?.name ?? (note.placed.has(note.processLabel ?? "") ? note.processLabel : null);
   return endAt(name == null || world.nodes[node]?.names.has(name) ? atUs : Infinity);
 }

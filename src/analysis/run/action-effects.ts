@@ -5,10 +5,11 @@
  * Invariant: bounded; the earliest events are kept, so that a response keeps its time.
  */
 
-import type { EventName, Node } from "#beam/kernel/index.ts";
+import { type EventName, formatTerm, type Node } from "#beam/kernel/index.ts";
 import { tryReading } from "#beam/world/console-errors.ts";
 import type { DomainEvent } from "#beam/world/domain-log.ts";
 import type { ActionSpec } from "#beam/world/faults/action-spec.ts";
+import { findProcess } from "#beam/world/find-process.ts";
 import type { Messages } from "#beam/world/messages.ts";
 import type { World } from "#beam/world/world.ts";
 import type { TelemetrySample } from "#mabeam/platform/index.ts";
@@ -37,6 +38,8 @@ export interface ActionEffects {
   readonly events: readonly DomainEvent[];
   /** The crashes of supervised processes up to the next action. Unlike the events, they are all counted. */
   readonly crashes?: readonly CrashCount[];
+  /** When a supervisor started the successor of the process that it killed. A child that returns with its supervisor has no restart event. */
+  readonly replacedUs?: number;
   /** Present for an action that may lower the score, such as a change of the data, and null until an agent has been validated. */
   readonly dip?: Dip | null;
   /** What its feature said of it when the next input came, or at the last whole second if that was not final. */
@@ -106,6 +109,24 @@ export function withOutcomes(
     // An outcome that was awaited is dated by the first look that finds it final, unless it has its own time.
     const atUs = outcome.atUs ?? (one.outcome?.pending ? world.nowUs : one.note.record.atUs);
     return updated.with(at, { ...one, outcome: { ...outcome, atUs } });
+  }, all);
+}
+
+/** Notes the kills whose process the started child replaces: it has the same name, or the same id under a new supervisor. */
+export function withSuccessor(
+  all: readonly ActionEffects[],
+  { node, atUs, data }: DomainEvent<"otp.child_started">,
+  world: World,
+): readonly ActionEffects[] {
+  return all.reduce((updated, one, at) => {
+    const { killed, pid } = one.note;
+    if (killed?.node !== node || one.replacedUs !== undefined || String(data.pid) === pid) return updated;
+    const { name, child } = killed;
+    const isSuccessor =
+      name === null
+        ? child?.id === formatTerm(data.id) && findProcess(world, child.supervisor) === undefined
+        : world.nodes[node]?.names.get(name) === data.pid;
+    return isSuccessor ? updated.with(at, { ...one, replacedUs: atUs }) : updated;
   }, all);
 }
 

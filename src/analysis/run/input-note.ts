@@ -1,6 +1,6 @@
 /** The state at the moment an input took effect, recorded to describe its outcome later. */
 
-import type { Process } from "#beam/kernel/index.ts";
+import { formatTerm, type Process } from "#beam/kernel/index.ts";
 import { consoleSessionOf } from "#beam/world/console.ts";
 import { findProcess } from "#beam/world/find-process.ts";
 import type { InputRecord } from "#beam/world/input.ts";
@@ -25,6 +25,8 @@ export interface KillNote {
   /** Its registered name, and its path in the supervision tree. */
   readonly name: string | null;
   readonly path: string | null;
+  /** Its child id and the pid of its supervisor. Absent if it has no id. */
+  readonly child?: { readonly id: string; readonly supervisor: string };
   /** The first of the processes that are linked to it or monitor it. */
   readonly noticed: readonly { readonly pid: string; readonly label: string }[];
 }
@@ -110,8 +112,10 @@ function noteKill(world: World, process: Process): KillNote {
     const other = world.nodes[pid.node]?.find(pid);
     return other === undefined ? [] : { pid: pid.toString(), label: other.name ?? other.label };
   });
-  const path = rowOf(world, process)?.path ?? null;
-  return { node: process.pid.node, name: process.name ?? null, path, noticed };
+  const row = rowOf(world, process);
+  const id = row?.child?.id ?? "undefined";
+  const child = id !== "undefined" && { child: { id: formatTerm(id), supervisor: String(process.parent) } };
+  return { node: process.pid.node, name: process.name ?? null, path: row?.path ?? null, noticed, ...child };
 }
 
 function rowOf(world: World, process: Process): TreeRow | undefined {

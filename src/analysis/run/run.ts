@@ -27,7 +27,7 @@ import { type MetricReading, mergeMetrics, readMetrics, totalsOf } from "#founda
 import { CrashLog } from "../crash/crash-log.ts";
 import type { Fault } from "../faults/fault.ts";
 import { FaultLog } from "../faults/fault-log.ts";
-import { type ActionEffects, withAction, withEffect, withOutcomes } from "./action-effects.ts";
+import { type ActionEffects, withAction, withEffect, withOutcomes, withSuccessor } from "./action-effects.ts";
 import { type Election, withElection } from "./elections.ts";
 import { InputEffects } from "./input-effects.ts";
 import { type InputNote, noteInput, type SkippedInput } from "./input-note.ts";
@@ -380,8 +380,10 @@ export class Run {
     this.#names?.addEvent(event);
     this.elections = withElection(this.elections, event, this.world);
     this.#inputEffects.add(event);
-    this.scoreboard.add(event);
+    this.scoreboard.add(event, this.world.nodes[event.node]?.consoleActor);
     this.actionEffects = withEffect(this.actionEffects, event, this.scoreboard);
+    if (event.name === "otp.child_started")
+      this.actionEffects = withSuccessor(this.actionEffects, event, this.world);
     this.crashes.recordEvent(event);
     if (event.name === CONSOLE_EVENT) this.onConsoleEvent?.();
     this.onDomainEvent?.(event);

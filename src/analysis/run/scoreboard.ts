@@ -5,6 +5,7 @@
  * Invariant: what it holds is replaced, never changed, so that a capture is a handful of references.
  */
 
+import { type ConsoleOrigin, findConsoleOrigin, type Pid } from "#beam/kernel/index.ts";
 import type { DomainEvent } from "#beam/world/domain-log.ts";
 import { numberOf, textOf } from "../narration/facts.ts";
 
@@ -29,11 +30,14 @@ export interface Activation {
   readonly number: number;
 }
 
+/** `origin` is present if a console's process has asked for it. */
+export type Write = DomainEvent<"config.updated"> & { readonly origin: ConsoleOrigin | undefined };
+
 export interface ScoreboardCapture {
   readonly accuracy: ReadonlyMap<string, number>;
   readonly proposals: ReadonlyMap<string, ProposalTimes>;
   readonly activations: readonly Activation[];
-  readonly writes: readonly DomainEvent<"config.updated">[];
+  readonly writes: readonly Write[];
 }
 
 /** Limit for each of proposals, activations and writes. It exceeds what the replicated state keeps, so all shown have times. */
@@ -73,14 +77,16 @@ export class Scoreboard {
     this.#writes = writes;
   }
 
-  add(event: DomainEvent): void {
+  add(event: DomainEvent, consoleActor?: Pid): void {
     switch (event.name) {
       case "agent.evaluated":
         this.#accuracy = new Map(this.#accuracy).set(textOf(event, "agent"), numberOf(event, "accuracy"));
         return;
-      case "config.updated":
-        this.#writes = [...this.#writes.slice(1 - KEPT_MAX), event];
+      case "config.updated": {
+        const origin = consoleActor && findConsoleOrigin(consoleActor, event.atUs);
+        this.#writes = [...this.#writes.slice(1 - KEPT_MAX), { ...event, origin }];
         return;
+      }
       case "variables.proposal_opened":
         this.#setProposal(textOf(event, "proposal"), {
           openedAtUs: event.atUs,

@@ -1,6 +1,7 @@
 /** Finds out whether somebody besides the tuner has set a live variable, so that a verdict gives the run to whoever did. */
 
-import { needsConsole } from "#beam/world/console.ts";
+import { findConsoleOrigin, type Pid } from "#beam/kernel/index.ts";
+import { needsConsole, PROPOSER_LOG } from "#beam/world/console.ts";
 import type { Action } from "#beam/world/faults/action.ts";
 import type { InputRecord } from "#beam/world/input.ts";
 import {
@@ -19,6 +20,7 @@ import { type InputNote, isScripted } from "../run/input-note.ts";
 import { outcomesOf } from "../run/input-outcomes.ts";
 import { isYourProposal } from "../run/proposers.ts";
 import type { Run } from "../run/run.ts";
+import type { Write } from "../run/scoreboard.ts";
 import type { Intervention } from "./verdict.ts";
 
 interface LiveVariable {
@@ -55,32 +57,63 @@ export function listInterveningEntries(run: Run): readonly InputRecord[] {
   const asked = [...proposals.values()].flatMap(({ opened }) =>
     field(opened, "proposer") === "person" ? opened : [],
   );
-  const entries = listLiveVariables(run).flatMap((variable) =>
-    [
-      ...writes.filter((write) => field(write, "path") === variable.setting),
-      ...asked.filter((opened) => textOf(opened, "variable").split(", ").includes(variable.name)),
-    ].flatMap(({ atUs }) => findEntryBehind(run, variable, atUs)?.record ?? []),
-  );
-  return [...new Set(entries)];
+  const entries = listLiveVariables(run).flatMap((variable) => [
+    ...writes
+      .filter((write) => field(write, "path") === variable.setting)
+      .map((write) => findWriter(run, variable, write)),
+    ...asked
+      .filter((opened) => textOf(opened, "variable").split(", ").includes(variable.name))
+      .map(({ atUs }) => findProposer(run, variable, atUs)),
+  ]);
+  return [...new Set(entries.flatMap((entry) => entry?.record ?? []))];
 }
 
-/** The console entry that was running when the variable was changed, unless a later input has asked for the change. */
-function findEntryBehind(run: Run, variable: LiveVariable, changedUs: number): InputNote | undefined {
-  const running = listRunningEntries(run.world.nodes, changedUs);
-  const cause = run.notes.findLast(({ record: { action, atUs } }) =>
-    action.kind === "console"
-      ? running.some(
-          (entry) => entry.node === action.target && entry.text === action.text && atUs <= entry.atUs,
-        )
-      : atUs <= changedUs && changesFactor(action, variable),
+/** The input of the entry that a console was evaluating. Without a node, any console counts. */
+function findEntry(run: Run, { node, atUs }: { node?: number; atUs: number }): InputNote | undefined {
+  const running = listRunningEntries(
+    run.world.nodes.filter(({ index }) => index === (node ?? index)),
+    atUs,
   );
-  return cause?.record.action.kind === "console" ? cause : undefined;
+  return run.notes.findLast(
+    ({ record: { action, atUs: givenUs } }) =>
+      action.kind === "console" &&
+      running.some((one) => one.node === action.target && one.text === action.text && givenUs <= one.atUs),
+  );
+}
+
+/** Whether an input has asked for a change of the variable between these times. */
+function isRequested({ notes }: Run, variable: LiveVariable, fromUs: number, toUs: number): boolean {
+  return notes.some(
+    ({ record: { action, atUs } }) => fromUs <= atUs && atUs <= toUs && changesFactor(action, variable),
+  );
+}
+
+/** A write may also come through a process of the application, and then belongs to an entry that waits for it. */
+function findWriter(run: Run, variable: LiveVariable, { origin, atUs }: Write): InputNote | undefined {
+  const starter = origin && findEntry(run, origin);
+  if (starter !== undefined) return starter;
+  const entry = findEntry(run, { atUs });
+  return entry && !isRequested(run, variable, entry.record.atUs, atUs) ? entry : undefined;
+}
+
+/** The entry whose code last asked for a proposal before one was opened, unless a later input has asked too. */
+function findProposer(run: Run, variable: LiveVariable, openedUs: number): InputNote | undefined {
+  const [newest] = run.world.nodes
+    .flatMap((node) => [...(node.observations.read()[PROPOSER_LOG.name] ?? [])])
+    .flatMap(([atUs, facts]) =>
+      (facts as [string, Pid][]).flatMap(([name, pid]) =>
+        name === variable.name && atUs <= openedUs ? { atUs, pid } : [],
+      ),
+    )
+    .sort((a, b) => b.atUs - a.atUs);
+  if (newest === undefined || isRequested(run, variable, newest.atUs, openedUs)) return undefined;
+  return findEntry(run, findConsoleOrigin(newest.pid, newest.atUs));
 }
 
 /** The writes of the variable's setting that came from the console. */
 function listWritten(run: Run, variable: LiveVariable): readonly Intervention[] {
   return run.scoreboard.writes.flatMap((write) => {
-    const entry = field(write, "path") === variable.setting && findEntryBehind(run, variable, write.atUs);
+    const entry = field(write, "path") === variable.setting && findWriter(run, variable, write);
     if (!entry) return [];
     return {
       kind: "set_config",

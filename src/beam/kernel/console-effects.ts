@@ -12,8 +12,14 @@ import type { Process } from "./process.ts";
 import type { Table } from "./table.ts";
 import { isTagged, type Pid, type Term } from "./term.ts";
 
+/** The node of a console, and a time at which it was evaluating an entry. */
+export interface ConsoleOrigin {
+  readonly node: number;
+  readonly atUs: number;
+}
+
 /** A pid is marked when it is made, and keeps its identity in snapshots and on other nodes, so this needs no rewinding. */
-const CONSOLE_PIDS = new WeakSet<Pid>();
+const CONSOLE_PIDS = new WeakMap<Pid, ConsoleOrigin | undefined>();
 
 /** The server through which other nodes spawn processes. It keeps nothing of a request. */
 export const REX = "rex";
@@ -32,15 +38,21 @@ export function isConsoleProcess(pid: Pid | undefined): boolean {
   return pid !== undefined && CONSOLE_PIDS.has(pid);
 }
 
-export function markConsoleProcess(pid: Pid): void {
-  CONSOLE_PIDS.add(pid);
+/** A console's own server and evaluator have no origin, because they serve every entry. */
+export function markConsoleProcess(pid: Pid, origin?: ConsoleOrigin): void {
+  CONSOLE_PIDS.set(pid, origin);
+}
+
+/** Identifies the entry behind what a console's process does at that time: the one that started it or its ancestor. */
+export function findConsoleOrigin(pid: Pid, atUs: number): ConsoleOrigin {
+  return CONSOLE_PIDS.get(pid) ?? { node: pid.node, atUs };
 }
 
 /** To be called before each turn on a node that `hasConsole`. */
 export function noteTurn(node: Node, process: Process, from: Pid | undefined, message: Term): void {
   const isOwn = isConsoleProcess(process.pid);
-  node.isConsoleTurn = isOwn || isConsoleProcess(from);
-  if (isOwn || !node.isConsoleTurn || process.name === REX) return;
+  node.consoleActor = isOwn ? process.pid : isConsoleProcess(from) ? from : undefined;
+  if (isOwn || node.consoleActor === undefined || process.name === REX) return;
   if (!isQuery(message)) node.isChangedByConsole = true;
 }
 

@@ -26,6 +26,8 @@ export interface SpawnOptions {
   readonly limits?: Limits | undefined;
   /** Virtual time each handled message takes; the node's default otherwise. */
   readonly costUs?: number | undefined;
+  /** Whether the spawning process can read the new one's effects, as its own item `traced_effects` of `processInfo`. */
+  readonly isTraced?: boolean;
 }
 
 export type RegisteredName = {

@@ -31,7 +31,13 @@ export {
   withFallback,
   work,
 } from "./code.ts";
-export { isConsoleProcess, markConsoleProcess, REX } from "./console-effects.ts";
+export {
+  type ConsoleOrigin,
+  findConsoleOrigin,
+  isConsoleProcess,
+  markConsoleProcess,
+  REX,
+} from "./console-effects.ts";
 export type { Context, SpawnOptions } from "./context.ts";
 export { DAMAGED, isDamaged } from "./damaged.ts";
 export { fillBottomUp, isStackOverflow } from "./deep-terms.ts";

@@ -6,8 +6,9 @@
  */
 
 import type { Mfa } from "./code.ts";
-import { markConsoleProcess } from "./console-effects.ts";
+import { findConsoleOrigin, markConsoleProcess } from "./console-effects.ts";
 import type { SpawnOptions } from "./context.ts";
+import { startEffectTrace } from "./effect-trace.ts";
 import { Frame } from "./frame.ts";
 import type { Node } from "./node.ts";
 import { Process, STATUS } from "./process.ts";
@@ -26,7 +27,9 @@ export function spawnProcess(node: Node, mfa: Mfa, options: SpawnOptions | undef
   const own = options?.label === undefined ? entry : node.entries.labelled(entry, options.label);
   const process = new Process(new Pid(node.index, ++node.serial, slot), parent, own, node.nowUs);
   process.frame = new Frame(entry, mfa[2]);
-  if (node.isConsoleTurn === true && current !== undefined) markConsoleProcess(process.pid);
+  if (node.consoleActor !== undefined && current !== undefined)
+    markConsoleProcess(process.pid, findConsoleOrigin(node.consoleActor, node.nowUs));
+  if (options?.isTraced === true && parent !== undefined) startEffectTrace(node, parent, process.pid);
   node.slots[slot] = process;
   node.processCount++;
   node.dirtyProcesses.note(slot);

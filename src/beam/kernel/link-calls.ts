@@ -203,7 +203,7 @@ export function register(node: Node, name: string, pid: Pid): void {
 }
 
 export function unregister(node: Node, name: string): void {
-  if (node.isConsoleTurn) noteChangeOf(node, name);
+  if (node.consoleActor !== undefined) noteChangeOf(node, name);
   const pid = node.names.get(name) ?? refuseName(node, name);
   const process = node.find(pid);
   node.names.delete(name);

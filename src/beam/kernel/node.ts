@@ -19,6 +19,7 @@ import { type Clock, localTimeUs } from "./clock.ts";
 import type { Code, Mfa } from "./code.ts";
 import { DirtyProcesses } from "./dirty-processes.ts";
 import { Disk } from "./disk.ts";
+import { type EffectTrace, traceEvent } from "./effect-trace.ts";
 import { Entries } from "./entries.ts";
 import type { ArmedFault } from "./fault-points.ts";
 import type { Frame } from "./frame.ts";
@@ -130,8 +131,11 @@ export class Node {
 
   /** Whether any console of the world has had an entry. For these three fields, see `console-effects.ts`. */
   hasConsole = false;
-  isConsoleTurn = false;
+  /** The console's process whose turn it is, or whose message is being handled. */
+  consoleActor: Pid | undefined = undefined;
   isChangedByConsole = false;
+  /** Undefined while nothing is traced, so that a turn needs only one comparison. */
+  effectTraces: readonly EffectTrace[] | undefined = undefined;
 
   /** The process that ran, or is running, in the newest event. No other process's state changed in that event. */
   ran: Process | undefined = undefined;
@@ -257,7 +261,7 @@ export class Node {
     causeSeq: number,
     payload: Term,
   ): number {
-    return this.trace.record(
+    const seq = this.trace.record(
       kind,
       actor === undefined ? 0 : actor.pid.serial,
       peer === undefined ? this.index : peer.node,
@@ -266,6 +270,8 @@ export class Node {
       causeSeq,
       payload,
     );
+    if (this.effectTraces !== undefined) traceEvent(this, actor, causeNode, causeSeq);
+    return seq;
   }
 
   /** Sends a signal on behalf of the running process, or, when it has spent time, keeps it until that has passed. */

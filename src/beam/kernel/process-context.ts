@@ -306,7 +306,7 @@ function writeOrRaise(node: Node, key: string, value: Term, isDelete: boolean): 
   }
   const refusal = node.disk.refusal(isDelete);
   if (refusal === undefined) {
-    if (node.isConsoleTurn === true) node.isChangedByConsole = true;
+    if (node.consoleActor !== undefined) node.isChangedByConsole = true;
     writeToDisk(node, key, value, isDelete);
     return;
   }

@@ -1,6 +1,7 @@
 /** What one process may learn about another of its node (erlang:process_info/2). */
 
 import { assert } from "../base/index.ts";
+import { listEffects } from "./effect-trace.ts";
 import { findWaitingPlace } from "./frame.ts";
 import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
@@ -36,8 +37,8 @@ const ITEMS = {
     EMPTY_PROCESS_BYTES + stateBytes([process.state, process.frame?.input, messagesOf(process)]),
   /** Its turns so far. */
   reductions: (process) => process.handled,
-  /** The state of its loop. Undefined while it is blocked in a handler or a function. */
-  state: ({ frame, state }) => (frame === undefined ? state : undefined),
+  /** The effects of the last process that it has spawned with `isTraced`. */
+  traced_effects: ({ pid }, node) => listEffects(node, pid),
   /** The function that it was spawned with or has last become, with its arguments. Null in a loop. */
   entry: ({ frame }) =>
     frame?.entry === undefined ? null : [frame.entry.module, frame.entry.fn, frame.input],

@@ -33,6 +33,7 @@ export interface NodeSnapshot {
   readonly paused: boolean;
   readonly hasConsole: boolean;
   readonly isChangedByConsole: boolean;
+  readonly effectTraces: Node["effectTraces"];
   readonly initPid: Pid | undefined;
   readonly slots: readonly (Process | undefined)[];
   readonly freeSlots: readonly number[];
@@ -88,6 +89,7 @@ export function takeSnapshot(node: Node): NodeSnapshot {
     paused: node.paused,
     hasConsole: node.hasConsole,
     isChangedByConsole: node.isChangedByConsole,
+    effectTraces: node.effectTraces,
     initPid: node.initPid,
     slots: node.slots.map((process) => (process === undefined ? undefined : copyProcess(process))),
     freeSlots: node.freeSlots.slice(),
@@ -126,7 +128,8 @@ export function restoreSnapshot(node: Node, snapshot: NodeSnapshot, knownSeq = s
   node.paused = snapshot.paused;
   node.hasConsole = snapshot.hasConsole;
   node.isChangedByConsole = snapshot.isChangedByConsole;
-  node.isConsoleTurn = false;
+  node.consoleActor = undefined;
+  node.effectTraces = snapshot.effectTraces;
   node.initPid = snapshot.initPid;
   node.halting = false;
   node.ran = undefined;

@@ -15,6 +15,7 @@ import {
 } from "./activation.ts";
 import { finishSync } from "./barrier.ts";
 import { noteTurn } from "./console-effects.ts";
+import { traceEvent, traceTurn } from "./effect-trace.ts";
 import { type Later, TIMER } from "./later.ts";
 import { release } from "./lifecycle.ts";
 import type { Node } from "./node.ts";
@@ -81,6 +82,10 @@ export function stepNode(node: Node): boolean {
       const { serial } = process.pid;
       const seq = node.trace.record(EVENT_KIND.message, serial, peerNode, peer, causeNode, causeSeq, body);
       if (node.hasConsole === true) noteTurn(node, process, from, body);
+      if (node.effectTraces !== undefined) {
+        traceEvent(node, process, causeNode, causeSeq);
+        traceTurn(node, process, seq);
+      }
       openTurn(node, process, seq);
       try {
         if (frame === undefined) runHandler(node, process, body);

@@ -2,6 +2,7 @@
 
 import { noteTableWrite } from "./console-effects.ts";
 import type { TableOptions } from "./context.ts";
+import { traceTableWrite } from "./effect-trace.ts";
 import type { Node } from "./node.ts";
 import type { Process } from "./process.ts";
 import { Rows } from "./rows.ts";
@@ -82,6 +83,7 @@ export function writable(node: Node, process: Process, name: string): Table {
   const table = readable(node, name);
   if (table.owner !== process.pid && table.access === "protected")
     refuse(node, "badarg", `only its owner may write to the table "${name}"`);
-  if (node.isConsoleTurn === true) noteTableWrite(node, table);
+  if (node.consoleActor !== undefined) noteTableWrite(node, table);
+  if (node.effectTraces !== undefined) traceTableWrite(node, table);
   return table;
 }

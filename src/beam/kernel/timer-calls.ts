@@ -31,7 +31,7 @@ export function startTimer(node: Node, us: number, to: Pid | string, message: Te
 function newTimer(node: Node, us: number, to: Pid | string): Ref {
   if (!(us >= 0) || (typeof to !== "string" && to.node !== node.index)) refuse(node, "badarg");
   assert(Number.isSafeInteger(us), "a timer takes a whole number of µs");
-  if (node.isConsoleTurn === true) noteChangeOf(node, to);
+  if (node.consoleActor !== undefined) noteChangeOf(node, to);
   const localUs = timedUs(node, node.running, us);
   const delayUs = node.clock === undefined ? localUs : trueDelayUs(node.clock, localUs);
   const handle = node.at(delayUs + node.spentUs, TIMED_CLASS.timer, TIMER);

@@ -19,6 +19,7 @@ import {
   TIMEOUT,
 } from "./code.ts";
 import { noteTurn } from "./console-effects.ts";
+import { traceTurn } from "./effect-trace.ts";
 import { enter, Frame, rebuildFrame } from "./frame.ts";
 import { terminate } from "./lifecycle.ts";
 import { restIfSpent } from "./limit-check.ts";
@@ -43,7 +44,9 @@ export function turn(
 ): void {
   const { frame } = process;
   if (node.hasConsole === true) noteTurn(node, process, from, body);
-  openTurn(node, process, node.record(kind, process, from, causeNode, causeSeq, body));
+  const seq = node.record(kind, process, from, causeNode, causeSeq, body);
+  if (node.effectTraces !== undefined) traceTurn(node, process, seq);
+  openTurn(node, process, seq);
   try {
     if (frame === undefined) runHandler(node, process, body);
     else if (frame.started === false) begin(node, process, frame);

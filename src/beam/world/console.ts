@@ -79,6 +79,8 @@ export const OUTPUT_LOG: ObservationLog = { name: "console output", keysKept: 30
 export const REMARK_LOG: ObservationLog = { name: "console remarks", keysKept: 100 };
 /** The ids of the console's proposals that the agents have rejected. Filed by time. */
 export const REJECTION_LOG: ObservationLog = { name: "console rejections", keysKept: 20 };
+/** `[variable, pid]` for each proposal that Elixir code has asked for. Filed by time. */
+export const PROPOSER_LOG: ObservationLog = { name: "console proposers", keysKept: 256 };
 
 /** What a notebook's cell takes from earlier cells, and gives to later ones: variables, modules, and aliases and imports. */
 export type CellDependencies = {

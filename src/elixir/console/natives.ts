@@ -197,8 +197,11 @@ export function consoleNatives(parse: Parse): NativeModule {
       },
       "modules_of_file/1": (name) => modulesOfFile(context(), textOf(name as Binary)),
       /** Its turns cost no time, so that its signals leave at once, as those of a script do. */
-      "spawn_evaluator/1": (fun) =>
-        context().spawn(spawnable(fun, []), { link: true, label: EVALUATOR_LABEL, costUs: 0 }),
+      "spawn_evaluator/1": (fun) => {
+        const pid = context().spawn(spawnable(fun, []), { link: true, label: EVALUATOR_LABEL, costUs: 0 });
+        markConsoleProcess(pid);
+        return pid;
+      },
       "compile/3": (number, text, entryContext) => {
         if (typeof text === "number") return findScript(context(), text);
         const [variables, after] = entryContext as EntryContext;

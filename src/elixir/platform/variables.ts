@@ -17,7 +17,7 @@
 
 import { nodeName } from "#beam/base/index.ts";
 import { type Blocking, type Context, receiveWithin, type Term } from "#beam/kernel/index.ts";
-import { REJECTION_LOG } from "#beam/world/console.ts";
+import { PROPOSER_LOG, REJECTION_LOG } from "#beam/world/console.ts";
 import {
   DECISION_TIMEOUT_MAX_US,
   DECISION_TIMEOUT_US,
@@ -107,6 +107,7 @@ function* waitWhile(ctx: Context, untilUs: number, test: (view: VariablesState) 
 function* decide(ctx: Context, name: string, value: Term, deadlineUs: number): Blocking<Term> {
   yield* waitWhile(ctx, deadlineUs, (view) => hasAgentsProposal(view, name));
   const { opened } = localView(ctx);
+  ctx.observe(PROPOSER_LOG, "now", [name, ctx.self]);
   const ended = yield* proposeAndAwait(
     ctx,
     { variable: name, value },

@@ -1,8 +1,7 @@
 /** Runs Elixir code beside a run, for invariants and for printing. It has no process, so it cannot change the run. */
 
-import { createLanes, lanesToHex } from "#beam/base/index.ts";
-import { type Context, isConsoleProcess, mixTerm, type Pid, type Term } from "#beam/kernel/index.ts";
-import { stateIn } from "#beam/otp/index.ts";
+import { type Context, isConsoleProcess, type Pid, type Term } from "#beam/kernel/index.ts";
+import { sameTerm, stateIn } from "#beam/otp/index.ts";
 import { recordApplicationExit } from "#beam/world/application-exits.ts";
 import { reportDone, reportRefused } from "#beam/world/outcomes.ts";
 import { isRuntimeProcess } from "#beam/world/process-name.ts";
@@ -12,6 +11,7 @@ import { context, raiseMessage } from "../runtime/errors.ts";
 import { atCompileTime, callNow, ELIXIR } from "../runtime/execution.ts";
 import { activate, type Program } from "../runtime/modules.ts";
 import { COMPILE_TIME_OUTPUT } from "../runtime/output.ts";
+import { spawnable } from "../runtime/processes.ts";
 import { describeUnsupported, refusingUnsupported } from "../runtime/unsupported.ts";
 import { textOf } from "../terms/binaries.ts";
 import type { Binary, Tuple } from "../terms/kinds.ts";
@@ -55,13 +55,13 @@ function isOfProgram(ctx: Context, pid: Pid): boolean {
   return !isRuntimeProcess({ name: name ?? undefined, label });
 }
 
-/** Changes with a server's state. Other processes keep their state on the stack, so each of their turns counts as a change. */
-function digestState(ctx: Context, pid: Pid): Term {
-  const state = ctx.processInfo(pid, "state");
-  if (state === undefined) return ctx.processInfo(pid, "reductions") ?? null;
-  const lanes = createLanes();
-  mixTerm(lanes, stateIn(state));
-  return lanesToHex(lanes);
+/** The processes that the caller's traced process has changed. */
+function listChanged(ctx: Context): readonly Pid[] {
+  const effects = ctx.processInfo(ctx.self, "traced_effects") as readonly (readonly [Pid, Term?, Term?])[];
+  const changed = effects.filter(
+    (effect) => effect.length === 1 || !sameTerm(stateIn(effect[1]), stateIn(effect[2])),
+  );
+  return [...new Set(changed.map(([pid]) => pid))];
 }
 
 export const OBSERVER_MODULE: NativeModule = {
@@ -83,7 +83,8 @@ export const OBSERVER_MODULE: NativeModule = {
       const ctx = context();
       return listOf(ctx.processes().filter((pid) => isOfProgram(ctx, pid)));
     },
-    "state_digest/1": (pid) => digestState(context(), pid as Pid),
+    "spawn_traced/1": (fun) => context().spawn(spawnable(fun, []), { isTraced: true }),
+    "changed_processes/0": () => listOf(listChanged(context())),
     "report/2": (inputSeq, refusal) => {
       if (refusal === null) reportDone(context(), inputSeq as number);
       else reportRefused(context(), inputSeq as number, textOf(refusal as Binary));

@@ -8,7 +8,7 @@
  * |---|---|
  * | There is no cure. | The fault is over at once, as a kill is. |
  * | The application is still starting. | The function is called when it has started. |
- * | A process is restarted that held the fault: its state or its public ETS table changed while the function ran. | The function is called again on that node. |
+ * | A process is restarted that held the fault: the function changed its state or an ETS table of its own, also through other processes. | The function is called again on that node. |
  * | A node starts while the fault lasts. | The function is called there too. |
  * | The function does not return. | It runs until the cure, which stops its process first. |
  * | The function raises or exits. | The error is logged. If it fails on all nodes, the action is refused. Unless another fault came first, it also breaks `application_runs`. |

@@ -100,9 +100,21 @@ defmodule Poller do
   def init(_), do: {:ok, nil, 5}
   def handle_info(:timeout, state), do: {:noreply, state, 5}
 end
+defmodule Busy do
+  use GenServer
+  def start_link(_), do: GenServer.start_link(Busy, nil, name: Busy)
+  def init(_), do: (:ets.new(:counts, [:public, :named_table]); :timer.send_interval(1, :tick); {:ok, 0})
+  def handle_info(:tick, n), do: (:ets.insert(:counts, {:n, n}); Process.put(:n, n); {:noreply, n + 1})
+  def handle_call(:get, _, n), do: {:reply, n, n}
+  def handle_cast(message, n), do: (GenServer.cast(Db, message); {:noreply, n})
+end
 defmodule Sim do
   use MABEAM.Simulation, nodes: 1
-  def children, do: [Db, Front, Poller]
+  def children, do: [Db, Front, Poller, Busy]
+  def fault_asking, do: (GenServer.call(Busy, :get); Process.sleep(5); GenServer.cast(Busy, {:add, 1}))
+  def cure_asking, do: GenServer.cast(Db, {:add, -1})
+  def fault_task, do: Task.await(Task.async(fn -> Process.sleep(30); GenServer.cast(Db, {:add, 1}) end))
+  def cure_task, do: GenServer.cast(Db, {:add, -1})
   def workload, do: (Process.sleep(1000); IO.puts(GenServer.call(Db, :get)); workload())
   def fault_cast, do: GenServer.cast(Db, {:add, 1})
   def cure_cast, do: GenServer.cast(Db, {:add, -1})
@@ -122,6 +134,11 @@ it.each([
   ["cast", "Front"],
   ["forwarded", "Front"],
   ["blocking", "Poller"],
+  ["cast", "Busy"],
+  ["blocking", "Busy"],
+  ["asking", "Busy"],
+  ["asking", "Db"],
+  ["task", "Db"],
 ])("the fault %s is in effect exactly once until its cure, if %s is killed twice", async (fault, victim) => {
   const plan = `at 0.5 s: fault ${fault} for 3 s\nat 1.5 s: kill n1:${victim}\nat 2.5 s: kill n1:${victim}`;
   const { output, violation } = await play(HOLDERS, plan, 4.5);
@@ -132,6 +149,21 @@ it("a server that a fault has suspended is suspended again after its restart", a
   const text = application(`def fault_hang, do: (IO.puts(node()); :sys.suspend(Db))
     def cure_hang, do: :sys.resume(Db)`);
   expect((await play(text, "at 1 s: fault hang\nat 2 s: kill n2:Db", 3)).output).toEqual(["n1", "n2", "n2"]);
+});
+
+it.each([
+  "Agent.update(Db, fn state -> Process.put(:down, true); state end)",
+  "Agent.cast(Db, fn _ -> Process.sleep(:infinity) end)",
+  "Agent.update(Db, fn _ -> :down end); Agent.get(Db, & &1)",
+  "Process.sleep(50); Agent.update(Db, fn _ -> :down end)",
+])("the server of “%s” holds the fault, also after a rewind", async (code) => {
+  const text = application(`def fault_it, do: (IO.puts(node()); ${code})\n def cure_it, do: :ok`);
+  const { run, output } = await play(text, "at 1 s: fault it\nat 2 s: kill n2:Db", 1.0005);
+  const during = run.capture();
+  run.advance(3e6, Infinity);
+  run.restore(during);
+  run.advance(3e6, Infinity);
+  expect(output).toEqual(["n1", "n2", "n2", "n2"]);
 });
 
 it("a lasting fault that kills a process is not called again for that restart", async () => {

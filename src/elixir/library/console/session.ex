@@ -88,7 +88,6 @@ defmodule :elixir_session do
   defp renew(state, session) do
     server = self()
     evaluator = :elixir_console.spawn_evaluator(fn -> :elixir_console.start_evaluator(server) end)
-    :elixir_console.mark_process(evaluator)
     with_session(%{state | evaluator: evaluator, respawns?: false}, session)
   end
 

@@ -346,23 +346,23 @@ defmodule :elixir_faults do
     with {:ok, watch} <- attempt(name, first, %{}), do: follow(simulation, name, watch)
   end
 
-  defp follow(simulation, name, {runner, before, holders}) do
+  defp follow(simulation, name, {runner, holders}) do
     receive do
       {:DOWN, _, _, ^runner, _} ->
-        follow(simulation, name, {nil, nil, add_holders(holders, before)})
+        follow(simulation, name, {nil, add_holders(holders)})
 
       {:DOWN, _, _, pid, reason} when is_map_key(holders, pid) ->
         {registered, others} = Map.pop(holders, pid)
 
         if registered == nil and reason == :normal do
-          follow(simulation, name, {runner, before, others})
+          follow(simulation, name, {runner, others})
         else
           if runner, do: shut_down(runner)
           follow(simulation, name, repeat(simulation, name, registered, others, 1))
         end
 
       _other ->
-        follow(simulation, name, {runner, before, holders})
+        follow(simulation, name, {runner, holders})
     end
   end
 
@@ -389,9 +389,9 @@ defmodule :elixir_faults do
   end
 
   defp attempt(name, fun, holders) do
-    before = activity()
     keeper = self()
-    {runner, ref} = spawn_monitor(fn -> if fun.() == :failed, do: send(keeper, {:failed, self()}) end)
+    runner = :elixir_application.spawn_traced(fn -> if fun.() == :failed, do: send(keeper, {:failed, self()}) end)
+    ref = Process.monitor(runner)
     {_, input, _, _} = List.keyfind(faults(), name, 0)
     put({name, input, :lasting, [keeper, runner]})
 
@@ -401,32 +401,25 @@ defmodule :elixir_faults do
         :failed
 
       {:DOWN, ^ref, _, _, _} ->
-        {:ok, {nil, nil, add_holders(holders, before)}}
+        {:ok, {nil, add_holders(holders)}}
     after
-      @done_ms -> {:ok, {runner, before, add_holders(holders, before)}}
+      @done_ms -> {:ok, {runner, add_holders(holders)}}
     end
   end
 
-  # A process holds the fault if its state or a public table of its own changed, or a message was left in its mailbox, while the function ran.
-  defp add_holders(holders, before) do
+  # A process holds the fault if the function has changed it. Only named processes and those of OTP's behaviours are ever restarted.
+  defp add_holders(holders) do
     # A cast may still be on its way.
     Process.sleep(1)
 
-    for {pid, now} <- activity(), Map.get(before, pid, now) != now, not is_map_key(holders, pid), into: holders do
-      Process.monitor(pid)
-      {pid, elem(now, 0)}
-    end
-  end
-
-  # Only named processes and those of OTP's behaviours are ever restarted.
-  defp activity do
-    tables = Enum.group_by(Enum.filter(:ets.all(), &(:ets.info(&1, :protection) == :public)), &:ets.info(&1, :owner), &:ets.tab2list/1)
-
-    for pid <- Process.list(),
-        [{_, name}, {_, dictionary}, queued] <- [Process.info(pid, [:registered_name, :dictionary, :message_queue_len])],
+    for pid <- :elixir_application.changed_processes(),
+        not is_map_key(holders, pid),
+        [{_, name}, {_, dictionary}] <- [Process.info(pid, [:registered_name, :dictionary])],
         name != [] or List.keymember?(dictionary, :"$ancestors", 0),
-        into: %{},
-        do: {pid, {if(name != [], do: name), :elixir_application.state_digest(pid), dictionary, queued, tables[pid]}}
+        into: holders do
+      Process.monitor(pid)
+      {pid, if(name != [], do: name)}
+    end
   end
 
   defp begin(simulation, name, input, init) do
