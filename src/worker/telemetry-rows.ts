@@ -45,10 +45,14 @@ export interface RowSpec extends RowHeading {
   readonly readByNode?: (moment: Moment) => RowReading;
   /** How full each node is, from 0 to 1. With it, the row is a heat map of the nodes that `read` names. */
   readonly readFullness?: (moment: Moment) => RowReading;
+  /** Whether the row is in trouble, where its figure and its limit cannot tell. */
+  readonly isMissed?: ((moment: Moment) => boolean) | undefined;
 }
 
 export interface ColumnSpec extends Pick<RowHeading, "title" | "hint" | "unit"> {
   readonly troubleAbove?: number;
+  /** Above 0 for each node that is in trouble, where its figure cannot tell. */
+  readonly readTrouble?: (moment: Moment) => RowReading;
   /** By the name of the node. */
   readonly read: (moment: Moment) => RowReading;
 }

@@ -14,33 +14,9 @@ export interface TrafficSecond extends ClientSecond {
 function secondOf({ nodes }: World, sample: Pick<Sample, "atUs" | "telemetry">): TrafficSecond | undefined {
   const figures = readClientFigures(nodes);
   if (figures === undefined || sample.telemetry === undefined) return undefined;
-  const {
-    sent,
-    succeeded,
-    late,
-    failed,
-    capacity,
-    agreedCapacity,
-    p95Ms,
-    meanMs,
-    reasons,
-    lateBudget,
-    isSlow,
-  } = figures.secondIn(sample.telemetry);
-  const atS = Math.floor(sample.atUs / SECOND_US);
-  return {
-    atS,
-    sent,
-    succeeded,
-    late,
-    failed,
-    capacity,
-    agreedCapacity,
-    p95Ms,
-    meanMs,
-    ...(reasons && { reasons }),
-    ...(lateBudget !== undefined && { lateBudget, isSlow }),
-  };
+  // Pages receive long lists of these seconds, so the figures of the single nodes are left out.
+  const { queues: _queues, medianMs: _medianMs, ...second } = figures.secondIn(sample.telemetry);
+  return { atS: Math.floor(sample.atUs / SECOND_US), ...second };
 }
 
 /** The last whole second, with the capacity of this moment. It needs no samples, so it suits a lean run. */

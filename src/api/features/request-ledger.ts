@@ -23,8 +23,9 @@ import {
   memberNodes,
   type RequestFigures,
   readNodesOnTrial,
+  readOutcomeTotals,
 } from "#mabeam/platform/index.ts";
-import type { RequestRoles } from "../feature-options.ts";
+import type { PartOptions, RequestRoles } from "../feature-options.ts";
 import { withoutSubMicroseconds } from "./metrics.ts";
 import { observeGaps } from "./request-outages.ts";
 
@@ -182,14 +183,45 @@ function capacitiesOf(
   };
 }
 
+type Objectives = PartOptions<unknown>["objectives"];
+
+const P95 = 0.95;
+/** An objective's counts may differ from the clients' by this share of the late answers. */
+const COUNT_TOLERANCE = 0.25;
+
+/** Whether the objective's good events have been the answers in time, and the late answers have been bad ones. */
+function countsLateAnswers(roles: RequestRoles, nodes: readonly Node[], objective: string): boolean {
+  const counts = countsOfRun(nodes);
+  const { succeeded, failed, late } = outcomesOf(roles, counts);
+  const { good = 0, bad = 0 } = readOutcomeTotals(nodes)[objective] ?? {};
+  const tolerance = COUNT_TOLERANCE * late;
+  // A node counts an outcome before its answer reaches the client.
+  const underWay = Math.max(0, counts.sent - succeeded - failed);
+  const surplus = good - (succeeded - late);
+  return bad > late - tolerance && -tolerance < surplus && surplus < underWay + tolerance;
+}
+
+/**
+ * The share of late answers that the strictest latency objective allows. Those are `in_time`, and any that has counted late
+ * answers. Without one, it is 5%, but a late answer is never worse than a failure.
+ */
+function findLateBudget(roles: RequestRoles, nodes: readonly Node[], objectives: Objectives = {}): number {
+  const all = Object.entries(objectives);
+  if (all.length === 0) return 1 - P95;
+  const ofLatency = all.filter(([id]) => id === "in_time" || countsLateAnswers(roles, nodes, id));
+  const strictest = (some: typeof all): number => Math.max(...some.map(([, { target }]) => target));
+  return 1 - (ofLatency.length > 0 ? strictest(ofLatency) : Math.min(P95, strictest(all)));
+}
+
 export function readRequests(
   roles: RequestRoles,
   { nodes, nowUs }: Pick<World, "nodes" | "nowUs">,
-  lateBudget?: number,
+  objectives?: Objectives,
 ): RequestFigures {
-  const judgeLatency = (counts: Counts): Pick<ClientSecond, "isSlow"> => {
+  const lateBudget = findLateBudget(roles, nodes, objectives);
+  const isSlow = (counts: Counts): boolean => {
     const { late, succeeded } = outcomesOf(roles, counts);
-    return lateBudget === undefined ? {} : { isSlow: late > lateBudget * succeeded };
+    return late > lateBudget * succeeded;
   };
   const [unrouted = NONE, ...routed] = readClientLedgers(nodes).map((one) => advanced(one, nowUs).previous);
   const ledgers = memberNodes(nodes).map((node) => {
@@ -203,8 +235,8 @@ export function readRequests(
     ...outcomesOf(roles, all),
     ...(all.reasons.length > 0 && { reasons: all.reasons }),
     p95Ms: quantileMs(all, 0.95),
-    ...(lateBudget !== undefined && { lateBudget }),
-    ...judgeLatency(all),
+    lateBudget,
+    isSlow: isSlow(all),
     medianMs: quantileMs(all, 0.5),
     meanMs: all.latencyMs.count === 0 ? null : all.latencyMs.sum / all.latencyMs.count,
     ...capacitiesOf(ledgers, readNodesOnTrial(nodes)),
@@ -219,7 +251,7 @@ export function readRequests(
         computing: 0,
         answered: succeeded,
         p95Ms: quantileMs(previous, 0.95),
-        ...judgeLatency(previous),
+        isSlow: isSlow(previous),
         failedShare,
         refusedShare: failedShare,
       };

@@ -43,7 +43,6 @@ const SYNONYMS = [
   ["waiting", /^(queue|backlog|pending)/],
   ["traffic", /^(load|rate|surge)$/],
 ] as const;
-const P95 = 0.95;
 const OVERLAPS = ["failedIncludesLate", "latencyIncludesFailed"] as const;
 
 /** Undefined for a unit that is no time. A latency without a unit is in ms. */
@@ -73,7 +72,6 @@ export function withRequestRoles(
       roles.traffic === undefined ? undefined : trafficSetting(where, roles.traffic, feature, declared),
   };
   const targets = Object.values(declared.objectives ?? {}).map(({ target }) => target);
-  const lateBudget = findLateBudget(declared);
   const tuned = challengeVariable(feature, service);
   const figures: ClientFigures = {
     service,
@@ -81,10 +79,10 @@ export function withRequestRoles(
     objectiveMs: roles.withinMs,
     errorBudget: targets.length === 0 ? 0 : 1 - Math.max(...targets),
     secondIn: (telemetry) => featureSample(telemetry, feature.id),
-    readNow: (world) => readRequests(roles, world, lateBudget),
+    readNow: (world) => readRequests(roles, world, declared.objectives),
     readLateOrFailed: (nodes) => readLateOrFailed(roles, nodes),
     readOutages: (nodes, span) => findOutages(nodes, roles.withinMs, span),
-    readSecond: (world) => readRequests(roles, world, lateBudget),
+    readSecond: (world) => readRequests(roles, world, declared.objectives),
     ...(service.traffic && loadControls(service.traffic)),
     ...(tuned && {
       tradeOff: { variable: tuned.name, ends: isNumeric(tuned) ? ["lower", "higher"] : ["", ""] },
@@ -112,17 +110,6 @@ export function withRequestRoles(
       METRIC_OBSERVERS.add(observeRequests(roles, unitMs)),
     ],
   };
-}
-
-/**
- * The share of late answers that is allowed, unless the p95 tells that. It is the error budget of the objective `in_time`. Other
- * objectives may be about anything, but a late answer is never worse than a failure, which the strictest of them allows.
- */
-function findLateBudget({ objectives = {} }: Declared): number | undefined {
-  const targets = Object.values(objectives).map(({ target }) => target);
-  if (targets.length === 0) return undefined;
-  const target = objectives["in_time"]?.target ?? Math.min(P95, Math.max(...targets));
-  return target === P95 ? undefined : 1 - target;
 }
 
 function isNumeric({ type }: VariableDefinition): boolean {

@@ -17,6 +17,8 @@ export interface Row extends RowHeading {
   readonly isByNode?: boolean;
   /** Of a heat map. */
   readonly fullness?: readonly Line[];
+  /** One for each of `Board.timeS`. They take the place of a comparison with the limit. */
+  readonly misses?: readonly boolean[];
   readonly variable?: VariableDetails;
 }
 
@@ -76,7 +78,10 @@ export interface Board {
   /** The rows that can be added. */
   readonly offers: readonly Pick<RowHeading, "id" | "title" | "hint">[];
   readonly nodes: readonly NodeLane[];
-  readonly columns: readonly (Omit<ColumnSpec, "read"> & { readonly lines: readonly Line[] })[];
+  readonly columns: readonly (Omit<ColumnSpec, "read" | "readTrouble"> & {
+    readonly lines: readonly Line[];
+    readonly trouble?: readonly Line[];
+  })[];
   readonly alerts: readonly AlertLane[];
   /** In order of time. */
   readonly happenings: readonly Happening[];

@@ -24,7 +24,7 @@ export function sampledMoments(
 }
 
 export function renderRow(
-  { read, readByNode, readFullness, ...heading }: RowSpec,
+  { read, readByNode, readFullness, isMissed, ...heading }: RowSpec,
   moments: readonly Moment[],
   isByNode: boolean,
   outsideNode?: number,
@@ -44,6 +44,7 @@ export function renderRow(
     lines,
     ...(readByNode && { isByNode }),
     ...(readFullness && { fullness: linesOf(moments, readFullness) }),
+    ...(isMissed && { misses: moments.map(isMissed) }),
   };
 }
 

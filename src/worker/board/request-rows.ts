@@ -1,6 +1,6 @@
 /** The Telemetry page's rows and columns for any service with clients: what they get, and the queues that explain it. */
 
-import { failedShareOf } from "#analysis/cluster/picture-data.ts";
+import { failedShareOf, isTooSlow } from "#analysis/cluster/picture-data.ts";
 import { FIGURES } from "#analysis/figures/named-figures.ts";
 import { nodeName } from "#beam/base/index.ts";
 import type { ClientFigures, RequestFigures, TelemetrySample } from "#mabeam/platform/index.ts";
@@ -48,7 +48,12 @@ export function failureColumn(clients: ClientFigures, title: string): ColumnSpec
   };
 }
 
-export function requestRows({ secondIn, objectiveMs, errorBudget = 0 }: ClientFigures): readonly RowSpec[] {
+export function requestRows({
+  secondIn,
+  service,
+  objectiveMs,
+  errorBudget = 0,
+}: ClientFigures): readonly RowSpec[] {
   const figuresAt = ({ telemetry }: Moment): RequestFigures => secondIn(telemetry);
   return [
     {
@@ -70,9 +75,11 @@ export function requestRows({ secondIn, objectiveMs, errorBudget = 0 }: ClientFi
       unit: "latency",
       limit: {
         value: objectiveMs,
-        clause: `${FIGURES.latency.name} was {}`,
+        clause: service ? `too many answers took over ${objectiveMs} ms` : `${FIGURES.latency.name} was {}`,
         label: `objective ${objectiveMs} ms`,
       },
+      // The objective of a user's service may allow more or fewer late answers than the p95 does.
+      isMissed: service && ((moment) => isTooSlow(figuresAt(moment), objectiveMs)),
       read: (moment) => ({
         p95: figuresAt(moment).p95Ms,
         median: figuresAt(moment).medianMs,

@@ -40,7 +40,7 @@ export interface ClientSecond {
   readonly reasons?: FailureReasons | undefined;
   /** Of the answers; null without any. */
   readonly p95Ms: number | null;
-  /** The share of answers that may be late, and whether more were. Present if it is not 5%, so that the p95 cannot tell. */
+  /** The share of answers that may be late, and whether more were. Where they are absent, the p95 tells. */
   readonly lateBudget?: number | undefined;
   readonly isSlow?: boolean | undefined;
   readonly meanMs: number | null;

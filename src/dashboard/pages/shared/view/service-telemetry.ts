@@ -21,7 +21,7 @@ export const declareTelemetry: DeclareTelemetry = ({ world }) => {
         title: "p95",
         hint: "The p95 latency that the node recorded in the last whole second",
         unit: "latency",
-        troubleAbove: clients.objectiveMs,
+        readTrouble: byNode(clients, ({ isSlow }) => Number(isSlow)),
         read: byNode(clients, ({ p95Ms }) => p95Ms),
       },
       ...(hasQueue ? [queueColumn(clients)] : []),

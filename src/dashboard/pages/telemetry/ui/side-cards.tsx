@@ -32,12 +32,14 @@ function NodesCard({ board, index }: MomentProps): ReactNode {
         <span data-trouble={!isWorking(roleAt(lane, atS))}>{ROLE_WORDS[roleAt(lane, atS)]}</span>
       ),
     },
-    ...board.columns.map(({ title, hint, unit, lines, troubleAbove = Infinity }) => ({
+    ...board.columns.map(({ title, hint, unit, lines, trouble, troubleAbove = Infinity }) => ({
       title,
       hint,
       cell(lane: NodeLane) {
-        const value = lines.find(({ name }) => name === lane.name)?.values[index];
-        return <span data-trouble={(value ?? 0) > troubleAbove}>{figureText({ unit }, value)}</span>;
+        const valueIn = (some: typeof lines) => some.find(({ name }) => name === lane.name)?.values[index];
+        const value = valueIn(lines);
+        const isTrouble = trouble ? Boolean(valueIn(trouble)) : (value ?? 0) > troubleAbove;
+        return <span data-trouble={isTrouble}>{figureText({ unit }, value)}</span>;
       },
     })),
   ];

@@ -101,9 +101,10 @@ function readBoard(
             ),
       ),
     offers: specs.filter(({ id }) => !ids.includes(id)).map(({ id, title, hint }) => ({ id, title, hint })),
-    columns: (columns.length > 0 ? columns : RUNTIME_COLUMNS).map(({ read, ...column }) => ({
+    columns: (columns.length > 0 ? columns : RUNTIME_COLUMNS).map(({ read, readTrouble, ...column }) => ({
       ...column,
       lines: linesOf(moments, read),
+      ...(readTrouble && { trouble: linesOf(moments, readTrouble) }),
     })),
     alerts: alerts
       .map(({ spans, ...lane }) => ({

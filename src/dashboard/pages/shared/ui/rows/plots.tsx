@@ -98,7 +98,7 @@ export const LinePlot = memo(function LinePlot({ span, timeS, row }: LinePlotPro
           )}
         </LazyPlot>
       )}
-      {row.limit?.label && !row.limit.isMinimum && (
+      {row.limit?.label && !row.limit.isMinimum && (row.misses?.includes(true) ?? true) && (
         <Excess points={lines[0]?.points ?? []} limit={heightOf(row.limit.value)} />
       )}
       {row.limit?.label && <div className="board-limit" style={at(row.limit.value)} />}

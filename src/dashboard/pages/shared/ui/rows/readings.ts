@@ -47,7 +47,8 @@ export function firingAt({ alerts, timeS }: Board, index: number): readonly Span
   return alerts.flatMap(({ instances }) => instances.filter((span) => covers(span, timeS[index])));
 }
 
-export function isOverLimit({ limit, lines }: Row, index: number): boolean {
+export function isOverLimit({ limit, lines, misses }: Row, index: number): boolean {
+  if (misses !== undefined) return misses[index] ?? false;
   const value = lines[0]?.values[index];
   if (limit === undefined || value == null) return false;
   return limit.isMinimum ? value < limit.value : value > limit.value;
