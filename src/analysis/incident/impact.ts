@@ -8,6 +8,7 @@ import {
   measurePeriods,
   readClusterDowntime,
 } from "#mabeam/platform/index.ts";
+import { readLosses } from "../cluster/losses.ts";
 import { failedShareOf } from "../cluster/picture-data.ts";
 import type { TrafficSecond } from "../cluster/traffic.ts";
 import type { Run } from "../run/run.ts";
@@ -59,6 +60,7 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
   const latenciesMs = harmed.flatMap(({ p95Ms }) => p95Ms ?? []);
   const { errorBudget = 0 } = clients;
   const isFailing = newest !== undefined && failedShareOf(newest) > errorBudget;
+  const isHarmedNow = newest !== undefined && newest === clients.seconds.at(-1);
   const unserved =
     history.run && !isBystander && measureUnserved(history.run, atUs, Math.max(settledUs, overUs));
   const [commonest] = (isBystander ? [] : [...during, ...later])
@@ -75,7 +77,8 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
       later: { ...countCost(costedLater), lastUs: endUsOf(lastCosted ?? lastLater) },
     }),
     harmEndUs: lastHarmed && isOver(clients, { toUs: endUsOf(lastHarmed) }) ? endUsOf(lastHarmed) : null,
-    harmNow: newest && newest === clients.seconds.at(-1) ? (isFailing ? "failures" : "lateness") : null,
+    harmNow: isHarmedNow ? (isFailing ? "failures" : "lateness") : null,
+    ...(isHarmedNow && history.run && isCalmAfter(history.run, newest) && { calmSinceS: newest.atS }),
     isOverloaded: !isBystander && settledUs === Infinity && last !== undefined && isOverloaded(last),
     worstP95Ms: latenciesMs.length === 0 ? null : Math.max(...latenciesMs),
     ...readCapacities(clients, history, span),
@@ -87,6 +90,20 @@ export function readImpact(history: Source, span: ImpactSpan): Impact | null {
 }
 
 type Seconds = readonly TrafficSecond[];
+
+/** Timeouts come in bursts, so a shorter time proves nothing. Nor does one in which fewer late or failed requests were to be expected. */
+const CALM = { us: 250_000, expected: 3 } as const;
+
+/** Whether the clients have been served well for long enough since the end of the newest whole second. */
+function isCalmAfter({ world, samples }: Run, second: TrafficSecond): boolean {
+  const sinceUs = world.nowUs - endUsOf(second);
+  if (sinceUs < CALM.us || ((second.failed + second.late) * sinceUs) / SECOND_US < CALM.expected)
+    return false;
+  const before = samples.at(-1)?.losses;
+  const now = readLosses(world);
+  // Without any new outcome, the requests may all be stuck.
+  return before !== undefined && now?.lost === before.lost && now.events > before.events;
+}
 
 /** The seconds from the first miss to the last, and one on each side, because harm begins and ends within a second. */
 function trimToMisses(clients: Clients, seconds: Seconds): Seconds {

@@ -193,6 +193,8 @@ export interface Impact {
   readonly harmEndUs: number | null;
   /** What clients suffered in the newest whole second, if that belongs to this incident. */
   readonly harmNow: "failures" | "lateness" | null;
+  /** The end of that second, if enough requests have been answered since, and all in time. */
+  readonly calmSinceS?: number;
   /** Whether its result is open, and requests arrive faster than the cluster can answer them. */
   readonly isOverloaded: boolean;
   readonly worstP95Ms: number | null;

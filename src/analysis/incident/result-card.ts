@@ -24,7 +24,7 @@ import { card, type IncidentCard, type Sentences } from "./card.ts";
 import { type Effect, findResponse, type Impact, type Incident, type Timeline } from "./incident.ts";
 import { responseSentences } from "./response-text.ts";
 import { awaitsRepair } from "./status.ts";
-import { HARM_SENTENCES } from "./words.ts";
+import { describeHarmNow } from "./words.ts";
 
 type Tone = IncidentCard["tone"];
 
@@ -88,9 +88,11 @@ function unservedResult({ impact }: Incident): Result | undefined {
 /** The present state, and the totals since the first fault. */
 function timelineResult(incident: Incident, timeline: Timeline): Result {
   const { impact, endUs, dip, status, responses, breaches } = incident;
-  const { fromS, toS, seconds, failed, late } = timeline;
+  const { fromS, seconds, failed, late } = timeline;
   const totals = describeTotals(failed, seconds.length > 0 ? late : 0);
-  const span = endUs === null ? `Since ${fromS} s` : `From ${fromS} to ${toS} s`;
+  // A long run has dropped the samples of the first seconds.
+  const isWhole = endUs !== null && fromS * SECOND_US <= incident.atUs;
+  const span = isWhole ? "In all" : `Since ${fromS} s`;
   const cost = totals !== "" && `${span}, ${totals}.`;
   const breach = breaches.length > 0 && "A constraint is broken.";
   const damage = findResponse(incident, "damage") && "Damage was done.";
@@ -106,7 +108,7 @@ function timelineResult(incident: Incident, timeline: Timeline): Result {
   }
   const isDown = dip?.fell != null && dip.recovered === null;
   const problems = [
-    impact?.harmNow && HARM_SENTENCES[impact.harmNow],
+    describeHarmNow(impact),
     responses.some(({ kind, atUs }) => kind === "crash_loop" && atUs === null) && CRASH_LOOP,
     impact?.isSilent && SILENCE,
     impact?.isOverloaded && !impact.harmNow && OVERLOAD,
@@ -157,7 +159,7 @@ function ownResult(incident: Incident): Result {
   }
   if (impact?.later && impact.harmNow) {
     const totals = describeTotals(impact.failed + impact.later.failed, impact.late + impact.later.late);
-    return ["warning", [HARM_SENTENCES[impact.harmNow], totals !== "" && `So far, ${totals}.`]];
+    return ["warning", [describeHarmNow(impact), totals !== "" && `So far, ${totals}.`]];
   }
   switch (status) {
     case "routine":

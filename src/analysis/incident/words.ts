@@ -2,12 +2,17 @@
 
 import { nodeName } from "#beam/base/index.ts";
 import { settingText } from "../narration/variable-wording.ts";
-import type { Change, Incident } from "./incident.ts";
+import type { Change, Impact, Incident } from "./incident.ts";
 
 const ABSENCES = { down: "down", paused: "paused", cut_off: "cut off", partly: "partly cut off" } as const;
 const VALUE_LENGTH_MAX = 24;
 
-export const HARM_SENTENCES = { failures: "Requests are failing.", lateness: "Answers are late." } as const;
+export function describeHarmNow(impact: Impact | null | undefined): string | undefined {
+  if (!impact?.harmNow) return undefined;
+  const isFailure = impact.harmNow === "failures";
+  if (impact.calmSinceS === undefined) return isFailure ? "Requests are failing." : "Answers are late.";
+  return `${isFailure ? "Requests failed" : "Answers were late"} until ${impact.calmSinceS} s.`;
+}
 
 /** "n1", "n1 and n2", or "3 nodes". */
 export function nodesText(nodes: readonly number[]): string {

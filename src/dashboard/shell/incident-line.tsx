@@ -2,7 +2,7 @@
 
 import { createContext, type ReactNode, use } from "react";
 import { joinFaults, listMarked } from "#analysis/faults/fault.ts";
-import { absenceClauses, HARM_SENTENCES } from "#analysis/incident/words.ts";
+import { absenceClauses, describeHarmNow } from "#analysis/incident/words.ts";
 import { listedUpTo } from "#beam/base/index.ts";
 import type { RunAssigns } from "#worker/assigns/views.ts";
 import { unbroken } from "../parts/widgets/format.ts";
@@ -33,11 +33,11 @@ function lineText({ cluster, incident, faults }: RunAssigns, omit: readonly Subj
   );
   if (!cluster.hasQuorum) lost.push("The cluster has no quorum.");
   const broken = cluster.broken ?? [];
-  const harm = incident?.impact?.harmNow;
+  const harm = describeHarmNow(incident?.impact);
   const alerts = omit.includes("alerts") ? [] : cluster.alerts.map((title) => `“${title}”`);
   if (lost.length + broken.length + marked.length === 0 && !harm && alerts.length > 0)
     return `${alerts.length === 1 ? "Alert" : "Alerts"}: ${listedUpTo(2, alerts)}.`;
-  const harmed = harm ? [HARM_SENTENCES[harm]] : [];
+  const harmed = harm ? [harm] : [];
   return unbroken([...(omit.includes("nodes") ? [] : lost), ...marked, ...harmed, ...broken].join(" "));
 }
 

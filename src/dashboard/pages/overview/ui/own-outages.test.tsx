@@ -3,14 +3,18 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it } from "vitest";
 import { readClusterPicture } from "#analysis/cluster/read-picture.ts";
-import { incidentText, incidentTone } from "#analysis/incident/cards.ts";
+import { incidentCards, incidentText, incidentTone } from "#analysis/incident/cards.ts";
 import { findResponse } from "#analysis/incident/incident.ts";
 import { readIncident } from "#analysis/incident/read-incident.ts";
 import { playTeam } from "#api/user-code/elixir/testkit/play-team.ts";
+import { readTree } from "#beam/world/read-tree.ts";
 import { briefLines } from "#cli/summary-brief.ts";
 import { objectiveResults, readClientFigures, readStatus } from "#mabeam/platform/index.ts";
+import { renderRow } from "#worker/board/read-rows.ts";
+import { requestRows } from "#worker/board/request-rows.ts";
 import { ApplicationPicture } from "../../../parts/picture/application/application-picture.tsx";
 import { PictureWidth } from "../../../parts/picture/picture.tsx";
+import { isOverLimit } from "../../shared/ui/rows/readings.ts";
 import { createOverviewView } from "../view/overview-view.ts";
 import { healthLineOf, introductionOf } from "./overview-words.ts";
 
@@ -54,7 +58,7 @@ async function open(text, plan) {
     return {
       run,
       summary,
-      status: summary.objectives.find(({ id }) => id === "in_time").status,
+      status: summary.objectives.find(({ id }) => id === "in_time")?.status,
       attainment: objectiveResults(world)[0].value,
       word: readStatus(world).word,
       incident: readIncident(run),
@@ -140,23 +144,67 @@ it("a crash loop is told with all its crashes and its duration, and never as a r
 });
 
 it.each([
-  [0.5, 5, false],
-  [0.95, 5, true],
-  [0.95, 33, false],
-  [0.99, 33, true],
-])("with a target of %d, one late answer in %d is harm: %s", async (target, every, isHarm) => {
+  ["with a name", "[name: Cache]"],
+  ["without a name", "[]"],
+])(
+  "a process %s that is restarted with its supervisor is not awaited after it has ended",
+  async (_, options) => {
+    const text = withClients(":error")
+      .replace("[Db, {", "[Db, %{id: :branch, type: :supervisor, start: {Sim, :branch, []}}, {")
+      .replace(
+        "def fault_down",
+        `def branch do
+        cache = %{id: :cache, restart: :transient, start: {Agent, :start_link, [fn -> 0 end, ${options}]}}
+        Supervisor.start_link([cache], strategy: :one_for_one, max_restarts: 0, name: Branch)
+      end
+      def workload, do: (Process.sleep(2000); for({_, pid, _, _} <- Supervisor.which_children(Branch), do: Agent.stop(pid)))
+      def fault_down`,
+      );
+    const at = await open(text, "");
+    const { world } = at(1).run;
+    const { process } = readTree(world.nodes[0]).rows.find(({ child }) => child?.id === "cache");
+    world.take({ kind: "kill_process", target: String(process.pid) });
+    for (const seconds of [1.5, 3, 6]) {
+      const { responses } = at(seconds).incident;
+      expect(responses.map(({ kind, atUs }) => [kind, Math.round(atUs / 1e6)])).toEqual([["restart", 1]]);
+    }
+  },
+);
+
+it.each([
+  ["in_time", 0.5, 5, false],
+  ["in_time", 0.95, 5, true],
+  ["in_time", 0.95, 33, false],
+  ["in_time", 0.99, 33, true],
+  ["fast", 0.99, 33, true],
+  ["fast", 0.96, 33, false],
+])("if %s has a target of %d, one late answer in %d is harm: %s", async (name, target, every, isHarm) => {
   const text = service(`def request do
       count = Agent.get_and_update(Db, &if(is_integer(&1), do: {&1, &1 + 1}, else: {0, &1}))
       late? = rem(count, ${every}) == 1
       Process.sleep(if late?, do: 150, else: 5)
-      :telemetry.execute([:shop, :done], %{good: if(late?, do: 0, else: 1)}, %{})
+      :telemetry.execute([:shop, :done], %{good: if(late?, do: 0, else: 1), ok: 1}, %{})
     end
     def fault_slow, do: Agent.update(Db, fn _ -> 1 end)
     def platform_feature, do: [per_second: 132, within_ms: 100,
-      objectives: [in_time: [target: ${target}, event: [:shop, :done], measurement: :good]]]`);
+      objectives: [${name}: [target: ${target}, event: [:shop, :done], measurement: :good],
+        available: [target: 0.999, event: [:shop, :done], measurement: :ok]]]`);
   const { run, incident } = (await open(text, "at 1 s: fault slow"))(4);
   expect(incident.impact.harmedSeconds > 0).toBe(isHarm);
   expect(drawApplication(run).includes('data-trouble="slow"')).toBe(isHarm);
+  const latency = requestRows(readClientFigures(run.world.nodes)).find(({ id }) => id === "latency");
+  expect(isOverLimit(renderRow(latency, run.samples.slice(-1), false), 0)).toBe(isHarm);
+});
+
+it("requests are not said to be failing once a part of the next second has been served well", async () => {
+  const at = await open(
+    withClients(":error").replace("per_second: 20", "per_second: 100"),
+    "at 1 s: fault down for 2.2 s\nat 1.5 s: kill n1:Jobs",
+  );
+  const titleAt = (seconds) => incidentCards(at(seconds).incident).at(-1).title;
+  expect([2.9, 3.1, 3.9, 4.05].map(titleAt)).toEqual(Array(4).fill("Requests are failing."));
+  expect(titleAt(4.9)).toMatch(/^Requests failed until 4\ss\.$/);
+  expect(incidentCards(at(12).incident).at(-1).detail).toMatch(/^In all, \d+ requests failed/);
 });
 
 it.each([

@@ -60,7 +60,7 @@ test("a kill is not charged with a failure, and does not say that none happened"
   failOneIn(7);
   expect(text()).toBe(told);
   failOneIn(5);
-  expect(text()).toMatch(/ Back to normal at .* s, 1 request failed\.$/);
+  expect(text()).toMatch(/ Back to normal at .* s\. In all, 1 request failed\.$/);
 });
 
 test("a command during a surge leaves the surge its response and its cost", () => {
