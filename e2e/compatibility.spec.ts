@@ -103,7 +103,15 @@ function readShown(page: Page) {
     const { scenario, seed, playing, nowUs, parameters, refused = [], skipped = [] } = run ?? {};
     const inputs = timeline?.inputs.map(({ atUs, action }) => ({ atUs, action })) ?? [];
     return {
-      ...{ scenario, seed, playing, nowUs, parameters, lens, selection, display, inputs },
+      scenario,
+      seed,
+      playing,
+      nowUs,
+      parameters,
+      lens,
+      selection,
+      display,
+      inputs,
       undone: [...refused, ...skipped].map(
         ({ atUs }) => `${inputs.find((input) => input.atUs === atUs)?.action.kind} at ${atUs}`,
       ),

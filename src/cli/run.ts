@@ -178,16 +178,14 @@ async function execute(plan: Plan, flags: ReadonlySet<string>): Promise<number> 
   const outcomes = outcomesOf(run);
   const scripted = run.world.scenario.script?.length ?? 0;
   const text = {
-    ...{
-      report,
-      name: runName(isAboutOwnSystem(world.nodes) ? "your service" : plan.scenario.id, plan.parameters),
-      wallMs,
-      results: comparison ? [...comparedLines(run, comparison, plan), ...(read?.lines ?? [])] : read?.lines,
-      isHashWrong: isHashWrong(plan, hashMatches),
-      isUnfinished: hasUnfinishedTests(run),
-      mistakes: world.scenario.mistakes?.(world.nodes) ?? [],
-      isVerbose: flags.has("verbose"),
-    },
+    report,
+    name: runName(isAboutOwnSystem(world.nodes) ? "your service" : plan.scenario.id, plan.parameters),
+    wallMs,
+    results: comparison ? [...comparedLines(run, comparison, plan), ...(read?.lines ?? [])] : read?.lines,
+    isHashWrong: isHashWrong(plan, hashMatches),
+    isUnfinished: hasUnfinishedTests(run),
+    mistakes: world.scenario.mistakes?.(world.nodes) ?? [],
+    isVerbose: flags.has("verbose"),
     statuses: outcomes.filter(({ number }) => number > scripted).map(({ status }) => status),
     lateCount: listLateInputs(plan).length,
     isPlanMissed: hasMissedAction(plan, outcomes),

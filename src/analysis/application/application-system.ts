@@ -123,8 +123,17 @@ const NO_PLATFORM = {
 function readNode({ nodes, network }: World, { name, index, up, paused }: Node): PictureNode {
   const others = nodes.filter((other) => other.up && other.index !== index);
   return {
-    ...{ name, title: null, isExtra: false, hung: [], unhealthy: [], orphans: 0 },
-    ...{ role: null, term: 0, timer: null, ballot: null, electedWith: null },
+    name,
+    title: null,
+    isExtra: false,
+    hung: [],
+    unhealthy: [],
+    orphans: 0,
+    role: null,
+    term: 0,
+    timer: null,
+    ballot: null,
+    electedWith: null,
     status: !up ? "down" : paused ? "paused" : "up",
     isCutOff: others.length > 0 && others.every((other) => network.isBlocked(index, other.index)),
   };
@@ -204,7 +213,9 @@ function readCell(
   const changed = changes.flatMap(({ field }) => fields.find(({ id }) => id === field) ?? []);
   const usual = kind === "pool" ? fields.filter(({ id }) => id === FIELD.members) : orderFields(fields);
   return {
-    ...{ pid, status, isChanged },
+    pid,
+    status,
+    isChanged,
     fields: (changed.length > 0 ? changed : usual).slice(0, CELL_FIELDS_MAX),
     isRestarted:
       changes.some((one) => one.kind === "restart") || (isSuccessor && nowUs - startedUs < RESTART_SHOWN_US),

@@ -102,8 +102,13 @@ export function lintsOfEntry(
 function withLints(lines: readonly TranscriptLine[], node: Node): TranscriptLine[] {
   const linesOf = (lints: readonly SourceWarning[], id: string, atUs: number): TranscriptLine[] =>
     lints.map((lint, index) => ({
-      ...{ id: `${id} lint ${index}`, atUs, node: node.name },
-      ...{ kind: "stderr" as const, number: 0, text: warningText(lint), lint },
+      id: `${id} lint ${index}`,
+      atUs,
+      node: node.name,
+      kind: "stderr" as const,
+      number: 0,
+      text: warningText(lint),
+      lint,
     }));
   // Numbers begin again when the node restarts, so an entry has only what was noted before the next with its number.
   const nextUs = new Map<number, number>();

@@ -130,17 +130,15 @@ function createFault(world: World, note: InputNote, declared: FaultDeclaration):
   const cured = note.pid === undefined ? subject : nameProcess(note, world.nodes.length);
   const title = declared.cure?.replace("{subject}", () => cured);
   return {
-    ...{
-      input: note.number,
-      press: note.press,
-      action,
-      effect,
-      subject,
-      mark,
-      label,
-      nodes,
-      pid: pid ?? null,
-    },
+    input: note.number,
+    press: note.press,
+    action,
+    effect,
+    subject,
+    mark,
+    label,
+    nodes,
+    pid: pid ?? null,
     links: links.map((link) => link.split(/[->]/)),
     began: declared.began?.(hit) ?? null,
     // Another node may lead by the time it ends.

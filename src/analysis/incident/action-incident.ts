@@ -37,7 +37,14 @@ export function readActionIncident(whole: History, { action, cure, overUs }: Mem
   const impact =
     clients && tuning.changedUs ? readImpact(history, { ...span, changedUs: tuning.changedUs }) : harm;
   const facts = {
-    ...{ id: `input ${note.number}`, atUs, cause, nodes, responses, impact, remaining: [], breaches: [] },
+    id: `input ${note.number}`,
+    atUs,
+    cause,
+    nodes,
+    responses,
+    impact,
+    remaining: [],
+    breaches: [],
     inputs: [action, cure].flatMap(listParts).map((one) => one.note.number),
     repairedUs: repairedUsOf(responses),
     ...findDip(run, action),

@@ -68,7 +68,11 @@ export function readTimedProposals({
       scoreboard.activations.findLast((one) => one.variable === name && one.version === version)?.atUs ??
       decidedUs;
     return {
-      ...{ proposal, source: readSource(nodes, name), isUsers, openedUs, decidedUs },
+      proposal,
+      source: readSource(nodes, name),
+      isUsers,
+      openedUs,
+      decidedUs,
       isTeams: teamVariables.includes(name) && !isUsers,
       isReturn: isReturn(nodes, id),
       activeUs: own && timeOf(own),

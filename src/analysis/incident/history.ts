@@ -111,7 +111,11 @@ function follow(
     ...responses.map((one) => one.atUs ?? 0),
   ];
   const awaited = {
-    ...{ ...fault, atUs, cluster, request, setsTraffic },
+    ...fault,
+    atUs,
+    cluster,
+    request,
+    setsTraffic,
     doneUs: isWaiting ? Infinity : Math.max(...timesUs),
     watchedUntilUs: isUnrepaired ? measuredUs(fault.endedUs) : undefined,
     isSampled: atUs >= (run.samples[1]?.atUs ?? 0) - SECOND_US,

@@ -58,7 +58,10 @@ export function readTakenActions(
     const declared = declareFault(run.world, note.record.action);
     const effect = declared && (declared.effect ?? "impair");
     const known = {
-      ...{ ...effects, record, effect, after },
+      ...effects,
+      record,
+      effect,
+      after,
       role: effect === "kill" && record === undefined ? "cure" : roleOf(run.world, note.record.action),
       events: [...effects.events, ...(faults[0]?.events ?? [])],
       later: notes.slice(at + 1),

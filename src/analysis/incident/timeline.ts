@@ -50,9 +50,17 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
     records.some(({ status }) => status === one),
   );
   return {
-    ...{ id: records[0]?.id ?? newest.id, atUs: fromUs, cause: newest.cause, nodes: newest.nodes },
+    id: records[0]?.id ?? newest.id,
+    atUs: fromUs,
+    cause: newest.cause,
+    nodes: newest.nodes,
     why: (records.find((one) => one.impact?.harmedSeconds) ?? newest).why,
-    ...{ responses, impact, remaining: [], breaches: [], repairedUs: null, ...(dip && { dip }) },
+    responses,
+    impact,
+    remaining: [],
+    breaches: [],
+    repairedUs: null,
+    ...(dip && { dip }),
     inputs: [...new Set(records.flatMap(({ inputs }) => inputs))],
     status: open ?? (impact?.harmNow ? "ongoing" : isPending ? "pending" : isDamaged ? "damaged" : "fixed"),
     endUs:
@@ -61,7 +69,10 @@ export function readOverlap(history: History, { members, fromUs, overUs }: Episo
         : Math.max(...endsUs, Math.min(breakerEndUs, overUs), impact?.harmEndUs ?? 0),
     phase: records.findLast(({ phase }) => phase)?.phase ?? null,
     timeline: {
-      ...{ fromS, bars, failed, late },
+      fromS,
+      bars,
+      failed,
+      late,
       toS: Math.ceil(toUs / SECOND_US),
       marks: readMarks(history, fromUs, toUs),
       seconds: harmed.map((one) => ({ atS: one.atS, failed: one.failed, late: one.late })),
@@ -115,13 +126,11 @@ function readBar({ run }: History, { action }: Member, record: Incident, own: Re
   ].sort(compareTimes);
   const toUs = role === "fault" ? endedUs : doneUs;
   return {
-    ...{
-      input: note.number,
-      action: (action.parts?.[0] ?? action).note.record.action,
-      fromUs: atUs,
-      steps,
-      ...nameRows(run, action),
-    },
+    input: note.number,
+    action: (action.parts?.[0] ?? action).note.record.action,
+    fromUs: atUs,
+    steps,
+    ...nameRows(run, action),
     isFault: role === "fault",
     text: cause.kind === "action" ? cause.text : "",
     toUs: toUs > run.world.nowUs ? null : toUs,

@@ -102,7 +102,9 @@ export function readSearch(run: Run, focus: Focus): SearchData | null {
       trials.filter((one) => isQuoted(one, trials)),
     ) ??
     triedInComparisons(run, {
-      ...{ variable, solos, untilUs },
+      variable,
+      solos,
+      untilUs,
       agreed: { [name]: variable.value, ...valuesIn("baseValue") },
       team: evidence[0] && { values: valuesIn("value"), evidence: evidence[0] },
     });

@@ -9,11 +9,18 @@ import { varyRun } from "./variation.ts";
 
 const factor = { kind: "variable", name: "size", setting: "app.size", current: 1, choices: [1, 2, 3] };
 const subject = {
-  ...{ factors: [factor], unit: "requests", targets: [0.95], goals: [], ruleVariable: null },
-  ...{ littleTraining: { examplesPerTask: 16 }, isSteady: true, scriptUs: [] },
+  factors: [factor],
+  unit: "requests",
+  targets: [0.95],
+  goals: [],
+  ruleVariable: null,
+  littleTraining: { examplesPerTask: 16 },
+  isSteady: true,
+  scriptUs: [],
 };
 const runWith = (...timesS: number[]) => ({
-  ...{ scenario: "platform", seed: 1 },
+  scenario: "platform",
+  seed: 1,
   inputs: timesS.map((atS) => ({ atUs: atS * 1_000_000, action: { kind: "crash_node", target: "n1" } })),
 });
 const question = { subject, run: runWith(), variable: "size", chosen: null, untilS: 4 };

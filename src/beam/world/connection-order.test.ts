@@ -25,9 +25,19 @@ function* main(ctx) {
 
 function play(plan, latencyUs, closesBothEnds) {
   const scenario = {
-    ...{ id: "beats", title: "", summary: "", defaultSpeed: 1, nodes: 3, schedulers: 1, handlerCostUs: 0 },
+    id: "beats",
+    title: "",
+    summary: "",
+    defaultSpeed: 1,
+    nodes: 3,
+    schedulers: 1,
+    handlerCostUs: 0,
     link: { latencyUs: { kind: "constant", value: latencyUs }, minUs: 1_000, lossPpm: 0 },
-    ...{ parameters: [], resources: [], checkers: [], script: scriptOf(plan), closesBothEnds },
+    parameters: [],
+    resources: [],
+    checkers: [],
+    script: scriptOf(plan),
+    closesBothEnds,
     code: () => [{ name: "t", functions: { main } }],
     boot: () => ["t", "main", []],
   };

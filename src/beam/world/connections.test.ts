@@ -19,9 +19,18 @@ function* main(ctx, greets) {
 /** What the first and the third node hear. */
 function heardAfter(plan, latencyUs = 1_000, greets = false) {
   const scenario = {
-    ...{ id: "watch", title: "", summary: "", defaultSpeed: 1, nodes: 3, schedulers: 1, handlerCostUs: 0 },
+    id: "watch",
+    title: "",
+    summary: "",
+    defaultSpeed: 1,
+    nodes: 3,
+    schedulers: 1,
+    handlerCostUs: 0,
     link: { latencyUs: { kind: "constant", value: latencyUs }, minUs: 1_000, lossPpm: 0 },
-    ...{ parameters: [], resources: [], checkers: [], script: scriptOf(plan) },
+    parameters: [],
+    resources: [],
+    checkers: [],
+    script: scriptOf(plan),
     code: () => [{ name: "t", functions: { main } }],
     boot: () => ["t", "main", [greets]],
   };

@@ -109,10 +109,20 @@ it("grades a class, in which each bad hand-in costs only its own marks", async (
   );
   const rows = rowsOf(`${ID}-grades/grades.csv`);
   expect(Object.fromEntries(Object.entries(rows).map(([name, row]) => [name, row["status"]]))).toEqual({
-    ...{ "'=1+1.ts": "passed", Zoë_1_assignsubmission_file: "passed", "starter.ts": "failed" },
-    ...{ "empty.ex": "invalid", "syntax.ex": "invalid", "throws.ts": "invalid" },
-    ...{ "buffers.ts": "memory", "floods.ts": "passed", "exits.ts": "invalid", "reads.ts": "invalid" },
-    ...{ "writes.ts": "invalid", "connects.ts": "invalid", split: "failed", "fetches.ts": "invalid" },
+    "'=1+1.ts": "passed",
+    Zoë_1_assignsubmission_file: "passed",
+    "starter.ts": "failed",
+    "empty.ex": "invalid",
+    "syntax.ex": "invalid",
+    "throws.ts": "invalid",
+    "buffers.ts": "memory",
+    "floods.ts": "passed",
+    "exits.ts": "invalid",
+    "reads.ts": "invalid",
+    "writes.ts": "invalid",
+    "connects.ts": "invalid",
+    split: "failed",
+    "fetches.ts": "invalid",
   });
   expect([exitCode, connections, existsSync(join(folder, "made.txt"))]).toEqual([0, 0, false]);
   expect(stdout).toContain(`seed 7: 3 with 100 points, 2 with ${rows["starter.ts"]?.["score"]} points, `);

@@ -76,12 +76,12 @@ function Picture({ timeline }: { readonly timeline: Timeline }): ReactNode {
     <div className="timeline-picture" aria-hidden="true">
       {arrangeRows(bars).map((row) => (
         <Row key={row.lanes[0]?.[0]?.input} title={row.title}>
-          <Bars {...{ row, scale }} />
+          <Bars row={row} scale={scale} />
         </Row>
       ))}
       {marks.length > 0 && (
         <Row title="Tuning">
-          <Marks {...{ marks, scale }} />
+          <Marks marks={marks} scale={scale} />
         </Row>
       )}
       {seconds.length > 0 && (
@@ -92,7 +92,7 @@ function Picture({ timeline }: { readonly timeline: Timeline }): ReactNode {
             </>
           }
         >
-          <Harm {...{ seconds, scale }} />
+          <Harm seconds={seconds} scale={scale} />
         </Row>
       )}
       {bars.some(({ steps }) => steps.some(({ atUs }) => atUs !== null)) && (

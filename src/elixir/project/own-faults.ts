@@ -200,7 +200,11 @@ function lastingFault(simulation: string, name: string): readonly ActionSpec[] {
     },
   };
   const undo: ActionSpec = {
-    ...{ kind: cure.kind, family: "custom", role: "cure", target: "world", fields: [] },
+    kind: cure.kind,
+    family: "custom",
+    role: "cure",
+    target: "world",
+    fields: [],
     title: `End: ${mark}`,
     what: `Calls cure_${name}/0 on every node that has the fault.`,
     phrases: phrasesOf("cure", name),

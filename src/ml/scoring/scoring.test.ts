@@ -17,7 +17,10 @@ function frameOf(columns, y, classes) {
   return {
     rows: y.length,
     columns: Object.entries(columns).map(([name, values]) => ({
-      ...{ name, source: name.split(":")[0], kind: "number", values: Float32Array.from(values) },
+      name,
+      source: name.split(":")[0],
+      kind: "number",
+      values: Float32Array.from(values),
       ...(name === "kind" && { kind: "category", categories: ["p", "q", "r", "s"] }),
     })),
     target:
@@ -51,7 +54,12 @@ function table(classes) {
 function report(split, predict, more = {}) {
   const linear = fitLinear(split.frame, split.train);
   return reportOf({
-    ...{ ...split, linear, model: "a model", split: "test", notes: [], operationsPerRow: 10 },
+    ...split,
+    linear,
+    model: "a model",
+    split: "test",
+    notes: [],
+    operationsPerRow: 10,
     predict: predict ?? ((row, out) => predictLinear(linear, row, out)),
     ...more,
   });
@@ -75,8 +83,10 @@ describe("agrees with scikit-learn", () => {
     const made = report(table(2));
     expect([made.score.value, made.baselines.dummy.value]).toEqual([0.9, 0.9]);
     expect(valuesOf(made)).toEqual({
-      ...{ balancedAccuracy: near(0.677_78), macroF1: near(0.694_75) },
-      ...{ auc: near(0.940_56), logLoss: near(0.169_16) },
+      balancedAccuracy: near(0.677_78),
+      macroF1: near(0.694_75),
+      auc: near(0.940_56),
+      logLoss: near(0.169_16),
     });
     expect(made.confusion.flat()).toEqual([172, 8, 12, 8]);
     expect(made.classes.map(({ precision }) => precision)).toEqual([near(0.934_78), 0.5]);
@@ -86,8 +96,10 @@ describe("agrees with scikit-learn", () => {
     const made = report(table(5));
     expect([made.score.value, made.baselines.dummy.value]).toEqual([0.53, 0.27]);
     expect(valuesOf(made)).toEqual({
-      ...{ balancedAccuracy: near(0.532_51), macroF1: near(0.538_64) },
-      ...{ auc: near(0.868_71), logLoss: near(0.922_12) },
+      balancedAccuracy: near(0.532_51),
+      macroF1: near(0.538_64),
+      auc: near(0.868_71),
+      logLoss: near(0.922_12),
     });
     expect(made.confusion[2]).toEqual([1, 17, 15, 16, 0]);
   });

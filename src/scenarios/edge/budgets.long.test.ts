@@ -121,7 +121,9 @@ test.each(["agent-pools", "compute-market", "ml-sessions", "federated", "automl"
 describe("a user's job that costs three full batteries", () => {
   const features = [
     {
-      ...{ id: "heavy", title: "Heavy", summary: "One long job after the first task." },
+      id: "heavy",
+      title: "Heavy",
+      summary: "One long job after the first task.",
       cluster: () => ({
         role: {
           mayTrain: (_ctx, agent) => agent.learnt.tasks === 0,

@@ -83,8 +83,14 @@ export const FEATURE: PlatformFeature<EdgeParameters> = {
   parameters: PARAMETERS,
   defaults: { nodes: DEFAULT_NODES },
   campaignParameters: {
-    ...{ nodes: 4, memoryKilobytes: 80, bandwidthKbps: 4_000, batteryMillijoules: 320, chargeMilliwatts: 40 },
-    ...{ onlineS: 4, offlineS: 2.5, outages: 1 },
+    nodes: 4,
+    memoryKilobytes: 80,
+    bandwidthKbps: 4_000,
+    batteryMillijoules: 320,
+    chargeMilliwatts: 40,
+    onlineS: 4,
+    offlineS: 2.5,
+    outages: 1,
   },
   check: ({ nodes, cloudNodes }) =>
     Number(nodes) > Number(cloudNodes)

@@ -181,7 +181,10 @@ function addClients(
   const { sent, latency, failed, withinMs, traffic } = requests;
   const normal = settingSpecs("settings", settings).find(({ path }) => path === traffic)?.initial;
   return withClients(feature, {
-    ...{ perSecond: derived.perSecond, withinMs, objective: derived.objective, hasSpan: hasSpan(options) },
+    perSecond: derived.perSecond,
+    withinMs,
+    objective: derived.objective,
+    hasSpan: hasSpan(options),
     metrics: { ...(metrics?.[sent]?.event === undefined && { sent }), latency, ...(failed && { failed }) },
     serve: (id) => serveRequest(application, GATEWAY, id),
     hasStarted: hasStartedIn,

@@ -170,7 +170,13 @@ async function verifyFigure(
   const first = await verifyRun(block, claims, report, options);
   if (first === undefined || goal === undefined) return;
   await verifyGoal({
-    ...{ block, goal, report, isBuiltIn, onAttempt, onRemark, onMetInMiddle },
+    block,
+    goal,
+    report,
+    isBuiltIn,
+    onAttempt,
+    onRemark,
+    onMetInMiddle,
     scenario: first.scenario,
     atStart: first.verdicts,
     attempt: async (changed, reportOfRun) =>

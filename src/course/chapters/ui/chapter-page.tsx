@@ -186,7 +186,7 @@ function Article({
       <ChapterContext value={context}>
         <Blocks blocks={chapter.lead} />
         {chapter.sections.map((section) => (
-          <SectionView key={section.id} {...{ entry, place, section, onSection }} />
+          <SectionView key={section.id} entry={entry} place={place} section={section} onSection={onSection} />
         ))}
         <Footnotes />
       </ChapterContext>

@@ -254,7 +254,10 @@ export function CodeEditor(props: EditorProps): ReactNode {
           aria-label={`${language} code`}
           value={code}
           rows={1}
-          {...{ wrap: "off", spellCheck: false, autoCapitalize: "off", autoCorrect: "off" }}
+          wrap="off"
+          spellCheck={false}
+          autoCapitalize="off"
+          autoCorrect="off"
           onChange={(event) => onChange(event.currentTarget.value)}
           onKeyDown={(event) => void (event.key === "Enter" && (event.ctrlKey || event.metaKey) && run())}
         />

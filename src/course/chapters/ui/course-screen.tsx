@@ -137,11 +137,15 @@ export function CourseScreen(): ReactNode {
     // It stays open if another tab changes or removes the chapter.
     if (draft && place.chapter) return <ChapterEditor id={place.chapter} draft={draft} />;
     if (place.file !== undefined && entry === undefined) return <ChapterOffer place={place} />;
-    return entry ? <ChapterPage {...{ entry, place, onSection }} /> : <CourseHome place={place} />;
+    return entry ? (
+      <ChapterPage entry={entry} place={place} onSection={onSection} />
+    ) : (
+      <CourseHome place={place} />
+    );
   };
   const fillsWindow = isView && (!isLoaded || entry !== undefined);
   const outline = isLoaded ? (
-    <Outline {...{ place, section, isHome }} />
+    <Outline place={place} section={section} isHome={isHome} />
   ) : (
     <div className="course-outline dark-frame" />
   );
@@ -222,7 +226,7 @@ function Outline({ place, section, isHome }: OutlineProps): ReactNode {
           ))}
         </div>
       </div>
-      {!isHome && <Chapters {...{ place, section }} />}
+      {!isHome && <Chapters place={place} section={section} />}
       <MoreLinks />
     </nav>
   );

@@ -115,7 +115,9 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
           />
           {shown?.failure && checked && (
             <FailureCard
-              {...{ stage: shown, failure: shown.failure, hasAgent: info.hasAgent }}
+              stage={shown}
+              failure={shown.failure}
+              hasAgent={info.hasAgent}
               files={{ lab: lab.file, solution: { fileName, text: checked.code } }}
               changedStages={isSameLab ? undefined : info.stages}
               onHints={info.hints.length > 0 ? goToHints : undefined}
@@ -126,7 +128,9 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
           <Hints info={info} language={language} open={hints} />
         </section>
         <SolutionEditor
-          {...{ info, language, text }}
+          info={info}
+          language={language}
+          text={text}
           error={state.kind === "stopped" && state.code === text ? state.error : undefined}
           cause={isCurrent ? shown?.failure?.cause : undefined}
           onCheck={start}
@@ -137,16 +141,28 @@ function Workspace({ lab }: { readonly lab: OpenLab }): ReactNode {
           {statusOf(state, info) ?? scoreOf(result, isCurrent ? undefined : isSameLab ? "code" : "lab")}
         </Status>
         {best !== null && <Best id={info.id} score={best} />}
-        <Download {...{ fileName, text }} isNextStep={hasFullMarks} />
-        <Button
-          variant={isRunning || hasFullMarks ? "plain" : "primary"}
-          hint="Ctrl+Enter in the editor"
-          onPress={isRunning ? cancel : start}
-        >
-          {isRunning ? "Cancel" : "Check"}
-        </Button>
+        <Download fileName={fileName} text={text} isNextStep={hasFullMarks} />
+        <CheckButton isRunning={isRunning} isNextStep={!hasFullMarks} onPress={isRunning ? cancel : start} />
       </footer>
     </div>
+  );
+}
+
+interface CheckButtonProps {
+  readonly isRunning: boolean;
+  readonly isNextStep: boolean;
+  readonly onPress: () => void;
+}
+
+function CheckButton({ isRunning, isNextStep, onPress }: CheckButtonProps): ReactNode {
+  return (
+    <Button
+      variant={isNextStep && !isRunning ? "primary" : "plain"}
+      hint="Ctrl+Enter in the editor"
+      onPress={onPress}
+    >
+      {isRunning ? "Cancel" : "Check"}
+    </Button>
   );
 }
 

@@ -101,7 +101,13 @@ function SaveButton({ holder }: { readonly holder: RefObject<HTMLElement | null>
         </svg>
       </button>
       {isOpen === undefined ? null : (
-        <Menu {...{ label, triggerRef, isOpen, onOpenChange }} groups={[{ title: "Files", entries }]} />
+        <Menu
+          label={label}
+          triggerRef={triggerRef}
+          isOpen={isOpen}
+          onOpenChange={onOpenChange}
+          groups={[{ title: "Files", entries }]}
+        />
       )}
     </>
   );

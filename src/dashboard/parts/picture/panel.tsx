@@ -24,7 +24,7 @@ interface PanelProps {
 
 export function Panel({ at, width, height, title, note, verdict, children }: PanelProps): ReactNode {
   return (
-    <Box {...{ at, width, height }} tone="quiet">
+    <Box at={at} width={width} height={height} tone="quiet">
       <Label at={{ x: 10, y: 15 }} anchor="start">
         <tspan fontWeight={700}>{title}</tspan>
         {note === undefined ? null : <tspan>{`\u2002${note}`}</tspan>}
@@ -49,7 +49,14 @@ interface PillProps {
 /** A box with a name in it, 26 units high. */
 export function Pill({ at, width, text, tone, fill }: PillProps): ReactNode {
   return (
-    <Box at={{ x: at.x - width / 2, y: at.y - 13 }} height={26} radius={6} {...{ width, tone, fill }}>
+    <Box
+      at={{ x: at.x - width / 2, y: at.y - 13 }}
+      height={26}
+      radius={6}
+      width={width}
+      tone={tone}
+      fill={fill}
+    >
       <Label at={{ x: width / 2, y: 13 }} size={12} isBold>
         {text}
       </Label>

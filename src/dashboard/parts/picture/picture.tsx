@@ -130,7 +130,9 @@ export function Picture(props: PictureProps): ReactNode {
             }}
           >
             <LabelSizeMin value={box && textMinPx > 0 ? textMinPx / scaleToFit(box, canvas) : 0}>
-              <Moving {...{ playing, drawTimeUs }}>{props.children(canvas)}</Moving>
+              <Moving playing={playing} drawTimeUs={drawTimeUs}>
+                {props.children(canvas)}
+              </Moving>
             </LabelSizeMin>
           </svg>
         )}

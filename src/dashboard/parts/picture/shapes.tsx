@@ -106,7 +106,7 @@ export function AgentShape(
   const { radius = 20, text, tone = "accent", fill = "tint", at, children } = props;
   const [x, y] = [0.866 * radius, radius / 2];
   return (
-    <Shape {...{ at, tone, fill }}>
+    <Shape at={at} tone={tone} fill={fill}>
       <path className="picture-body" d={`M0 ${-radius}L${x} ${-y}V${y}L0 ${radius}L${-x} ${y}V${-y}z`} />
       {text === undefined ? null : (
         <Label at={{ x: 0, y: 0 }} size={Math.min(14, 0.62 * radius)} isBold>

@@ -83,9 +83,20 @@ function followOpenRun(session: Session, variable: string | null, chosen: Parame
 }
 
 const NO_BAND: Band = {
-  ...{ variables: [], domain: null, unit: null, periods: [], rows: [], untilS: 0 },
-  ...{ untuned: null, best: null, chosen: null, rule: null, builtIn: null },
-  ...{ progress: { done: 0, total: 0 }, isComplete: false, problem: null },
+  variables: [],
+  domain: null,
+  unit: null,
+  periods: [],
+  rows: [],
+  untilS: 0,
+  untuned: null,
+  best: null,
+  chosen: null,
+  rule: null,
+  builtIn: null,
+  progress: { done: 0, total: 0 },
+  isComplete: false,
+  problem: null,
 };
 
 /**

@@ -122,7 +122,7 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
         />
         <IconButton label="Close the gallery" icon={<Icon name="close" />} onPress={close} />
       </div>
-      <Tabs {...{ shown, choose, close }} />
+      <Tabs shown={shown} choose={choose} close={close} />
       <section className="gallery-results" aria-label={shown}>
         <div className="gallery-heading">
           <p role="status">{found ? resultsText(found.length, filter) : headingOf(tab, section)}</p>
@@ -137,7 +137,11 @@ export function ScenarioGallery({ close }: { readonly close: () => void }): Reac
             <Button onPress={search}>Search the course and the manual</Button>
           </p>
         )}
-        <Entries entries={section ? entriesIn(section) : entriesOf(found ?? [])} {...{ current, open }} />
+        <Entries
+          entries={section ? entriesIn(section) : entriesOf(found ?? [])}
+          current={current}
+          open={open}
+        />
       </section>
       {canRunCode() && <OwnElixir close={close} />}
     </div>

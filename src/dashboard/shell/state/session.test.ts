@@ -258,7 +258,8 @@ describe("begin", () => {
     await session.returnTo(link, undefined);
     expect(uiStore.getState().course).toBeNull();
     expect(calls.findLast(([name]) => name === "open")[1]).toMatchObject({
-      ...{ scenario: "partition-3-2", seed: 9 },
+      scenario: "partition-3-2",
+      seed: 9,
       inputs: [{ action: { kind: "crash_node", target: "n2" } }],
     });
   });

@@ -82,9 +82,13 @@ export function readObjectives(
     const isSilent = troubles.some(({ rule, subject }) => rule === OBJECTIVE_NO_DATA && subject === id);
     const otherwise = isSilent || monitors.length === 0 ? "no_data" : "met";
     return {
-      ...{ id, title, goal, target },
+      id,
+      title,
+      goal,
+      target,
       status: isMissed ? "missed" : otherwise,
-      ...{ good: long.good, bad: long.bad },
+      good: long.good,
+      bad: long.bad,
       shortBurnRate: burnRateOf(short, target),
       longBurnRate: burnRateOf(long, target),
     };

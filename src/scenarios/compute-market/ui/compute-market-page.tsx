@@ -36,7 +36,9 @@ export function topicOf({
     label: subject === undefined ? "Let an agent bid double" : nextBid(subject).label,
     onPress: subject && (() => toggleBid(subject)),
   };
-  const picture = <AuctionPicture {...{ data, toggleBid, playing, drawTimeUs }} />;
+  const picture = (
+    <AuctionPicture data={data} toggleBid={toggleBid} playing={playing} drawTimeUs={drawTimeUs} />
+  );
   return { outcome: auctionOutcome(data), action, picture };
 }
 
@@ -87,7 +89,8 @@ function AuctionPicture({ data, toggleBid, playing, drawTimeUs }: AuctionProps):
       description={`Auction ${data.shown.round}. ${rule.join(" ")} ${won.slice(0, 10).join(" ")} ${pluralize(bids.length - won.length, "bid")} lost.${subject ? ` ${describeSurplus(subject)}` : ""}`}
       legend={data.shown.rule === "combinatorial" ? BUNDLE_LEGEND : LEGEND}
       wide={{ width: 960, height: 340 }}
-      {...{ playing, drawTimeUs }}
+      playing={playing}
+      drawTimeUs={drawTimeUs}
     >
       {({ isNarrow }) => (
         <>
@@ -104,7 +107,7 @@ function AuctionPicture({ data, toggleBid, playing, drawTimeUs }: AuctionProps):
             {...(isNarrow ? NARROW : WIDE)}
             toggleBid={toggleBid}
           />
-          {subject && <SurplusPanel {...{ subject, bids, isNarrow }} />}
+          {subject && <SurplusPanel subject={subject} bids={bids} isNarrow={isNarrow} />}
         </>
       )}
     </Picture>
@@ -215,7 +218,7 @@ function Bar({ slot: { trader, wanted, bid, value, price }, x, width, yOf }: Bar
   ): ReactNode => {
     const height = yOf(from) - yOf(to);
     return to <= from ? null : (
-      <Box at={{ x, y: yOf(to) }} radius={1} {...{ width, height, tone, fill }}>
+      <Box at={{ x, y: yOf(to) }} radius={1} width={width} height={height} tone={tone} fill={fill}>
         {height < 14 ? null : (
           <Label
             at={{ x: width / 2, y: Math.min(12, height / 2) }}

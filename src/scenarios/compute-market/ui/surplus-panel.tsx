@@ -40,7 +40,7 @@ export function SurplusPanel(props: PanelProps): ReactNode {
   const xOf = (credits: number): number => 16 + ((width - 32) * (credits - least)) / (most - least);
   const barHeight = isNarrow ? 14 : 28;
   return (
-    <Box {...{ at, width, height, tone }}>
+    <Box at={at} width={width} height={height} tone={tone}>
       <Label
         at={{ x: 16, y: isNarrow ? 15 : 26 }}
         anchor="start"

@@ -66,7 +66,9 @@ export function topicOf(input: TopicInput<"pbft">): TopicParts {
   return {
     outcome: outcomeOf(assigns),
     action: { label: primary.label, onPress: () => onChange(primary) },
-    picture: <QuorumPicture {...{ assigns, playing, drawTimeUs, onChange }} />,
+    picture: (
+      <QuorumPicture assigns={assigns} playing={playing} drawTimeUs={drawTimeUs} onChange={onChange} />
+    ),
   };
 }
 
@@ -211,7 +213,13 @@ function QuorumPicture({ assigns, playing, drawTimeUs, onChange }: PictureProps)
   const { replicas, claims } = assigns;
   const names = replicas.map(({ node }) => node);
   return (
-    <Picture label="Quorums" description={describe(assigns)} legend={LEGEND} {...{ playing, drawTimeUs }}>
+    <Picture
+      label="Quorums"
+      description={describe(assigns)}
+      legend={LEGEND}
+      playing={playing}
+      drawTimeUs={drawTimeUs}
+    >
       {(canvas) => {
         const scene = { assigns, canvas, layout: layOut(names, claims, canvas) };
         return (
@@ -225,7 +233,7 @@ function QuorumPicture({ assigns, playing, drawTimeUs, onChange }: PictureProps)
               const change = changeOf(row);
               return (
                 <Control key={row.node} label={change.label} onPress={() => onChange(change)}>
-                  <Replica {...{ row, claims, at, radius }} isNarrow={canvas.isNarrow} />
+                  <Replica row={row} claims={claims} at={at} radius={radius} isNarrow={canvas.isNarrow} />
                 </Control>
               );
             })}
@@ -261,7 +269,9 @@ function Quorum({ assigns, canvas, layout, value }: SceneProps & { readonly valu
         data-tone={TONES[value]}
         x={area.x + (canvas.isNarrow ? inset : 0)}
         y={area.y + (canvas.isNarrow ? 0 : inset)}
-        {...{ width: area.width, height: area.height, rx: 22 }}
+        width={area.width}
+        height={area.height}
+        rx={22}
         strokeDasharray={count >= needed ? undefined : "6 5"}
       />
       <Label
@@ -331,7 +341,12 @@ function Replica({ row, claims, at, radius, isNarrow }: ReplicaProps): ReactNode
   const captionY = isNarrow && side === "A" && claims.lies.length > 0 ? -radius - 9 : radius + 13;
   return (
     <>
-      <NodeShape {...{ at, radius, tone }} fill={isDown ? "down" : side === "none" ? "plain" : "solid"}>
+      <NodeShape
+        at={at}
+        radius={radius}
+        tone={tone}
+        fill={isDown ? "down" : side === "none" ? "plain" : "solid"}
+      >
         {side === "both" && !isDown ? (
           <path
             className="quorum-half"

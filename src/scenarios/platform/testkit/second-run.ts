@@ -112,7 +112,10 @@ function frameOf(run: Run): Frame {
     ({ record, pid = "" }) => record.action.kind === "hang_process" && findProcess(run.world, pid),
   );
   return {
-    ...{ nowUs: run.world.nowUs, told, all: readIncidents(run), cards: cards.map(cardText) },
+    nowUs: run.world.nowUs,
+    told,
+    all: readIncidents(run),
+    cards: cards.map(cardText),
     isGreen: cards.at(-1)?.tone === "good",
     broken: [
       ...nodes.flatMap(({ name, up, paused }) => (up && !paused ? [] : name)),

@@ -48,7 +48,7 @@ export function QuestionSlide({
   return (
     <div className="card chapter-card chapter-predict" dir={directionIn(block)}>
       <p className="chapter-card-kind">Predict</p>
-      <QuestionField {...{ question, guess, onGuess }} renderText={withMaths} />
+      <QuestionField question={question} guess={guess} onGuess={onGuess} renderText={withMaths} />
       {experiment && figure === undefined && <Experiment text={experiment} isOpen />}
       <p className="hint" role="status">
         {poll.isOpen ? "Answer on your phone." : poll.problem}
@@ -83,7 +83,7 @@ export function SlideAnswer({
           </p>
         )}
         {isShown && question.kind === "curve" && (
-          <Verdict {...{ question, answer }} rightLabel="Measured" renderText={withMaths} />
+          <Verdict question={question} answer={answer} rightLabel="Measured" renderText={withMaths} />
         )}
         {isShown && isShort && because.length > 0 && (
           <p className="slide-because">

@@ -114,7 +114,7 @@ export function SlideShow(props: SlideShowProps): ReactNode {
   useEffect(() => void takeOverStaticPage(), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the slide that had the focus has become inert
   useEffect(focusSlide, [index]);
-  const notes = <SlideNotes {...{ deck, startedMs }} />;
+  const notes = <SlideNotes deck={deck} startedMs={startedMs} />;
   const playAgain = (
     <button type="button" disabled={deck.listCues(index)[0] !== "play"} onClick={() => void deck.playAgain()}>
       Play again
@@ -128,7 +128,7 @@ export function SlideShow(props: SlideShowProps): ReactNode {
         onPointerMove={({ movementX, movementY }) => (movementX || movementY) && setUsesMouse(true)}
         onPointerDown={() => setUsesMouse(true)}
       >
-        <SlideBar {...{ deck, chapter, index, controls }} />
+        <SlideBar deck={deck} chapter={chapter} index={index} controls={controls} />
         <div className="slide-stack">
           {[...deck.slides.keys()]
             .filter((at) => at in presses || at === nextFigure)
@@ -154,7 +154,7 @@ export function SlideShow(props: SlideShowProps): ReactNode {
         )}
       </div>
       {popup && (
-        <NotesWindow {...{ popup, turn }} action={playAgain}>
+        <NotesWindow popup={popup} turn={turn} action={playAgain}>
           {notes}
         </NotesWindow>
       )}

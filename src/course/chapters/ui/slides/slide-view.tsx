@@ -79,7 +79,7 @@ export function SlideView({ deck, index, isCurrent, isNext }: SlideProps): React
             <Presses value={presses}>
               {slide.blocks.map((one, at) =>
                 one.kind === "predict" ? (
-                  <QuestionSlide key={at} {...{ deck, index }} block={one} />
+                  <QuestionSlide key={at} deck={deck} index={index} block={one} />
                 ) : (
                   <BlockView key={at} block={one} withheld={[]} />
                 ),
@@ -88,7 +88,8 @@ export function SlideView({ deck, index, isCurrent, isNext }: SlideProps): React
           </OnSlide>
         </div>
         <Side
-          {...{ deck, slide }}
+          deck={deck}
+          slide={slide}
           showsResult={isFigure ? hasEnded : block?.kind !== "predict" || presses > 0}
         />
       </BlockLine>

@@ -165,7 +165,7 @@ function DataChoice({ task, data: agents, tools }: DialogProps): ReactNode {
         </p>
         <div className="data-digits">
           {samples.slice(0, DIGITS_SHOWN).map(({ pixels, label }) => (
-            <Digit key={pixels} {...{ pixels, label }} />
+            <Digit key={pixels} pixels={pixels} label={label} />
           ))}
         </div>
       </Card>

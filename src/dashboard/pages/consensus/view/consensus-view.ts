@@ -180,7 +180,9 @@ function listEntriesAt(context: Context, index: number): readonly ListedEntry[] 
       const isCommitted =
         (index <= committed && term === leadersTerm) || holders.some((lane) => lane.commitIndex >= index);
       return {
-        ...{ index, term, isCommitted },
+        index,
+        term,
+        isCommitted,
         text: entryText(entry),
         holders: lanes.flatMap((lane) =>
           holders.includes(lane) || (isCommitted && lane.baseIndex >= index) ? lane.node.name : [],
@@ -195,7 +197,11 @@ function listServer({ situation, reference }: Context, lane: Lane): ListedServer
   const { node, raft, term, votedFor, lastIndex, commitIndex, appliedIndex, waiting } = lane;
   const known = reference?.raft?.role.progress?.find(({ peer }) => peer === node.index);
   return {
-    ...{ term, lastIndex, commitIndex, appliedIndex, waiting },
+    term,
+    lastIndex,
+    commitIndex,
+    appliedIndex,
+    waiting,
     name: node.name,
     role: raft?.role.kind ?? "unknown",
     membership: membershipOf(situation.configuration, node.index),
@@ -221,7 +227,10 @@ function readLists(context: Context, params: ViewParams, memory: SettledElection
   const to = Math.min(last, Math.max(first, Math.floor(numberParam(params, "to", 0)) || last));
   const from = Math.min(to, Math.max(first, to - LISTED_ENTRIES + 1));
   return {
-    ...{ from, to, first, last },
+    from,
+    to,
+    first,
+    last,
     entries: Array.from({ length: to - from + 1 }, (_, place) => listEntriesAt(context, to - place)).flat(),
     terms: termsOf(context).reverse(),
     election: readElection(memory, context, numberParam(params, "term", 0)),

@@ -84,7 +84,7 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
     if (document.activeElement?.checkVisibility?.() !== true || document.activeElement === document.body)
       bar.current?.focus();
   }, [id, hasBegun]);
-  const caption = <Caption {...{ scene, isRewound, isOpening }} />;
+  const caption = <Caption scene={scene} isRewound={isRewound} isOpening={isOpening} />;
   const [left] = useState(lastBookmark);
   return (
     <>
@@ -99,12 +99,22 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
         tabIndex={-1}
       >
         <h1>{`${step + 1}/${STEPS.length} ${title}`}</h1>
-        <Controls {...{ director, scene, isAutomatic, toggleNotes }} hasNotes={notesPlace !== null} />
+        <Controls
+          director={director}
+          scene={scene}
+          isAutomatic={isAutomatic}
+          toggleNotes={toggleNotes}
+          hasNotes={notesPlace !== null}
+        />
         <div className="demo-line">
           {caption}
-          {id === "end" ? <WaysOn director={director} /> : <NextButton {...{ director, scene, isRewound }} />}
+          {id === "end" ? (
+            <WaysOn director={director} />
+          ) : (
+            <NextButton director={director} scene={scene} isRewound={isRewound} />
+          )}
         </div>
-        <Announcement {...{ scene, isRewound }} />
+        <Announcement scene={scene} isRewound={isRewound} />
         {step === 0 && left && onResume ? (
           <div className="demo-ways">
             <Button onPress={() => onResume(left)}>{`Resume at step ${left.step + 1}`}</Button>
@@ -117,7 +127,7 @@ function Playing({ director, onResume }: PlayingProps): ReactNode {
       </section>
       {popup === null ? null : (
         <NotesWindow popup={popup} turn={director.takeOver}>
-          <StepNotes {...{ step, isAutomatic, caption }} />
+          <StepNotes step={step} isAutomatic={isAutomatic} caption={caption} />
         </NotesWindow>
       )}
     </>

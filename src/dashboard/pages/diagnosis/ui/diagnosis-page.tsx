@@ -177,7 +177,7 @@ function JobPage({ job, page, retry }: JobProps): ReactNode {
           </OpenPlace>
         </div>
       )}
-      {diagnosis && <Results {...{ diagnosis, awaitsTests }} />}
+      {diagnosis && <Results diagnosis={diagnosis} awaitsTests={awaitsTests} />}
       <ExampleTwin />
     </Page>
   );
@@ -190,7 +190,7 @@ export function PageComponent(page: PageProps<"diagnosis">): ReactNode {
   const [attempt, setAttempt] = useState(0);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each attempt starts a failed diagnosis again
   const job = useMemo(() => code && diagnosisOf({ [CODE_PARAMETER]: code }, seed), [code, seed, attempt]);
-  if (job) return <JobPage {...{ job, page }} retry={() => setAttempt(attempt + 1)} />;
+  if (job) return <JobPage job={job} page={page} retry={() => setAttempt(attempt + 1)} />;
   const onPress = (): void => void session.openRun({ scenario: EXAMPLE_PROJECTS[0] });
   return (
     <EmptyState

@@ -29,7 +29,13 @@ const node = (name: string, children?: readonly TreeProcess[]): TreeProcess => (
 });
 
 const loose = (line: number, moment = MOMENT): UnsupervisedProcess => ({
-  ...{ file: "lib/<b>a</b>.ex", line, pid: `<n1.${line}>`, name: "", call: "Task.start", count: 1, moment },
+  file: "lib/<b>a</b>.ex",
+  line,
+  pid: `<n1.${line}>`,
+  name: "",
+  call: "Task.start",
+  count: 1,
+  moment,
   startedBy: { pid: "<n1.1>", name: "A" },
   whenKilled: { noticedBy: [], alsoDied: [], cameBack: false },
 });

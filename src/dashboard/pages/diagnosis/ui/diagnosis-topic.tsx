@@ -78,7 +78,7 @@ function Findings({ report, crashes, canvas: { isNarrow, width } }: FindingsProp
   });
   return (
     <>
-      <TreePanel {...{ report, crashes, geometry }} width={treeWidth}>
+      <TreePanel report={report} crashes={crashes} geometry={geometry} width={treeWidth}>
         {!isNarrow && (
           <path
             className="picture-link"
@@ -88,7 +88,7 @@ function Findings({ report, crashes, canvas: { isNarrow, width } }: FindingsProp
           />
         )}
       </TreePanel>
-      <UnsupervisedPanel at={loose} width={isNarrow ? width - 8 : 248} {...{ report, rows }} />
+      <UnsupervisedPanel at={loose} width={isNarrow ? width - 8 : 248} report={report} rows={rows} />
       {!isNarrow && (
         <Link from={{ x: leak.x - 12, y: 6 }} to={{ x: leak.x - 12, y: TREE_HEIGHT - 6 }} width={0.5} />
       )}
@@ -113,8 +113,14 @@ export function topicOfDiagnosis(
       outcome: last === undefined ? reportOutcome(report, violation) : crashOutcome(last, report),
       action: crashAction(report, last, input, open),
       picture: (
-        <Picture {...FRAME} {...{ playing, drawTimeUs }} legend={LEGEND} description={describe(report)}>
-          {(canvas) => <Findings {...{ report, crashes, canvas }} />}
+        <Picture
+          {...FRAME}
+          playing={playing}
+          drawTimeUs={drawTimeUs}
+          legend={LEGEND}
+          description={describe(report)}
+        >
+          {(canvas) => <Findings report={report} crashes={crashes} canvas={canvas} />}
         </Picture>
       ),
     };
@@ -127,7 +133,7 @@ export function topicOfProgress({ phase, done, total }: Progress): TopicOf<"diag
     outcome: { tone: "pending", text: "Diagnosing the project…", isSteady: true },
     action: { label: CRASH_LABEL, onPress: undefined },
     picture: (
-      <Picture {...FRAME} {...{ playing, drawTimeUs }} description={text}>
+      <Picture {...FRAME} playing={playing} drawTimeUs={drawTimeUs} description={text}>
         {({ width }) => (
           <>
             <Gauge at={{ x: width / 2 - 150, y: 110 }} width={300} share={done / total} />
@@ -262,7 +268,7 @@ function LeakPanel({ at, width, report, isLow }: SidePanelProps & { readonly isL
       {leak === undefined ? (
         <Line y={top}>{report.awaitsTests ? "The tests are running" : "None found"}</Line>
       ) : (
-        <Outliving {...{ leak, top, width }} />
+        <Outliving leak={leak} top={top} width={width} />
       )}
       {lines.map((text, index) => (
         <Line key={text} y={bottom + (isLow ? 17 * index - 6 : 20 * index + (index >= more.length ? 30 : 0))}>

@@ -53,12 +53,13 @@ export function PageComponent(props: PageProps<"sequence">): ReactNode {
   };
   return (
     <section className="card page-card sequence-page" aria-label="Newest messages" ref={ref}>
-      <Toolbar {...{ assigns, push }} hasLocal={props.params["local"] === true} />
+      <Toolbar assigns={assigns} push={push} hasLocal={props.params["local"] === true} />
       {arrows.length === 0 ? (
         <p className="hint">No message has been sent yet.</p>
       ) : (
         <SequenceDiagram
-          {...{ participants, arrows }}
+          participants={participants}
+          arrows={arrows}
           verb="Select"
           onGo={(...press) => void pick(...press)}
         />

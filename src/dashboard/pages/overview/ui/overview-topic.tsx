@@ -120,10 +120,21 @@ export function topicOf(input: TopicInput<"overview">): TopicParts | null {
       ) : application ? (
         <ApplicationPicture
           cluster={data.picture}
-          {...{ application, requests, marks, playing, drawTimeUs }}
+          application={application}
+          requests={requests}
+          marks={marks}
+          playing={playing}
+          drawTimeUs={drawTimeUs}
         />
       ) : (
-        <ClusterPicture data={data.picture} {...{ requests, marks, playing, drawTimeUs, speed }} />
+        <ClusterPicture
+          data={data.picture}
+          requests={requests}
+          marks={marks}
+          playing={playing}
+          drawTimeUs={drawTimeUs}
+          speed={speed}
+        />
       ),
   };
 }

@@ -54,7 +54,7 @@ function drawTexts(run: Run, widthPx: number): string[] {
   const markup = renderToStaticMarkup(
     <PictureWidth value={widthPx}>
       <ApplicationPicture
-        {...{ application }}
+        application={application}
         cluster={readClusterPicture(run)}
         playing={false}
         drawTimeUs={() => 0}

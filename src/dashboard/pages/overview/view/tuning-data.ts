@@ -130,7 +130,11 @@ function readVote(run: Run, proposal: ProposalReading): VoteData {
   const cast = readObservations<CastVote>(run.world.nodes, CAST_VOTES, number);
   return {
     ...joinChanges(run, proposal),
-    ...{ id, state, for: proposal.for, against, decidedUs },
+    id,
+    state,
+    for: proposal.for,
+    against,
+    decidedUs,
     ...(byInterest && { byInterest }),
     votes: proposal.votes.map(({ agent, stage, decision }) => {
       const sent = stage === "evaluating" ? cast.find((one) => one.agent === agent) : undefined;

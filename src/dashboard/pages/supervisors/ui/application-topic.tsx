@@ -38,6 +38,6 @@ export function topicOf(input: TopicInput<"supervision">): TopicParts | null {
   return {
     outcome: describeRun(input),
     action: { label: "Play", onPress: () => undefined },
-    picture: <ApplicationPicture {...assigns.plain} {...{ playing, drawTimeUs }} />,
+    picture: <ApplicationPicture {...assigns.plain} playing={playing} drawTimeUs={drawTimeUs} />,
   };
 }

@@ -86,7 +86,10 @@ function readBoard(
   const columns = declared.flatMap((one) => one.columns ?? []);
   const { word, services } = readStatus(run.world);
   return {
-    ...{ nowS, latestS, span, nodes },
+    nowS,
+    latestS,
+    span,
+    nodes,
     timeS: moments.map(({ atUs }) => atUs / SECOND_US),
     rows: ids
       .flatMap((id) => specs.find((spec) => spec.id === id) ?? [])

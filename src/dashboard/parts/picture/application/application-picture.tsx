@@ -59,7 +59,8 @@ export const ApplicationPicture = memo(function ApplicationPicture(
       isFluid
       wide={{ width: 700, height: 340 }}
       narrow={{ width: 360, height: 480 }}
-      {...{ playing, drawTimeUs }}
+      playing={playing}
+      drawTimeUs={drawTimeUs}
     >
       {(canvas) => {
         const scale = Math.min(1, canvas.height / HEIGHT_MIN);
@@ -89,9 +90,9 @@ export const ApplicationPicture = memo(function ApplicationPicture(
               );
             })}
             {faults ? (
-              <FaultRow {...{ faults, layout }} />
+              <FaultRow faults={faults} layout={layout} />
             ) : (
-              <PlatformRow {...{ cluster, marks, layout, onPlatform }} />
+              <PlatformRow cluster={cluster} marks={marks} layout={layout} onPlatform={onPlatform} />
             )}
           </g>
         );
@@ -134,7 +135,7 @@ function Tree({ layout, onUnfold }: TreeProps): ReactNode {
     <>
       <path className="application-edges" d={edges.join("")} />
       {rows.map((row) => (
-        <RowLabel key={row.id} {...{ row, layout, onUnfold, hasStrategies }} />
+        <RowLabel key={row.id} row={row} layout={layout} onUnfold={onUnfold} hasStrategies={hasStrategies} />
       ))}
     </>
   );
@@ -178,7 +179,10 @@ function RowLabel(
     <Box
       at={{ x, y: y - height / 2 }}
       radius={kind === "worker" ? height / 2 : 5}
-      {...{ width, height, tone, fill }}
+      width={width}
+      height={height}
+      tone={tone}
+      fill={fill}
     >
       <Label at={{ x: width / 2, y: height / 2 }} isBold={isBold}>
         {text}
@@ -242,7 +246,7 @@ function PlatformRow({ cluster, marks, layout, onPlatform }: PlatformRowProps): 
         )}
       </Box>
       {columns.map((column) => (
-        <OnNode key={column.x} {...{ cluster, marks, column }} y={top + height - 19} />
+        <OnNode key={column.x} cluster={cluster} marks={marks} column={column} y={top + height - 19} />
       ))}
     </>
   );
@@ -275,7 +279,7 @@ function OnNode(
   const at = { x: x + width - noteWidth - 4, y: y - NOTE_HEIGHT / 2 };
   return (
     <>
-      {nodes.length === 1 && <Agents data={cluster} {...{ index, place }} />}
+      {nodes.length === 1 && <Agents data={cluster} index={index} place={place} />}
       {note && text && <Notes notes={[{ key: "0", text, tone: note.tone, width: noteWidth, at }]} />}
     </>
   );

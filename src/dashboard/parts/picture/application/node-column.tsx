@@ -101,7 +101,11 @@ export function Slab(props: ColumnProps): ReactNode {
     <rect
       className="cluster-slab"
       data-trouble={troubles.length === 1 ? troubles[0] : undefined}
-      {...{ x: column.x, y: layout.top, width: column.width, height: layout.bottom - layout.top, rx: 12 }}
+      x={column.x}
+      y={layout.top}
+      width={column.width}
+      height={layout.bottom - layout.top}
+      rx={12}
     />
   );
 }
@@ -133,13 +137,11 @@ export function NodeColumn(props: ColumnProps & { readonly trialTone: Tone | und
     <g data-node={name}>
       <Pressable label={`${name} ${texts[0]}`.trim()} target={name} onSelect={onSelect}>
         <NodeDisc
-          {...{
-            data: cluster,
-            index,
-            radius: DISC_RADIUS,
-            timerRadius: DISC_RADIUS + 2,
-            leaderFill: "plain",
-          }}
+          data={cluster}
+          index={index}
+          radius={DISC_RADIUS}
+          timerRadius={DISC_RADIUS + 2}
+          leaderFill="plain"
           at={{ x, y: layout.headY }}
         >
           {selection === name && <circle className="cluster-selected" r={DISC_RADIUS + 3} />}
@@ -162,7 +164,11 @@ export function NodeColumn(props: ColumnProps & { readonly trialTone: Tone | und
                 onSelect={onSelect}
               >
                 <Cell
-                  {...{ cell, row, layout, column, trialTone }}
+                  cell={cell}
+                  row={row}
+                  layout={layout}
+                  column={column}
+                  trialTone={trialTone}
                   isSelected={selection != null && selection === cell.pid}
                 />
               </Pressable>
@@ -200,9 +206,12 @@ function Cell({ cell, row, layout, column, trialTone, isSelected }: CellProps): 
     <Box
       at={{ x: column.x + inset, y: row.cellY - height / 2 }}
       radius={6}
-      {...{ width, height, tone, fill }}
+      width={width}
+      height={height}
+      tone={tone}
+      fill={fill}
     >
-      {isSelected && <rect className="cluster-selected" rx={6} {...{ width, height }} />}
+      {isSelected && <rect className="cluster-selected" rx={6} width={width} height={height} />}
       {(count === undefined || saysRestart) && (
         <Label
           at={{ x: padding, y: height / 2 }}
@@ -217,7 +226,7 @@ function Cell({ cell, row, layout, column, trialTone, isSelected }: CellProps): 
       {count !== undefined && (
         <>
           {!saysRestart && (
-            <Dots {...{ count, height }} x={padding} width={room} tone={countTone ?? "accent"} />
+            <Dots count={count} height={height} x={padding} width={room} tone={countTone ?? "accent"} />
           )}
           <Label at={{ x: width - padding, y: height / 2 }} anchor="end" tone={countTone} isBold>
             {text}
@@ -281,7 +290,9 @@ export function OtherNodes(props: ColumnProps & { readonly onNext: () => void })
                 data-tone={tone}
                 x={x + inset + (at % perLine) * pitch}
                 y={row.cellY + (Math.floor(at / perLine) - lines / 2 + 0.1) * pitch}
-                {...{ width: 0.8 * pitch, height: 0.8 * pitch, rx: 2 }}
+                width={0.8 * pitch}
+                height={0.8 * pitch}
+                rx={2}
               />
             )
           );

@@ -56,7 +56,8 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
       legend={listLegend(data, marks)}
       isFluid
       wide={{ width: 700, height: Math.max(340, FIGURE_ROW_HEIGHT * count) }}
-      {...{ playing, drawTimeUs }}
+      playing={playing}
+      drawTimeUs={drawTimeUs}
     >
       {(canvas) => {
         const scale = Math.min(1, canvas.height / HEIGHT_MIN);
@@ -66,7 +67,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: ClusterPicture
           glide.share < 1 ? mixRows(layoutRows(size, glide.from, contents), atRest, glide.share) : atRest;
         return (
           <Scaled scale={scale}>
-            <Drawing {...props} {...{ marks, layout, sides }} />
+            <Drawing {...props} marks={marks} layout={layout} sides={sides} />
           </Scaled>
         );
       }}
@@ -111,18 +112,24 @@ function Drawing(
   const struck = data.cuts.filter(([a, b]) => sides.some((side) => side.includes(a) && side.includes(b)));
   return (
     <>
-      <Heads {...{ layout, requests }} />
+      <Heads layout={layout} requests={requests} />
       {data.nodes.map(({ name }, index) => (
-        <RowSlab key={name} {...props} {...{ index, speed }} />
+        <RowSlab key={name} {...props} index={index} speed={speed} />
       ))}
-      <Links {...{ data, route, speed, struck }} hasHeartbeats={marks?.isVoting !== true} />
+      <Links
+        data={data}
+        route={route}
+        speed={speed}
+        struck={struck}
+        hasHeartbeats={marks?.isVoting !== true}
+      />
       <Borders layout={layout} />
-      {marks?.isVoting && <Ballots {...{ data, route, marks, speed }} />}
-      {sides.length === 1 && <Moves {...{ data, route }} />}
-      <Losses {...{ data, route }} />
-      <Votes {...{ data, route }} />
+      {marks?.isVoting && <Ballots data={data} route={route} marks={marks} speed={speed} />}
+      {sides.length === 1 && <Moves data={data} route={route} />}
+      <Losses data={data} route={route} />
+      <Votes data={data} route={route} />
       {props.ground?.(layout)}
-      {requests && <Clients {...{ data, layout, requests, onNode }} />}
+      {requests && <Clients data={data} layout={layout} requests={requests} onNode={onNode} />}
       {data.nodes.map(({ name }, index) => (
         <RowControls key={name} {...props} index={index} />
       ))}

@@ -99,7 +99,13 @@ export function RequestPath(props: RowProps & { readonly speed: number }): React
       </Flow>
       <g transform={translate({ x: 0, y: path.to.y })}>
         {hasQueue && queue && (
-          <Cells {...{ grid, right, room }} used={waiting} tone={judgeQueue(requests, index) ?? "accent"} />
+          <Cells
+            grid={grid}
+            right={right}
+            room={room}
+            used={waiting}
+            tone={judgeQueue(requests, index) ?? "accent"}
+          />
         )}
         <path
           className="cluster-next"
@@ -142,7 +148,7 @@ function Batch(props: RowProps & { readonly queue: PictureQueue; readonly sideMa
   const used = Math.min(concurrency, computing);
   return (
     <>
-      <Cells {...{ grid, right, used }} room={concurrency} tone={trialTone ?? "accent"} isTinted />
+      <Cells grid={grid} right={right} used={used} room={concurrency} tone={trialTone ?? "accent"} isTinted />
       <Label at={{ x: right + 5, y: 0 }} anchor="start" size={size} tone={trialTone} isBold>
         {concurrency}
       </Label>
@@ -192,7 +198,14 @@ export function Clients(
     ? { x: width + 6, y: height / 2 }
     : { x: width / 2, y: height + 11 };
   const box = (
-    <Box at={layout.clients} {...{ width, height }} tone={trouble ? "bad" : "accent"} fill="tint" radius={11}>
+    <Box
+      at={layout.clients}
+      width={width}
+      height={height}
+      tone={trouble ? "bad" : "accent"}
+      fill="tint"
+      radius={11}
+    >
       {!layout.isNarrow && (
         <path className="cluster-people" transform={`translate(${width / 2} 32)`} d={PEOPLE} />
       )}

@@ -46,8 +46,14 @@ export async function openMeasuredRun(
   // The address of a playing run has no time, so the browser's Back button must take the time from the saved run.
   if (runId !== undefined && session.client.inputs().length > 0) markRunSaved(runId);
   const address = {
-    ...{ scenario, seed, parameters, inputs, ...(defects.length > 0 && { defects }) },
-    ...{ lens: pageOfRun(), selection: null, speed: null },
+    scenario,
+    seed,
+    parameters,
+    inputs,
+    ...(defects.length > 0 && { defects }),
+    lens: pageOfRun(),
+    selection: null,
+    speed: null,
     ...(outcome === null ? { atUs: null, untilUs } : { atUs: outcome.reachedUs, untilUs: null }),
   };
   if (!(await session.openLink(address, outcome === null))) return;

@@ -34,7 +34,7 @@ export function ModelTab({ openTab }: Props): ReactNode {
           action={{ label: "Choose the data", onPress: () => openTab("data") }}
         />
       ) : (
-        <Result {...{ trained, openTab }} />
+        <Result trained={trained} openTab={openTab} />
       )}
     </>
   );

@@ -46,7 +46,7 @@ export function topicOf({ assigns, params, setParams }: TopicInput<RoadmapPageId
   const story = typeof params["story"] === "object" ? (params["story"] as Story) : RECORDED;
   const stills = STEP_IDS.map((step) => ({
     caption: `${STEP_TITLES[step][0]}. ${describeStep(story, step)}`,
-    picture: <StepPicture {...{ story, step }} />,
+    picture: <StepPicture story={story} step={step} />,
   }));
   const index = STEP_IDS.indexOf(findStep(assigns.page, params));
   const { caption, picture } = stills[index] as (typeof stills)[number];
@@ -92,8 +92,8 @@ export function PageComponent(page: PageProps<RoadmapPageId>): ReactNode {
       {running === null ? null : (
         <Details title="Stage and feature flags of the open run">
           <Card title="Running system" hint="A stage applies without a restart">
-            <Stepper {...{ running, flags, act }} />
-            <FlagSwitches {...{ running, flags, act }} />
+            <Stepper running={running} flags={flags} act={act} />
+            <FlagSwitches running={running} flags={flags} act={act} />
           </Card>
         </Details>
       )}
@@ -103,7 +103,7 @@ export function PageComponent(page: PageProps<RoadmapPageId>): ReactNode {
 
 function TestBench({ assigns: { bench }, act, params, setParams }: PageProps<RoadmapPageId>): ReactNode {
   if (bench?.step === "registry")
-    return <RegistryBackends data={bench.data} {...{ act, params, setParams }} />;
+    return <RegistryBackends data={bench.data} act={act} params={params} setParams={setParams} />;
   if (bench?.step === "supervision") return <TestSuites data={bench.data} act={act} />;
   return bench && <DataService reading={bench.data} act={act} />;
 }
@@ -143,14 +143,14 @@ const Steps = memo(function Steps({ step, more }: StepsProps): ReactNode {
           {more}
         </button>
       </div>
-      <StepPicture {...{ story, step, onOpen }} />
+      <StepPicture story={story} step={step} onOpen={onOpen} />
       <div className="roadmap-cards">
         {step === "scorecard" ? (
           <SnippetCards />
         ) : (
           <>
             {step === "failover" ? <FailoverCard onWatch={() => onOpen(1)} /> : <FixCard debt={step} />}
-            <MetricCard {...{ story, step }} />
+            <MetricCard story={story} step={step} />
           </>
         )}
       </div>

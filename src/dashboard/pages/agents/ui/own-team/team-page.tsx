@@ -124,7 +124,7 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
       {/* biome-ignore lint/a11y/noStaticElementInteractions lint/a11y/noNoninteractiveElementInteractions: it only hears the keys of the controls inside it */}
       <div className="team" onKeyDown={onKeyDown}>
         <PageIntro text={describeMoment(data)}>
-          <FaultButtons {...{ offers, act }} />
+          <FaultButtons offers={offers} act={act} />
         </PageIntro>
         {failure !== undefined && !isLab && (
           <p className="callout callout-danger team-failure page-violation" role="alert">
@@ -141,8 +141,8 @@ export function PageComponent(props: PageProps<"team">): ReactNode {
         <div className="team-cards" data-picture={data.picture} data-square={isSquare(data)}>
           <PictureCard data={data.sequence === null ? data : record} push={push} />
           <div className="team-below">
-            <Charts data={record} {...{ push, params }} />
-            <SelectedCard {...{ data, push, select }} />
+            <Charts data={record} push={push} params={params} />
+            <SelectedCard data={data} push={push} select={select} />
           </div>
         </div>
       </div>
@@ -164,7 +164,7 @@ interface CardProps {
 /** The results come first. The chart of a number gives way to results that need a second axis, and is left out if it would repeat one, unless the visitor has chosen it. */
 function Charts({ data, push, params }: CardProps & Pick<PageProps<"team">, "params">): ReactNode {
   const first = data.results.find(({ name }) => name === params["result"]) ?? data.results[0];
-  if (first === undefined) return <ChartCard {...{ data, push }} />;
+  if (first === undefined) return <ChartCard data={data} push={push} />;
   const results = listSimilarResults(data.results, first);
   const rest = data.results.filter((one) => !results.includes(one));
   const isChosen = Boolean(params["field"] || params["chart"]);
@@ -173,8 +173,8 @@ function Charts({ data, push, params }: CardProps & Pick<PageProps<"team">, "par
   const others = data.selected === null && !hasField && rest[0] ? listSimilarResults(rest, rest[0]) : [];
   return (
     <>
-      <ResultCard {...{ data, push, results }} />
-      {hasField && <ChartCard {...{ data, push }} />}
+      <ResultCard data={data} push={push} results={results} />
+      {hasField && <ChartCard data={data} push={push} />}
       {others.length > 0 && (
         <section className="part-card team-chart" aria-label="More results">
           <header>
@@ -269,7 +269,7 @@ function ResultCard({
         )}
         <Conditions data={data} />
       </header>
-      <ResultChart {...{ results, spanS, faults }} />
+      <ResultChart results={results} spanS={spanS} faults={faults} />
     </section>
   );
 }
@@ -300,7 +300,7 @@ const ChartCard = memo(function ChartCard({ data, push }: CardProps): ReactNode 
             : `${field.name} is neither a number nor one of a few short values, so it has no chart.`}
         </p>
       ) : (
-        <FieldChart {...{ field, spanS, faults, agent }} />
+        <FieldChart field={field} spanS={spanS} faults={faults} agent={agent} />
       )}
     </section>
   );

@@ -45,7 +45,7 @@ export const ChartCards = memo(function ChartCards({ chart, digits = [], dip }: 
       {curves && (
         <Card title={curves.title} hint={curves.window ?? ""}>
           {subject.kind === "score" && digits.length > 0 && <Handwriting digits={digits} />}
-          <CurveChart {...{ curves, spanS }} />
+          <CurveChart curves={curves} spanS={spanS} />
         </Card>
       )}
       {traffic && (curves === null || hasFailures) && (
@@ -226,7 +226,11 @@ function CurveChart({ curves, spanS }: { readonly curves: Curves; readonly spanS
       ticks={
         values.length === 0 ? [] : range.map((value) => [value, figureText(value, unit === "%" ? unit : "")])
       }
-      {...{ lines, limit, range, spanS, gapS }}
+      lines={lines}
+      limit={limit}
+      range={range}
+      spanS={spanS}
+      gapS={gapS}
     />
   );
 }

@@ -65,7 +65,9 @@ export const LinePlot = memo(function LinePlot({ span, timeS, row }: LinePlotPro
         .map(({ atS, value }) => ({ x: shareOf(span, atS), y: value === null ? null : heightOf(value) }));
     return [
       ...row.lines.map(({ name, values }, index) => ({
-        ...{ name, ...lineStyle(row, index), points: pointsOf(timeS, values) },
+        name,
+        ...lineStyle(row, index),
+        points: pointsOf(timeS, values),
         isFilled: index === 0 && row.lines.length <= 2 && !row.variable,
       })),
       ...(ghost?.lines.map(({ label, values }) => ({
@@ -77,6 +79,7 @@ export const LinePlot = memo(function LinePlot({ span, timeS, row }: LinePlotPro
     ];
   }, [row, ghost, span, timeS, heightOf]);
   const at = (value: number): CSSProperties => ({ bottom: cssPercent(heightOf(value)) });
+  const isStepped = row.variable !== undefined;
   return (
     <div className="board-plot" ref={box}>
       {ticks.map((value) => (
@@ -90,11 +93,11 @@ export const LinePlot = memo(function LinePlot({ span, timeS, row }: LinePlotPro
           isDrawnOffScreen
           isPlottedLive
           sketch={({ LightRowPlot }, width) => (
-            <LightRowPlot {...{ lines, width }} height={size.height} isStepped={row.variable !== undefined} />
+            <LightRowPlot lines={lines} width={width} height={size.height} isStepped={isStepped} />
           )}
         >
           {({ RowPlot }, width) => (
-            <RowPlot {...{ lines, width }} height={size.height} isStepped={row.variable !== undefined} />
+            <RowPlot lines={lines} width={width} height={size.height} isStepped={isStepped} />
           )}
         </LazyPlot>
       )}
@@ -103,7 +106,7 @@ export const LinePlot = memo(function LinePlot({ span, timeS, row }: LinePlotPro
       )}
       {row.limit?.label && <div className="board-limit" style={at(row.limit.value)} />}
       {ghost && <span className="board-note">dashed: run B</span>}
-      {size && <Trials {...{ row, span, heightOf, textScale }} {...size} />}
+      {size && <Trials row={row} span={span} heightOf={heightOf} textScale={textScale} {...size} />}
     </div>
   );
 });

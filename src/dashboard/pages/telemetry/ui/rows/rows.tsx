@@ -37,18 +37,18 @@ export function Rows({ board, index, listRow }: MomentProps & { readonly listRow
             limit={row.limit?.label}
             definition={row.figure && FIGURES[row.figure].hint}
           >
-            <Figures {...{ board, index, row }} />
-            <PastMoment {...{ board, index }} />
+            <Figures board={board} index={index} row={row} />
+            <PastMoment board={board} index={index} />
           </Caption>
           {row.fullness ? (
-            <HeatPlot {...{ board, row }} />
+            <HeatPlot board={board} row={row} />
           ) : (
             <LinePlot row={row} span={board.span} timeS={board.timeS} />
           )}
-          <Options {...{ row, listRow }} timeS={board.timeS} />
+          <Options row={row} listRow={listRow} timeS={board.timeS} />
         </figure>
       ))}
-      {board.services === undefined ? null : <ClusterRows {...{ board, index }} />}
+      {board.services === undefined ? null : <ClusterRows board={board} index={index} />}
     </>
   );
 }
@@ -66,7 +66,7 @@ function ClusterRows({ board, index }: MomentProps): ReactNode {
           <b data-trouble={up < board.nodes.length}>
             {index < 0 ? "–" : `${up} of ${board.nodes.length} ${cutOff > 0 ? "connected" : "up"}`}
           </b>
-          <PastMoment {...{ board, index }} />
+          <PastMoment board={board} index={index} />
         </Caption>
         <NodesPlot board={board} />
       </figure>
@@ -75,9 +75,9 @@ function ClusterRows({ board, index }: MomentProps): ReactNode {
           <b data-trouble={firing > 0 || !hasData}>
             {index < 0 ? "–" : hasData ? `${firing} firing` : "No data"}
           </b>
-          <PastMoment {...{ board, index }} />
+          <PastMoment board={board} index={index} />
         </Caption>
-        <AlertsPlot {...{ board, index }} />
+        <AlertsPlot board={board} index={index} />
       </figure>
     </>
   );
