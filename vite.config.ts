@@ -28,7 +28,7 @@ import {
   trailingSlash,
   workerAtOnce,
 } from "./tools/build/page-plugins.mjs";
-import { publicChapters, siteTemplate } from "./tools/build/publish-plugins.mjs";
+import { publicFolder, siteTemplate } from "./tools/build/publish-plugins.mjs";
 import { pythonFiles } from "./tools/build/python-plugin.mjs";
 import { coursePages } from "./tools/course-pages/plugin.mjs";
 import { firstScreen } from "./tools/first-screen/plugin.mjs";
@@ -76,7 +76,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     workerAtOnce(DEFAULT_SCENARIO.id, firstPageOf(DEFAULT_SCENARIO.id)),
     trailingSlash(),
     contentSecurityPolicy(),
-    publicChapters(),
+    publicFolder(),
     siteTemplate(),
     firstScreen(),
     coursePages(),

@@ -154,14 +154,14 @@ const architecture: Architecture = {
     questions: layer("course/questions/model/", []),
     "course model": {
       ...layer("course/chapters/model/", [...models, "questions", "elixir files"]),
-      npm: ["entities", "katex", "marked"],
+      npm: ["entities", "fflate", "katex", "marked"],
     },
     "course testkit": layer("course/chapters/testkit/", [], []),
     chapter: layer("course/chapters/content/", []),
     "course host": layer(
       "course/chapters/host/",
       [...courseModels, "catalog", "worker", "elixir files"],
-      workerPackages,
+      [...workerPackages, "@cantoo/pdf-lib"],
     ),
     // Claims are about the page's pictures, so this is the one part of the command line that draws them.
     "chapter checker": layer(

@@ -31,15 +31,16 @@ export function isBuilt() {
 /**
  * Builds the page.
  *
- * @param {readonly string[]} [args] more options for `vite build`, and `--with-notes`, which keeps the speaker notes of a course in public/
+ * @param {readonly string[]} [args] more options for `vite build`, and `--with-notes` and `--include-private` for a course in public/
  * @param {import("../project.mjs").RunOptions} [options]
  * @returns {Promise<number>} the exit code
  */
 export async function build(args = [], options = {}) {
   // Taken before the build: a file that is edited meanwhile makes the result stale, not fresh.
   const before = fingerprint(root, sources);
-  const viteArgs = args.filter((arg) => arg !== "--with-notes");
-  const env = { ...options.env, MABEAM_WITH_NOTES: viteArgs.length < args.length ? "1" : "" };
+  const forCourse = args.filter((arg) => ["--with-notes", "--include-private"].includes(arg));
+  const viteArgs = args.filter((arg) => !forCourse.includes(arg));
+  const env = { ...options.env, MABEAM_COURSE_OPTIONS: forCourse.join(" ") };
   const code = await run(installed("vite", ["build", ...viteArgs]), { ...options, env });
   if (code === 0) writeFileSync(stampFile, before);
   return code;

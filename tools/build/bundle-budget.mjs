@@ -33,6 +33,7 @@ const OPTIONAL_PARTS = {
   types: { title: "Type service", bytesMax: 1_300_000 },
   sandbox: { title: "Sandbox", bytesMax: 1_300_000 },
   maths: { title: "Maths, with all its fonts", bytesMax: 380_000 },
+  pdf: { title: "Cleaning PDFs", bytesMax: 265_000 },
   python: { title: "Python", bytesMax: 7_000_000 },
   elixir: { title: "Elixir for the console and the course", bytesMax: 710_000 },
   sandbox_elixir: { title: "Elixir for the sandbox", bytesMax: 750_000 },

@@ -150,6 +150,8 @@ export const optionalParts = [
   // The encoders of a figure's video. A browser fetches one of them.
   { id: "video", test: /^node_modules\/mediabunny\// },
   { id: "gif", test: /^node_modules\/gifenc\// },
+  // It cleans the PDFs of a site that the page publishes.
+  { id: "pdf", test: /^node_modules\/@cantoo\/pdf-lib\// },
   // Its style sheet and fonts are named in maths-plugin.mjs.
   { id: "maths", test: /^node_modules\/katex\// },
   // The editor imports landing-console.ts with its store, and must open offline without the console.

@@ -1,12 +1,16 @@
 // Vite plugins for teachers' material: the template from which `mabeam chapter publish` makes a site without a build, and
-// the removal of private notes from a course in public/.
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { CHAPTER_ENDING, LIST_FILE } from "../../src/analysis/chapter-file.ts";
-import { decodeText } from "../../src/beam/base/index.ts";
-import { publicText } from "../../src/course/chapters/model/public-text.ts";
+// the publishing of a course in public/.
+import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { LIST_FILE } from "../../src/analysis/chapter-file.ts";
+import { ATTACHMENT_BYTES_MAX, decodeText } from "../../src/beam/base/index.ts";
+import { readInFolder } from "../../src/cli/chapter/course-folder.ts";
+import { createPrivateFileTest } from "../../src/cli/private-paths.ts";
+import { collectCourse } from "../../src/course/chapters/host/collect-course.ts";
+import { entryOf } from "../../src/course/chapters/model/contents.ts";
 import { TEMPLATE_FILE } from "../../src/course/chapters/model/published-site.ts";
-import { projectPath } from "../project.mjs";
+import { readChapters } from "../generate/chapters.mjs";
+import { projectPath, root } from "../project.mjs";
 import { relayOfBuild, serviceWorkerSource, withPolicy } from "./page-plugins.mjs";
 
 /** The app's own files in public/, where a teacher may keep others. */
@@ -105,46 +109,69 @@ export function siteTemplate() {
 }
 
 /**
- * Writes each Markdown file of `source` into `dist` without its comments, and the course list too if it names a chapter.
+ * Writes the app's own files of `source` into `dist`, and what `mabeam chapter publish` would take of the course there.
  *
  * @param {string} source
  * @param {string} dist
- * @param {boolean} withNotes
+ * @param {{ withNotes: boolean, includesPrivate: boolean }} options
+ * @returns {Promise<readonly string[]>} the warnings
  */
-export function writePublicChapters(source, dist, withNotes) {
-  const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter(
-    (file) => file === LIST_FILE || CHAPTER_ENDING.test(file),
-  );
-  // A build that stops at one file must not leave the copies of the others, which have their comments.
-  for (const file of files) if (file !== LIST_FILE) rmSync(join(dist, file), { force: true });
-  for (const file of files) {
-    const text = decodeText(readFileSync(join(source, file)));
-    if (!text.ok) throw new Error(`${join(source, file)}: ${text.error}`);
-    const published =
-      file === LIST_FILE ? undefined : publicText({ file: join(source, file), text: text.value }, withNotes);
-    if (published?.ok === false) throw new Error(published.error);
-    const kept = published?.value ?? text.value.replace(/(^|[ \t])#.*/gm, "");
+export async function writePublicFolder(source, dist, options) {
+  for (const file of globSync([...PUBLIC_FILES, "thumbnails/*.webp"], { cwd: source }))
+    cpSync(join(source, file), join(dist, file));
+  const listFile = join(source, LIST_FILE);
+  const bytes = readInFolder(source, LIST_FILE, ATTACHMENT_BYTES_MAX);
+  const text = bytes?.ok ? decodeText(bytes.value) : bytes;
+  if (text === undefined) return [];
+  if (!text.ok) throw new Error(`${listFile}: ${text.error}`);
+  if (text.value.replace(/#.*/g, "").trim() === "") {
     // The comments of an empty list explain how to write one.
-    if (file !== LIST_FILE || kept.trim() !== "") writeFileSync(join(dist, file), kept);
+    cpSync(listFile, join(dist, LIST_FILE));
+    return [];
   }
+  const { files, mistakes, warnings } = await collectCourse({
+    ...options,
+    list: { file: listFile, text: text.value },
+    builtIn: readChapters().chapters.map((chapter) => ({
+      ...entryOf(chapter),
+      text: async () => readFileSync(join(root, chapter.file), "utf8"),
+    })),
+    open: async (path) => readInFolder(source, path, ATTACHMENT_BYTES_MAX),
+    isPrivate: createPrivateFileTest(source),
+    command: "npm run build --",
+    // The whole product has every part, and a figure with a mistake says so itself.
+    review: async () => [],
+  });
+  if (mistakes.length > 0) throw new Error(`The course in public/ has mistakes:\n${mistakes.join("\n")}`);
+  for (const [path, file] of files) {
+    mkdirSync(dirname(join(dist, path)), { recursive: true });
+    writeFileSync(join(dist, path), file.bytes);
+  }
+  return warnings;
 }
 
 /** @returns {import("vite").Plugin} */
-export function publicChapters() {
+export function publicFolder() {
   let source = "";
   return {
-    name: "public-chapters",
+    name: "public-folder",
     apply: "build",
+    config: () => ({ build: { copyPublicDir: false } }),
     configResolved({ publicDir }) {
       source = publicDir;
     },
-    // Vite has copied public/ by now, and the service worker's version must cover the result.
+    // The service worker's version must cover the result.
     writeBundle: {
       order: "pre",
       sequential: true,
-      handler({ dir }, bundle) {
-        if (dir !== undefined && "index.html" in bundle)
-          writePublicChapters(source, dir, process.env["MABEAM_WITH_NOTES"] === "1");
+      async handler({ dir }, bundle) {
+        if (dir === undefined || !("index.html" in bundle)) return;
+        const asked = process.env["MABEAM_COURSE_OPTIONS"] ?? "";
+        const options = {
+          withNotes: asked.includes("--with-notes"),
+          includesPrivate: asked.includes("--include-private"),
+        };
+        for (const warning of await writePublicFolder(source, dir, options)) this.warn(warning);
       },
     },
   };

@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { dirname, join, relative, sep } from "node:path";
 import { CHAPTER_BYTES_MAX, CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
 import { ATTACHMENT_BYTES_MAX, decodeText, err, ok, pluralize, type Result } from "#beam/base/index.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
 import { assembleSite } from "#course/chapters/host/assemble-site.ts";
 import { type CourseSource, collectCourse } from "#course/chapters/host/collect-course.ts";
 import { writeCourseList } from "#course/chapters/model/own-course.ts";
@@ -51,7 +52,15 @@ export async function publishChapters(
   const open = async (path: string) => readInFolder(folder, path, ATTACHMENT_BYTES_MAX);
   const { listFigureMistakes: review } = await import("#course/chapters/checker/check-chapters.ts");
   const isPrivate = createPrivateFileTest(folder);
-  const course = await collectCourse({ list, open, withNotes, isPrivate, includesPrivate, review });
+  const course = await collectCourse({
+    list,
+    builtIn: CHAPTERS,
+    open,
+    withNotes,
+    isPrivate,
+    includesPrivate,
+    review,
+  });
   for (const line of new Set([...course.warnings, ...course.mistakes])) print(line);
   if (course.mistakes.length > 0) {
     print("nothing was published");

@@ -1,6 +1,7 @@
 // What a published site has, and above all what it lacks.
 import { expect, test } from "vitest";
 import { decodeBytes, ok } from "#beam/base/index.ts";
+import { CHAPTERS } from "#catalog/chapters.ts";
 import { attachmentOf } from "#worker/attachments/reference.ts";
 import { listFigureMistakes } from "../ui/figure-options.ts";
 import { assembleSite } from "./assemble-site.ts";
@@ -18,7 +19,7 @@ const TALK = `---
 title: Jobs
 salary: secret
 ---
-A paragraph. <!-- secret ![](secret.png) --> ![A queue](<assets/a queue.png>) [More](more.md) [Slides](slides.pdf)
+A paragraph. <!-- secret ![](secret.png) --> ![A queue](<assets/a queue.png>) [More](more.md) [Slides](slides.txt)
 
 ::: notes
 Say hello. %% secret %%
@@ -29,7 +30,7 @@ const FOLDER = {
   "talk.md": TALK,
   "jobs.ex": CODE,
   "assets/a queue.png": "image",
-  "slides.pdf": "pdf",
+  "slides.txt": "text",
   "more.md": "More.\n\n%% secret %%",
   "secret.png": "secret",
 };
@@ -39,6 +40,7 @@ function collect(list, folder, withNotes = false, options = {}) {
   const open = async (path) => (path in folder ? ok(encode(folder[path])) : undefined);
   return collectCourse({
     list: { file: "course.txt", text: list },
+    builtIn: CHAPTERS,
     open,
     withNotes,
     review: listFigureMistakes,
@@ -58,7 +60,7 @@ async function publish(list, folder, withNotes = false) {
 test("a site has the paragraphs and their files, never a comment, and speaker notes only on request", async () => {
   const site = await publish("talk.md # secret", FOLDER);
   expect(Object.keys(site).filter((path) => path.startsWith("course/"))).toEqual(
-    ["course.txt", "talk.md.txt", "assets/a queue.png", "more.md.txt", "slides.pdf"].map(
+    ["course.txt", "talk.md.txt", "assets/a queue.png", "more.md.txt", "slides.txt"].map(
       (path) => `course/${path}`,
     ),
   );
@@ -198,7 +200,7 @@ test("an empty list is a mistake, and not the built-in course", async () => {
   expect((await collect("# raft", {})).mistakes).toEqual(["course.txt:1: the list names no chapter"]);
 });
 
-test.each(["talk.md", "jobs.ex", "assets/a queue.png", "slides.pdf", "more.md"])(
+test.each(["talk.md", "jobs.ex", "assets/a queue.png", "slides.txt", "more.md"])(
   "%s is published only on request if Git ignores it",
   async (ignored) => {
     const isPrivate = (path) => path === ignored;

@@ -1,23 +1,26 @@
 /**
  * Gathers what a published site has of its author's: the chapters of a list, and the files that they name.
  *
- * Invariant: it reads only the files that the public text of a chapter names, and every Markdown or SVG file loses its comments.
+ * Invariant: it reads only the files that the public text of a chapter names, and they lose their comments and metadata.
  */
 
 import { CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
 import { decodeText, err, isHiddenPath, ok, type Result } from "#beam/base/index.ts";
-import { CHAPTERS } from "#catalog/chapters.ts";
+import type { ChapterEntry } from "#catalog/chapter-entry.ts";
 import type { Chapter } from "../model/chapter.ts";
 import { partsOf } from "../model/contents.ts";
 import { hostedPath, isRelative, whyNotFound } from "../model/hosted-files.ts";
 import { filesInList, readCourseList, readOwnChapter, writeCourseList } from "../model/own-course.ts";
+import { writePublicPicture } from "../model/public-picture.ts";
 import { publicText } from "../model/public-text.ts";
 import { readChapter } from "../model/read-chapter.ts";
 import { withCodeFiles } from "./code-files.ts";
+import { writePublicMovie } from "./public-movie.ts";
 import { writePublicSvg } from "./public-svg.ts";
 
 export interface CourseSource {
   readonly list: ChapterFile;
+  readonly builtIn: readonly ChapterEntry[];
   /** It takes a path from the course's folder, and answers undefined if there is no such file. */
   readonly open: (path: string) => Promise<Result<Uint8Array> | undefined>;
   readonly withNotes: boolean;
@@ -25,6 +28,8 @@ export interface CourseSource {
   readonly isPrivate?: (path: string) => boolean;
   /** Publishes private files, and linked files that can hide notes. */
   readonly includesPrivate?: boolean | undefined;
+  /** The command that takes `--include-private`, if it is not `mabeam chapter publish`. */
+  readonly command?: string;
   /** The mistakes of a chapter's figures that show without a run, such as an unknown scenario. */
   readonly review: (chapter: Chapter) => Promise<readonly string[]>;
 }
@@ -55,20 +60,20 @@ interface Collection extends CourseSource {
 }
 
 /**
- * The files that a chapter may link to besides Markdown and SVG: pictures, recordings, PDF, plain text, tables and code. A reader
- * sees all that they hold. Any other kind, such as HTML, a notebook or an Office file, can hide notes.
+ * The files that a chapter may link to besides Markdown and SVG: pictures, recordings, PDF, plain text, tables and code. Any other kind, such as HTML, a notebook or an Office file, can hide notes.
  */
-const SHOWN_WHOLE =
-  /\.(a?png|jpe?g|gif|webp|avif|bmp|ico|eps|mp[34]|m4[av]|mov|webm|og[gv]|wav|pdf|txt|log|[ct]sv|json|journal|plan|ya?ml|toml|exs?|[eh]rl|m?[jt]s|py|r|go|rs|java|c|cpp|h|sh|sql)$/i;
+const LINKABLE =
+  /\.(a?png|jpe?g|gif|webp|avif|bmp|ico|mp[34]|m4[av]|mov|webm|og[gv]|wav|pdf|txt|log|[ct]sv|json|journal|plan|ya?ml|toml|exs?|[eh]rl|m?[jt]s|py|r|go|rs|java|c|cpp|h|sh|sql)$/i;
 
 /** The cause, if a file stays private unless its author asks. */
-function whyPrivate({ isPrivate, includesPrivate }: CourseSource, path: string): string | undefined {
-  return !includesPrivate && (isHiddenPath(path) || isPrivate?.(path))
-    ? `a hidden or git-ignored file is published only by ${ON_REQUEST}`
+function whyPrivate(source: CourseSource, path: string): string | undefined {
+  return !source.includesPrivate && (isHiddenPath(path) || source.isPrivate?.(path))
+    ? `a hidden or git-ignored file is published only by ${quoteRequest(source)}`
     : undefined;
 }
 
-const ON_REQUEST = "“mabeam chapter publish --include-private”";
+const quoteRequest = ({ command = "mabeam chapter publish" }: CourseSource): string =>
+  `“${command} --include-private”`;
 
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
 
@@ -92,15 +97,23 @@ async function openSvg(source: CourseSource, path: string): Promise<Result<Uint8
   return published?.ok ? ok(encode(published.value)) : published;
 }
 
+async function removeMetadata(path: string, bytes: Uint8Array): Promise<Result<Uint8Array>> {
+  if (!LINKABLE.test(path)) return err("such a file can hide notes or comments; link to a PDF of it");
+  if (/\.pdf$/i.test(path)) return (await import("./public-pdf.ts")).writePublicPdf(bytes);
+  if (!/\.(a?png|jpe?g|gif|webp|avif|mp4|m4[av]|mov)$/i.test(path)) return ok(bytes);
+  return writePublicMovie(bytes) ?? ok(writePublicPicture(bytes));
+}
+
 async function openFile(source: Collection, path: string): Promise<Result<Uint8Array> | undefined> {
   if (/\.svg$/i.test(path)) return openSvg(source, path);
   if (!CHAPTER_ENDING.test(path)) {
     const bytes = await openBytes(source, path);
-    return bytes?.ok && !SHOWN_WHOLE.test(path) && !source.includesPrivate
-      ? err(
-          `such a file can hide notes or comments; link to a PDF of it, or publish it whole with ${ON_REQUEST}`,
-        )
-      : bytes;
+    if (!bytes?.ok) return bytes;
+    const cleaned = await removeMetadata(path, bytes.value);
+    if (cleaned.ok) return cleaned;
+    return source.includesPrivate
+      ? bytes
+      : err(`${cleaned.error}, or publish it whole with ${quoteRequest(source)}`);
   }
   const text = await openText(source, path);
   if (!text?.ok) return text;
@@ -163,9 +176,13 @@ export async function collectCourse(source: CourseSource): Promise<PublicCourse>
   const opened = new Map<string, Result<ChapterFile>>();
   for (const path of new Set(filesInList(source.list.text)))
     opened.set(path, await openChapter(collection, path));
-  const list = readCourseList(source.list, CHAPTERS, (path) => opened.get(path) ?? err("it was not read"));
+  const list = readCourseList(
+    source.list,
+    source.builtIn,
+    (path) => opened.get(path) ?? err("it was not read"),
+  );
   mistakes.push(...list.mistakes);
-  const listed = list.chapters === CHAPTERS ? [] : list.chapters;
+  const listed = list.chapters === source.builtIn ? [] : list.chapters;
   if (listed.length + mistakes.length === 0)
     mistakes.push(`${source.list.file}:1: the list names no chapter`);
   const names = listed.map(({ id, source: own }) => (own ? plainPath(own.file) : id));
@@ -175,7 +192,7 @@ export async function collectCourse(source: CourseSource): Promise<PublicCourse>
   const chapterFiles = listed.flatMap(({ source: own }) => (own ? plainPath(own.file) : []));
   const chapters: Chapter[] = [];
   for (const { id, file, source: own } of listed) {
-    const text = own?.text ?? (await CHAPTERS.find((builtIn) => builtIn.id === id)?.text()) ?? "";
+    const text = own?.text ?? (await source.builtIn.find((one) => one.id === id)?.text()) ?? "";
     const chapter = readChapter(file, text, { id, number: chapters.length + 1 });
     if (!chapter.ok) throw new Error(chapter.error);
     chapters.push(chapter.value);

@@ -5,6 +5,7 @@
 
 import { Parser } from "saxen";
 import { err, ok, type Result } from "#beam/base/index.ts";
+import { writePublicDataAddresses } from "../model/public-picture.ts";
 
 interface XmlElement {
   readonly name: string;
@@ -98,7 +99,7 @@ export function writePublicSvg(text: string): Result<string> {
   const visible = writeElement(root, isDrawn, hidden);
   const used = new Set(visible.match(/(?<=#)[^\s"'()]+/g));
   const unused = hidden.filter((layer) => !listIds(layer).some((id) => used.has(id)));
-  const markup = writeElement(root, isDrawn, unused);
+  const markup = writePublicDataAddresses(writeElement(root, isDrawn, unused));
   const declarations = [...entities]
     .filter(([reference]) => markup.includes(reference))
     .map(([reference, value]) => `<!ENTITY ${reference.slice(1, -1)} ${quote(value)}>`);

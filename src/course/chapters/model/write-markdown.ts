@@ -13,6 +13,7 @@ import { escapeBrackets, writeAddress } from "./html.ts";
 import { inlineTokensOf, type Located, locate } from "./markdown.ts";
 import { maskPhantoms, withoutTexComments } from "./maths.ts";
 import { FINAL_ATTRIBUTES, imageOf, linkOf, readImageLayout } from "./prose.ts";
+import { writePublicDataAddresses } from "./public-picture.ts";
 
 /** Whether the page shows the footnote that is defined on this line. */
 type IsCited = (line: number) => boolean;
@@ -48,7 +49,7 @@ function writeTarget(token: Tokens.Link | Tokens.Image): string {
   const { kind } = result;
   if (kind === "emphasis" && !isMistake) return "()";
   const hasCheck = token.title && (kind === "claim" || isMistake);
-  return `(${writeAddress(token.href)}${hasCheck ? ` "${token.title?.replace(/["\\]/g, "\\$&")}"` : ""})`;
+  return `(${writeAddress(writePublicDataAddresses(token.href))}${hasCheck ? ` "${token.title?.replace(/["\\]/g, "\\$&")}"` : ""})`;
 }
 
 function writeInline(token: Located["token"], isInLink: boolean): string {

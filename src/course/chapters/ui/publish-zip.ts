@@ -5,6 +5,8 @@ import { type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
 import { normaliseText, ok, type Result } from "#beam/base/index.ts";
 import { CHAPTERS } from "#catalog/chapters.ts";
 import { saveFile } from "#dashboard/shell/save-file.ts";
+import { uiStore } from "#dashboard/shell/state/hooks.ts";
+import { addNotice } from "#dashboard/shell/state/ui-store.ts";
 import { loadBytes } from "#worker/load-code.ts";
 import { assembleSite } from "../host/assemble-site.ts";
 import { collectCourse } from "../host/collect-course.ts";
@@ -69,7 +71,13 @@ export async function downloadSite({ sources: given, chosen, withNotes }: ZipReq
     return bytes && ok(bytes);
   };
   const list = { file: LIST_FILE, text: writeCourseList(sources.map(({ file }) => file)) };
-  const course = await collectCourse({ list, open, withNotes, review: listFigureMistakes });
+  const course = await collectCourse({
+    list,
+    builtIn: CHAPTERS,
+    open,
+    withNotes,
+    review: listFigureMistakes,
+  });
   const outcome = { problems: [...course.mistakes, ...course.warnings], missing: [...missing] };
   if (course.mistakes.length > 0) return outcome;
   const site = await assembleSite(course, (path) => loadBytes(addressOf(path)));
@@ -77,5 +85,7 @@ export async function downloadSite({ sources: given, chosen, withNotes }: ZipReq
   const zip = new Uint8Array(zipSync(Object.fromEntries(site), { level: 1 }));
   const name = sources.length === 1 && sources[0] ? chapterIdOf(sources[0]) : "course";
   saveFile(`${name}-site.zip`, new Blob([zip], { type: "application/zip" }));
+  const advice = `Unzip ${name}-site.zip, and copy the folder to any web server, such as GitHub Pages. To try it first, run “npx serve” in it.`;
+  addNotice(uiStore, "info", advice);
   return outcome;
 }

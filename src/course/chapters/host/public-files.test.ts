@@ -1,0 +1,132 @@
+// Pictures, movies and PDFs as a site and a link publish them: without their metadata, and otherwise the same.
+import { crc32 } from "node:zlib";
+import { PDFDocument, PDFString } from "@cantoo/pdf-lib";
+import { PNG } from "pngjs";
+import { expect, test } from "vitest";
+import { ok } from "#beam/base/index.ts";
+import { writePublicText } from "../model/public-text.ts";
+import { collectCourse } from "./collect-course.ts";
+
+/** Files are strings here, with one character for each byte. */
+const toBytes = (file) => Uint8Array.from(Buffer.from(file, "latin1"));
+const toFile = (bytes) => Buffer.from(bytes).toString("latin1");
+const big = (value, size = 4) => toFile(Buffer.from(value.toString(16).padStart(2 * size, "0"), "hex"));
+const little = (value) => [...big(value)].reverse().join("");
+
+/** The published file, or the mistake. */
+async function publish(name, file, includesPrivate = false) {
+  const { files, mistakes } = await collectCourse({
+    list: { file: "course.txt", text: "a.md" },
+    builtIn: [],
+    open: async (path) => ok(toBytes(path === "a.md" ? `[A](${name})` : file)),
+    review: async () => [],
+    includesPrivate,
+  });
+  return mistakes[0] ?? toFile(files.get(name).bytes);
+}
+
+/** Little-endian, with a maker and the orientation 6. */
+const EXIF =
+  "II*\0\b\0\0\0\x02\0\x0f\x01\x02\0\x07\0\0\0&\0\0\0\x12\x01\x03\0\x01\0\0\0\x06\0\0\0\0\0\0\0SECRET\0";
+const ROTATED = "MM\0*\0\0\0\b\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0";
+
+const pngChunk = (type, data) => big(data.length) + type + data + big(crc32(toBytes(type + data)));
+const PLAIN_PNG = toFile(PNG.sync.write(new PNG({ width: 2, height: 1 })));
+const png = (...chunks) => PLAIN_PNG.slice(0, 33) + chunks.join("") + PLAIN_PNG.slice(33);
+
+const segment = (marker, data) => `\xff${marker}${big(data.length + 2, 2)}${data}`;
+/** Its data has an escaped FF and a restart marker. */
+const SCAN = `${segment("\xda", "head")}a\xff\0b\xff\xd0c`;
+const JFIF = "JFIF\0\x01\x01\0\0\x01\0\x01";
+const jpeg = (...parts) => `\xff\xd8${parts.join("")}\xff\xd9`;
+const COLOURS = segment("\xe2", "ICC_PROFILE\0p") + segment("\xee", "Adobe") + segment("\xdb", "\xff\xfe");
+
+const riff = (type, data) => type + little(data.length) + data + "\0".repeat(data.length % 2);
+const webp = (flags, ...chunks) =>
+  riff(
+    "RIFF",
+    `WEBP${riff("VP8X", flags.padEnd(10, "\0"))}${riff("ICCP", "p")}${riff("VP8 ", "abc")}${chunks.join("")}`,
+  );
+
+const FRAME = "!\xf9\x04abcd\0,\0\0\0\0\x02\0\x01\0\x80;;;;;;\x02\x02!;\0";
+const gif = (...blocks) =>
+  `GIF89a\x02\0\x01\0\x80\0\0!!!!!!!\xff\x0bNETSCAPE2.0\x03\x01\0\0\0${blocks.join("")};`;
+
+const PICTURES = [
+  [
+    "png",
+    `${png(pngChunk("iCCP", "p"), pngChunk("eXIf", EXIF), ...["tEXt", "zTXt", "iTXt", "mkBF"].map((type) => pngChunk(type, "SECRET")))}SECRET`,
+    png(pngChunk("iCCP", "p"), pngChunk("eXIf", ROTATED)),
+  ],
+  [
+    "jpeg",
+    `${jpeg(segment("\xe0", `${JFIF}\x02\x01SECRET`), segment("\xe1", `Exif\0\0${EXIF}${jpeg(SCAN)}`), COLOURS, SCAN, ...[..."\xe1\xe2\xed\xfe"].map((marker) => segment(marker, "SECRET")), SCAN)}SECRET`,
+    jpeg(segment("\xe0", `${JFIF}\0\0`), segment("\xe1", `Exif\0\0${ROTATED}`), COLOURS, SCAN, SCAN),
+  ],
+  ["webp", webp("\x2c", riff("EXIF", EXIF), riff("XMP ", "SECRET")), webp("\x28", riff("EXIF", ROTATED))],
+  ["webp", webp("\x28", riff("EXIF", EXIF.replace("\x06", "\x01"))), webp("\x20")],
+  ["gif", gif("!\xfe\x06SECRET\0", FRAME, "!\xff\x0bXMP DataXMP\x06SECRET\0", FRAME), gif(FRAME, FRAME)],
+];
+
+test.each(PICTURES)("a %s keeps only its pixels, colours and orientation", async (type, given, expected) => {
+  // The contents tell the format, whatever the name says.
+  expect(await publish("a.JPG", given)).toBe(expected);
+  const [before, after] = [given, expected].map((file) => `data:image/${type};base64,${btoa(file)}`);
+  expect(writePublicText(`![A](${before})`)).toBe(`![A](${after})`);
+  const svg = (address) => `<svg><image href="${address}"/></svg>`;
+  expect(await publish("a.svg", svg(before.replace(/.{76}/g, "$&&#10;")))).toBe(svg(after));
+});
+
+test.each(PICTURES)("a %s that is cut off anywhere keeps no metadata", async (type, given) => {
+  for (let end = 0; end < given.length; end++)
+    expect(await publish(`a.${type}`, given.slice(0, end))).not.toContain("SEC");
+});
+
+const box = (type, ...parts) => big(8 + parts.join("").length) + type + parts.join("");
+
+test("a movie's metadata is erased, and its frames stay where they are", async () => {
+  const movie = (user, track) =>
+    `${box("ftyp", "isom")}${big(1)}mdat${big(20, 8)}udta${box("moov", user, box("trak", box("mdia", "a"), track))}`;
+  const free = box("free", "\0".repeat(6));
+  expect(await publish("a.mov", movie(box("udta", "SECRET"), box("meta", "SECRET")))).toBe(movie(free, free));
+});
+
+test("an AVIF picture with metadata is published only on request", async () => {
+  const avif = (type) =>
+    box("ftyp", "avif") + box("meta", big(0), box("hdlr", big(0, 8), "pict"), box("infe", big(1, 8), type));
+  expect(await publish("a.avif", avif("av01"))).toBe(avif("av01"));
+  expect(await publish("a.avif", avif("Exif"))).toContain("this picture has metadata");
+  expect(await publish("a.avif", avif("Exif"), true)).toBe(avif("Exif"));
+});
+
+test("a PDF keeps its pages, links and drawings, and loses its metadata, notes and earlier versions", async () => {
+  const pdf = await PDFDocument.create();
+  const { context } = pdf;
+  const secret = PDFString.of("SECRET");
+  const page = pdf.addPage();
+  page.drawImage(
+    await pdf.embedJpg(toBytes(jpeg(segment("\xfe", "SECRET"), segment("\xc0", "\b\0\x01\0\x01\x01abc")))),
+  );
+  for (const annotation of [
+    { Subtype: "Text", Contents: secret },
+    { Subtype: "FreeText", Contents: secret, F: 2 },
+    { Subtype: "Square", Contents: secret, T: secret },
+    { Subtype: "FreeText", Contents: PDFString.of("Typed"), T: secret },
+    { Subtype: "Link", A: { S: "URI", URI: PDFString.of("https://a.test") } },
+  ])
+    page.node.addAnnot(context.register(context.obj({ ...annotation, Rect: [0, 0, 9, 9] })));
+  pdf.setAuthor("Author");
+  pdf.catalog.set(context.obj("Metadata"), context.register(context.stream("SECRET")));
+  context.register(context.stream("SECRET of a deleted page"));
+  await pdf.attach(toBytes("answers"), "exam.tex");
+  const published = await PDFDocument.load(toBytes(await publish("a.pdf", toFile(await pdf.save()))));
+  const objects = toFile(await published.save({ useObjectStreams: false }));
+  expect(objects).not.toMatch(/SECRET|Author|EmbeddedFile/);
+  expect(objects.match(/(?<=Subtype \/)\w+/g).sort()).toEqual(["FreeText", "Image", "Link", "Square"]);
+  expect(objects).toMatch(/Typed.*a\.test/s);
+});
+
+test("a PDF that cannot be read is published only on request", async () => {
+  expect(await publish("a.pdf", "%PDF-1.7 cut")).toMatch(/encrypted or damaged.*--include-private/);
+  expect(await publish("a.pdf", "%PDF-1.7 cut", true)).toBe("%PDF-1.7 cut");
+});
