@@ -111,7 +111,7 @@ export function withoutTexComments(tex: string): string {
 export function maskPhantoms(tex: string): string {
   let depth = 0;
   const parts =
-    /\\[hv]?phantom\s*\{|\\(?:begin|end)\{.*?\}|\\(?:[a-z]+|.)|[\d.]+(?:e[mx]|pt|mu|[cm]m)\b|[{}\p{L}\d]/giu;
+    /\\[hv]?phantom\s*\{|\\begin\{(?:\w*array|align\w*at\*?)\}\{.*?\}|\\(?:begin|end)\{.*?\}|\\(?:[a-z]+|.)|[\d.]+(?:e[mx]|pt|mu|[cm]m)\b|[{}\p{L}\d]/giu;
   return tex.replace(parts, (part) => {
     if (/phantom\s*\{$/.test(part) || (depth > 0 && part === "{")) depth++;
     else if (depth > 0 && part === "}") depth--;
