@@ -128,7 +128,7 @@ test("the slides of a protocol are the stops of Next message, in a chapter and o
   page,
 }) => {
   await page.goto("./#/course/time/a-call-that-gets-no-answer");
-  const figure = page.getByRole("region", { name: "The request is lost" });
+  const figure = page.getByRole("region", { name: "A shop's request to the bank is lost" });
   const next = figure.getByRole("button", { name: "Next message" });
   await figure.scrollIntoViewIfNeeded();
   await expect(next).toBeVisible();

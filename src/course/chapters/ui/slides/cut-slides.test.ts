@@ -46,6 +46,16 @@ test("a paragraph goes to the next exhibit, unless it is about the last figure o
   ]);
 });
 
+test.each([
+  ["- One Lease.", ["leases"]],
+  ["|a token|\n|-|\n|b|", ["token"]],
+  [`\`\`\`predict p\n${QUESTION.replace("Which", "Which lease")} A token.\n\`\`\``, ["leases"]],
+  [figure("a"), ["leases", "token"]],
+])("beside %j, the new terms are %j", (exhibit, terms) => {
+  const text = `# T\n\nA **lock**.\n\n## A\n\nOf **leases** and a **token**.\n\nLook:\n\n${exhibit}`;
+  expect(summarise(text).map((slide) => slide.terms)).toEqual([[], terms]);
+});
+
 test("a section without an exhibit shows its text if that is short, and else its heading and terms", () => {
   const text = `## Short\n\n${words(60)}\n\n## Long\n\n**safety** ${words(60)}\n\n## Part two\n\n## Outer\n\n### Inner\n\nOne.\n\n***\n\nTwo.\n\n***`;
   expect(summarise(text).slice(1)).toMatchObject([

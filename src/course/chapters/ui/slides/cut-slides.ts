@@ -1,6 +1,7 @@
 /**
  * Cuts a chapter that is no deck into slides. Each exhibit is a slide: a figure, prediction, program, exercise, lab, table, list, quote, image or
- * displayed formula. The paragraphs are the speaker's notes, and their bold terms are shown as labels.
+ * displayed formula. The paragraphs are the speaker's notes, and their bold terms are shown as labels,
+ * but beside a list, table, question or task only those that it uses.
  *
  * A paragraph belongs to the next exhibit, unless it makes a claim about the last figure or no exhibit follows under its heading.
  * The words that introduce a list or a table also stand above it. A block `::: notes` belongs to the exhibit above it, as in Pandoc.
@@ -76,11 +77,15 @@ export function cutSlides(chapter: Chapter, notes: readonly SpeakerNote[] = []):
     .filter(({ section = "" }) => !OPTIONAL_SECTIONS.includes(section))
     .flatMap((passage) => cutPassage(passage, count));
   const known = new Set<string>();
-  return [title, ...drafts].map(({ before, after, ...slide }) => ({
-    ...slide,
-    before: commentOn(before, known),
-    after: commentOn(after, known),
-  }));
+  return [title, ...drafts].map((draft) => {
+    const fits = (term: string): boolean =>
+      (draft !== title && !isMadeOfWords(draft)) || usesTerm(draft, term);
+    return {
+      ...draft,
+      before: commentOn(draft.before, known, fits),
+      after: commentOn(draft.after, known, fits),
+    };
+  });
 }
 
 /** `canAsk`: a live class is there. Its phones cannot draw a curve. */
@@ -262,14 +267,28 @@ function isTerm(words: string): boolean {
   return words.split(/\s+/).flatMap(splitWords).length <= TERM_WORDS_MAX && !/→|[.:!?]$/.test(words);
 }
 
+/** A picture or a program shows what a term means without using it. */
+function isMadeOfWords({ blocks }: Draft): boolean {
+  return blocks.some(({ kind }) => ["list", "table", "predict", "exercise", "lab", "reading"].includes(kind));
+}
+
+/** `term` is in lower case. The slide may have it in the singular or the plural. */
+function usesTerm({ heading, leadIn, blocks }: Draft, term: string): boolean {
+  const shown = [...blocks, ...(leadIn ? [leadIn] : [])].flatMap((block) =>
+    // A question's explanation comes later.
+    passagesOf(block).filter((parts) => block.kind !== "predict" || parts !== block.because),
+  );
+  return [heading, ...shown].some((parts) => wordsOf(parts).toLowerCase().includes(term.replace(/s$/, "")));
+}
+
 /** `known` collects the terms, so that each is new only once. Those of `::: notes` are private, like their text. */
-function commentOn(items: readonly Item[], known: Set<string>): Commentary {
+function commentOn(items: readonly Item[], known: Set<string>, fits: (term: string) => boolean): Commentary {
   const paragraphs = items.filter((item) => item.kind === "paragraph");
   const terms: (readonly Inline[])[] = [];
   for (const part of paragraphs.flatMap(partsIn)) {
     if (part.kind !== "strong" || part.colour !== undefined) continue;
     const words = wordsOf(part.parts).toLowerCase();
-    if (isTerm(words) && !known.has(words)) terms.push(part.parts);
+    if (isTerm(words) && !known.has(words) && fits(words)) terms.push(part.parts);
     known.add(words);
   }
   const notes = items.flatMap((item) =>
