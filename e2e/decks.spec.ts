@@ -1,6 +1,8 @@
 // Decks of other tools: dropped on the page, presented, and downloaded.
 
 import { readFileSync } from "node:fs";
+import { PDFDocument } from "@cantoo/pdf-lib";
+import { unzipSync } from "fflate";
 import { expect, type Locator, type Page } from "playwright/test";
 import { axeFindings } from "./axe.ts";
 import { test } from "./test.ts";
@@ -75,10 +77,43 @@ test("the fullest slides that are not split fit the screen", async ({ page }) =>
   }
 });
 
-test("Download refuses a block that is not understood, and names its line", async ({ page }) => {
-  await addDeck(page, "# Exam\n\n::: solution\n42\n:::\n");
+test("Download refuses a block that is not understood, and Edit opens at its line", async ({ page }) => {
+  await addDeck(page, `# Exam\n\n${"A task.\n\n".repeat(100)}::: solution\n42\n:::\n`);
   await button(page, "Download").click();
   await expect(
-    page.getByText(/not downloaded\. deck\.md:3: this block is not understood/).first(),
+    page.getByText(/not downloaded\. deck\.md:203: this block is not understood/).first(),
   ).toBeVisible();
+  await button(page, "Edit").click();
+  const editor = page.getByRole("textbox", { name: "Markdown" });
+  await expect(editor).toBeFocused();
+  const place = await editor.evaluate((one: HTMLTextAreaElement) => ({
+    selected: one.value.slice(one.selectionStart, one.selectionEnd),
+    isScrolled: one.scrollTop > one.scrollHeight / 2,
+  }));
+  expect(place).toEqual({ selected: "::: solution", isScrolled: true });
+});
+
+test("Teach opens a deck, whose zip has a cleaned PDF and comes with advice", async ({ page }) => {
+  const pdf = await PDFDocument.create();
+  pdf.addPage();
+  pdf.setAuthor("PRIVATE");
+  const choose = (input: Locator, name: string, contents: string | Uint8Array): Promise<void> =>
+    input.setInputFiles({ name, mimeType: "", buffer: Buffer.from(contents) });
+  await page.goto("./#/course");
+  await button(page, "Teach").click();
+  const teach = page.getByRole("complementary", { name: "Teach" });
+  await choose(
+    teach.getByLabel("Chapter file"),
+    "deck.md",
+    "# One\n\n---\n\n[Paper](paper.pdf)\n\n![A tree](tree.png)\n",
+  );
+  await button(page, "Publish").click();
+  await choose(page.getByLabel("Missing files"), "paper.pdf", await pdf.save());
+  await expect(page.getByText("“paper.pdf” is not beside")).toHaveCount(0);
+  const download = page.waitForEvent("download");
+  await choose(page.getByLabel("Missing files"), "tree.png", readFileSync("public/icon-192.png"));
+  const site = unzipSync(readFileSync(await (await download).path()));
+  const published = await PDFDocument.load(site["course/paper.pdf"] ?? "");
+  expect([published.getPageCount(), published.getAuthor()]).toEqual([1, undefined]);
+  await expect(page.getByText("Unzip deck-site.zip").first()).toBeVisible();
 });

@@ -164,6 +164,7 @@ test("a chapter that Download refuses can still be saved whole, and two tabs' ed
   await button(page, "Edit").click();
   expect(await download(page, "Download with notes")).toBe(text);
 
+  await expect(page).toHaveURL(/#\/course\/plots/);
   const second = await context.newPage();
   await second.goto(page.url());
   await button(second, "Edit").click();

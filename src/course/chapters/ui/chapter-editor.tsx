@@ -1,16 +1,33 @@
 /** Edits an added chapter: the order of its figures, and its Markdown. */
 
 import { type ReactNode, useDeferredValue, useEffect, useMemo, useRef, useState } from "react";
+import type { ChapterFile } from "#analysis/chapter-file.ts";
 import { Button, IconButton } from "#dashboard/parts/widgets/button.tsx";
 import { Icon } from "#dashboard/parts/widgets/icon.tsx";
 import { saveFile } from "#dashboard/shell/save-file.ts";
 import { openCourse } from "#dashboard/shell/state/open-course.ts";
 import { listFigurePassages, removeFigure, swapFigures } from "../model/edit-chapter.ts";
+import { readOwnChapter } from "../model/own-course.ts";
 import { whyUnreadable } from "../model/read-chapter.ts";
 import { type ChapterDraft, discardDraft, saveDraft, setDraft } from "./chapter-drafts.ts";
 import { Mistakes, WritingGuideLink } from "./chapter-offer.tsx";
 
 const CUTS_COMMENT = "That would cut through a comment. Make the change in the text below.";
+
+/** The first line for which Publish and Download refuse the chapter. */
+function findRefusedLine(source: ChapterFile): number | undefined {
+  const chapter = readOwnChapter(source);
+  return chapter.ok ? chapter.value.warnings.find(({ isRefusal }) => isRefusal)?.line : undefined;
+}
+
+function selectLine(editor: HTMLTextAreaElement, line: number): void {
+  const rows = editor.value.split("\n", line);
+  const end = rows.join("\n").length;
+  // The focus scrolls to a caret, but not to a range.
+  editor.setSelectionRange(end, end);
+  editor.focus();
+  editor.setSelectionRange(end - (rows.at(-1)?.length ?? 0), end);
+}
 
 export function ChapterEditor({
   id,
@@ -21,8 +38,13 @@ export function ChapterEditor({
 }): ReactNode {
   const { base, text } = draft;
   const [mistakes, setMistakes] = useState<readonly string[]>([]);
+  const [refusedLine] = useState(() => findRefusedLine({ ...base, text }));
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus(), []);
+  const editor = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => {
+    if (refusedLine !== undefined && editor.current) selectLine(editor.current, refusedLine);
+    else heading.current?.focus();
+  }, [refusedLine]);
   const change = (next: string): void => setDraft(id, { base, text: next });
   const apply: OrderProps["onEdit"] = (edit, index) => {
     const edited = edit(text, index);
@@ -56,6 +78,7 @@ export function ChapterEditor({
       {mistakes.length > 0 && <Mistakes mistakes={mistakes} />}
       <FigureOrder text={useDeferredValue(text)} onEdit={apply} />
       <textarea
+        ref={editor}
         aria-label="Markdown"
         value={text}
         spellCheck={false}

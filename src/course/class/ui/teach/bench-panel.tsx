@@ -32,6 +32,11 @@ const ChapterChoice = lazyComponent(
   },
 );
 
+const OpenChapterButton = lazyComponent(
+  async () => (await import("../../../chapters/ui/chapter-files.tsx")).OpenChapterButton,
+  { subject: "Your chapters" },
+);
+
 const TABS = [
   ["present", "Present"],
   ["quiz", "Quiz"],
@@ -105,6 +110,8 @@ function PresentTab(): ReactNode {
       <Button variant="primary" onPress={startPresenting}>
         Presentation mode
       </Button>
+      <h3>Present your own Markdown deck</h3>
+      <OpenChapterButton />
       <h3>Use this figure</h3>
       <ChapterChoice />
       <ul className="bench-figure" aria-label="Use this figure">
