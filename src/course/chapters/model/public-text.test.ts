@@ -39,6 +39,7 @@ test.each([
   ["a\n\n^ SECRET\nSECRET\n\nb", "a\nb"],
   ["a\n\n---\n\nb\n\nNote: SECRET\n\n-----\n\nSECRET", "a\n---\nb"],
   ["$a \\phantom{\\frac{42}{b} \\kern 1em} c^{2}$", "$a \\phantom{\\frac{00}{x} \\kern 1em} c^{2}$"],
+  ["$\\hphantom{4} \\vphantom{2}$", "$\\hphantom{0} \\vphantom{0}$"],
   ["$\\phantom{\\begin{array}{cr}4&2\\end{array}}$", "$\\phantom{\\begin{array}{cr}0&0\\end{array}}$"],
   [
     "```lab l\ntext: [a](b.md 'SECRET') $c % SECRET$\n```".replace(/^/, "## A\n"),
@@ -59,6 +60,7 @@ test.each([
   "![b](SECRET.png){.content-hidden}",
   "SECRET\n{: .hidden}",
   "SECRET {.hidden}\n===\n\nSECRET",
+  "SECRET {.hidden}\n------\n\nSECRET",
   "{% if site.teacher %}\nSECRET\n{% endif %}",
   "??? answer\n    SECRET",
   "```{=latex}\n\\note{SECRET}\n```",
