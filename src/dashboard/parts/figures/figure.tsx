@@ -166,7 +166,7 @@ function Contents(
         {width === undefined ? null : (
           <PictureWidth value={isOnSlide ? null : width}>
             <IsEnlarged value={isOnSlide}>
-              <TextMinPx value={isOnSlide ? measureSlideTextPx() : 0}>
+              <TextMinPx value={isOnSlide ? measureSlideTextPx(ruler.current) : 0}>
                 <Pace value={paceOf(state.frame?.run)}>{topic?.picture}</Pace>
               </TextMinPx>
             </IsEnlarged>
@@ -187,9 +187,11 @@ function Contents(
   );
 }
 
-/** The back of a room can read a little over 16 px on a projector of 1366 by 768. Other windows get the same proportions. */
-function measureSlideTextPx(): number {
-  return 16.1 * Math.min(innerWidth / 1366, innerHeight / 768);
+/** The back of a room can read a little over 16 px on a projector of 1366 by 768. Other slides get the same proportions. */
+function measureSlideTextPx(inSlide: Element | null): number {
+  // The panel of a live class takes a part of the window.
+  const widthPx = inSlide?.closest(".slide-show")?.clientWidth ?? innerWidth;
+  return 16.1 * Math.min(widthPx / 1366, innerHeight / 768);
 }
 
 /** Such a message names the file and line itself, and another attempt would fail in the same way. */
