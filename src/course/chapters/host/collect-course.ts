@@ -7,6 +7,7 @@
 import { CHAPTER_ENDING, type ChapterFile, LIST_FILE } from "#analysis/chapter-file.ts";
 import { decodeText, err, isHiddenPath, ok, type Result } from "#beam/base/index.ts";
 import type { ChapterEntry } from "#catalog/chapter-entry.ts";
+import { loadCode } from "#worker/load-code.ts";
 import type { Chapter } from "../model/chapter.ts";
 import { partsOf } from "../model/contents.ts";
 import { hostedPath, isRelative, whyNotFound } from "../model/hosted-files.ts";
@@ -99,7 +100,7 @@ async function openSvg(source: CourseSource, path: string): Promise<Result<Uint8
 
 async function removeMetadata(path: string, bytes: Uint8Array): Promise<Result<Uint8Array>> {
   if (!LINKABLE.test(path)) return err("such a file can hide notes or comments; link to a PDF of it");
-  if (/\.pdf$/i.test(path)) return (await import("./public-pdf.ts")).writePublicPdf(bytes);
+  if (/\.pdf$/i.test(path)) return (await loadCode(() => import("./public-pdf.ts"))).writePublicPdf(bytes);
   if (!/\.(a?png|jpe?g|gif|webp|avif|mp4|m4[av]|mov)$/i.test(path)) return ok(bytes);
   return writePublicMovie(bytes) ?? ok(writePublicPicture(bytes));
 }
