@@ -121,14 +121,19 @@ describe("actions", () => {
 });
 
 describe("metrics", () => {
-  it("do not replace a field of the platform's summary", async () => {
-    const feature = defineFeature({ id: "health", metrics: { "health.checks": { kind: "counter" } } });
-    const { world } = (await runPlatform(definePlatform({ features: [feature] }), { until: "3s" })).run;
-    expect(world.scenario.summarize?.(world.nodes, world)).toMatchObject({
-      health: 1,
-      healthFeature: { "health.checks": 0 },
-    });
-  });
+  it.each([[[]], [["serving"]]])(
+    "do not replace a field of the platform's summary, beside %j",
+    async (others) => {
+      const feature = defineFeature({ id: "health", metrics: { "health.checks": { kind: "counter" } } });
+      const { world } = (
+        await runPlatform(definePlatform({ features: [feature, ...others] }), { until: "3s" })
+      ).run;
+      expect(world.scenario.summarize?.(world.nodes, world)).toMatchObject({
+        health: 1,
+        healthFeature: { "health.checks": 0 },
+      });
+    },
+  );
 });
 
 describe("a bad definition", () => {
