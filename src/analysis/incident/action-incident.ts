@@ -38,7 +38,14 @@ export function readActionIncident(whole: History, { action, cure, overUs }: Mem
   const isControlled = findResponse(tuning, "control") !== undefined;
   const impact = clients && changedUs ? readImpact(history, { ...span, changedUs, isControlled }) : harm;
   const facts = {
-    ...{ id: `input ${note.number}`, atUs, cause, nodes, responses, impact, remaining: [], breaches: [] },
+    id: `input ${note.number}`,
+    atUs,
+    cause,
+    nodes,
+    responses,
+    impact,
+    remaining: [],
+    breaches: [],
     inputs: [action, cure].flatMap(listParts).map((one) => one.note.number),
     repairedUs: repairedUsOf(responses),
     ...findDip(run, action),

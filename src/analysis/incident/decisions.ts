@@ -85,7 +85,11 @@ export function readTimedProposals(run: Run): readonly TimedProposal[] {
         isHarmful: proposal.probation === "failed",
       });
     return {
-      ...{ proposal, source: readSource(nodes, name), isUsers, openedUs, decidedUs },
+      proposal,
+      source: readSource(nodes, name),
+      isUsers,
+      openedUs,
+      decidedUs,
       isTeams: teamVariables.includes(name) && !isUsers,
       isReturn: isReturn(nodes, id),
       activeUs: own && timeOf(own),

@@ -86,7 +86,10 @@ function readBoard(
   const columns = declared.flatMap((one) => one.columns ?? []);
   const { word, services } = readStatus(run.world);
   return {
-    ...{ nowS, latestS, span, nodes },
+    nowS,
+    latestS,
+    span,
+    nodes,
     timeS: moments.map(({ atUs }) => atUs / SECOND_US),
     rows: ids
       .flatMap((id) => specs.find((spec) => spec.id === id) ?? [])
@@ -101,9 +104,10 @@ function readBoard(
             ),
       ),
     offers: specs.filter(({ id }) => !ids.includes(id)).map(({ id, title, hint }) => ({ id, title, hint })),
-    columns: (columns.length > 0 ? columns : RUNTIME_COLUMNS).map(({ read, ...column }) => ({
+    columns: (columns.length > 0 ? columns : RUNTIME_COLUMNS).map(({ read, readTrouble, ...column }) => ({
       ...column,
       lines: linesOf(moments, read),
+      ...(readTrouble && { trouble: linesOf(moments, readTrouble) }),
     })),
     alerts: alerts
       .map(({ spans, ...lane }) => ({
