@@ -3,7 +3,7 @@ import { printTable } from "../../../commands/measuring/table.ts";
 import { scoreService } from "../../../testkit/sim/tuned-service.ts";
 
 /** @typedef {import("../../../testkit/sim/tuned-service.ts").ServiceScore} Score */
-/** @typedef {{ id: string, goal?: string, passes?: (score: Score) => boolean }} Service */
+/** @typedef {{ id: string, goal?: string, passes?: (score: Score, untuned: number) => boolean, needsUntuned?: boolean }} Service */
 
 /** @param {Score} score */
 const abandonedIn = ({ trials }) => trials.filter(({ verdict }) => verdict === "conditions_changed").length;
@@ -15,9 +15,21 @@ const repaired = (id, most) => ({
   passes: ({ isMet, lateOrFailed }) => isMet && lateOrFailed <= most,
 });
 
+/** @type {(id: string, margin: number) => Service} */
+const unharmed = (id, margin) => ({
+  id,
+  goal: `ends with its objective met, and loses at most a tenth${margin > 0 ? ` or ${margin}` : ""} more requests than with tuning=off`,
+  needsUntuned: true,
+  passes: ({ isMet, lateOrFailed }, untuned) =>
+    isMet && lateOrFailed <= untuned + Math.max(untuned / 10, margin),
+});
+
 /** @type {readonly Service[]} */
 export const SERVICES = [
-  repaired("retries", 3_000),
+  unharmed("retries", 0),
+  repaired("autoscale", 250),
+  repaired("compaction", 100),
+  repaired("shards", 50),
   repaired("pool", 15_000),
   repaired("batcher", 4_000),
   {
@@ -35,7 +47,8 @@ export const SERVICES = [
     goal: "ends with a timeout of 60 to 400 ms",
     passes: ({ values }) => Number(values["wait_ms"]) >= 60 && Number(values["wait_ms"]) <= 400,
   },
-  ...["shed", "dns", "shards", "autoscale", "hedge", "compaction"].map((id) => ({ id })),
+  ...["shed", "dns", "hedge"].map((id) => ({ id })),
+  ...["heap", "gzip", "vector-search", "recycle"].map((id) => unharmed(id, 50)),
 ];
 
 /** @param {Score} score */
@@ -52,12 +65,17 @@ function figuresOf(score) {
 }
 
 /** @type {(bench: import("./index.mjs").Bench, service: Service) => Promise<boolean[]>} */
-async function measureService(bench, { id: service, passes }) {
+async function measureService(bench, { id: service, passes, needsUntuned }) {
   const { run, seeds, baselineSeeds, checksProblems: checks } = bench;
   /** @type {(seed: number, policy?: { tuning?: "off" }) => Promise<Score>} */
   const play = (seed, policy) => run(scoreService, { service, seed, checks, seconds: 120, ...policy });
   const tuned = await Promise.all(seeds.map(async (seed) => ({ seed, score: await play(seed) })));
-  const results = tuned.map(({ score }) => score.violation === undefined && (passes?.(score) ?? score.isMet));
+  const results = await Promise.all(
+    tuned.map(async ({ seed, score }) => {
+      const untuned = needsUntuned ? (await play(seed, { tuning: "off" })).lateOrFailed : 0;
+      return score.violation === undefined && (passes?.(score, untuned) ?? score.isMet);
+    }),
+  );
   const baselines = baselineSeeds.map(async (seed) => ({
     service,
     policy: "tuning=off",
