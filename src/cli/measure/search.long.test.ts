@@ -1,4 +1,4 @@
-// `measure --search` on real services. `npm run bench -- tuning --rows advice` has all twelve of fixtures/tuning/services.
+// `measure --search` on real services. `npm run bench -- tuning --rows advice` has all of fixtures/tuning/services.
 
 import { once } from "node:events";
 import { text } from "node:stream/consumers";

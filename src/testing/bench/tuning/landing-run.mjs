@@ -9,6 +9,10 @@ import { loadSimd } from "#worker/load-simd.ts";
 
 /** @typedef {import("#analysis/run/run.ts").Run} Run */
 /** @typedef {keyof typeof CONDITIONS} Condition */
+/** @typedef {"declared" | "learnt"} RangeForm where the pre-approved range of the batch size comes from */
+
+/** @type {readonly RangeForm[]} */
+export const RANGE_FORMS = ["declared", "learnt"];
 
 /** At a fifth of the speed, batches of 2 no longer keep up with normal traffic. */
 export const CONDITIONS = {
@@ -29,13 +33,14 @@ async function presetPlan(scenario, seed, set) {
  * `mabeam run platform --preset`, or a scenario like it, with steady traffic unless `set` is given.
  * Only a run that tunes has its invariants checked.
  *
- * @param {{ scenario?: string | undefined, seed: number, isTuning: boolean, batchSize?: number | undefined, set?: readonly string[] }} options
+ * @param {{ scenario?: string | undefined, seed: number, isTuning: boolean, batchSize?: number | undefined, range?: RangeForm, set?: readonly string[] }} options
  */
 export async function openLanding({
   scenario = "platform",
   seed,
   isTuning,
   batchSize,
+  range,
   set = ["trafficPattern=steady"],
 }) {
   await loadSimd();
@@ -43,6 +48,7 @@ export async function openLanding({
     ...set,
     ...(isTuning ? [] : ["tuning=off"]),
     ...(batchSize === undefined ? [] : [`maxBatchSize=${batchSize}`]),
+    ...(range === undefined ? [] : [`approvedRange=${range}`]),
   ]);
   return openPlan(plan, { checks: isTuning, isLean: true });
 }

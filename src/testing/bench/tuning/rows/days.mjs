@@ -1,11 +1,12 @@
 // The requests that are late or fail in a whole day: the agents beside the batch size that was best in hindsight.
 
+import { sumBy } from "#beam/numeric/index.ts";
 import { startAimd } from "#scenarios/serving/aimd.ts";
 import { SETTINGS } from "#scenarios/serving/model/settings.ts";
 import { countsBetween } from "#scenarios/serving/read-clients.ts";
 import { quantileOf } from "../../../commands/measuring/statistics.ts";
 import { printTable } from "../../../commands/measuring/table.ts";
-import { drawDay, GIVEN_DAY } from "../days.mjs";
+import { drawDay, GIVEN_DAY, WRITTEN_DAYS } from "../days.mjs";
 import { advance, openLanding, schedule } from "../landing-run.mjs";
 import { STEP_S } from "../phases.mjs";
 import { LIGHT } from "../surge-plans.mjs";
@@ -14,6 +15,8 @@ import { LIGHT } from "../surge-plans.mjs";
 /** @typedef {import("./index.mjs").Bench} Bench */
 
 const DRAWN_DAYS = 12;
+/** The agents must beat the best fixed size on five days in six. */
+const winsNeeded = (/** @type {number} */ days) => Math.ceil((5 * days) / 6);
 /** A run without tuning needs no team. Its counts are within 2% of the preset's. */
 const BASELINE = { isTuning: false, set: [...LIGHT, "agentsPerNode=1"] };
 /** The clients have started by then, and no day has left its quiet start. */
@@ -29,7 +32,7 @@ function meetsObjectives({ succeeded, late, failed }) {
 /**
  * A run that has lost more than `giveUpAt` requests stops there.
  *
- * @param {import("../phases.mjs").Policy & { day: Day, seed: number, set?: readonly string[], giveUpAt?: number }} input
+ * @param {import("../phases.mjs").Policy & { day: Day, seed: number, range?: import("../landing-run.mjs").RangeForm, set?: readonly string[], giveUpAt?: number }} input
  */
 export async function playDay({ day, rule, giveUpAt = Number.POSITIVE_INFINITY, ...options }) {
   const run = await openLanding({ scenario: day.scenario, ...options });
@@ -79,16 +82,19 @@ async function findBestSize({ run }, input, steps) {
   return best;
 }
 
+/** @type {(bench: Bench, input: { day: Day, seed: number }) => ReturnType<typeof playDay>} */
+const playAimd = ({ run }, input) => run(playDay, { ...input, ...BASELINE, rule: "backlog" });
+
 /**
  * @param {Bench} bench
- * @param {{ day: Day, seed: number, set?: readonly string[] }} input
- * @param {readonly number[]} steps those of the search for the best size
+ * @param {number} seed
  */
-async function compareOnDay(bench, { day, seed, ...team }, steps) {
+async function compareOnGivenDay(bench, seed) {
+  const input = { day: GIVEN_DAY, seed };
   const [agents, fixed, aimd] = await Promise.all([
-    bench.run(playDay, { day, seed, isTuning: true, ...team }),
-    findBestSize(bench, { day, seed }, steps),
-    bench.run(playDay, { day, seed, ...BASELINE, rule: "backlog" }),
+    bench.run(playDay, { ...input, isTuning: true }),
+    findBestSize(bench, input, [1]),
+    playAimd(bench, input),
   ]);
   const isAhead = agents.lateOrFailed < fixed.lateOrFailed;
   const line = {
@@ -100,12 +106,7 @@ async function compareOnDay(bench, { day, seed, ...team }, steps) {
     "agents lose fewer": isAhead ? "yes" : "no",
     invariants: agents.violation ?? "hold",
   };
-  return {
-    line,
-    title: day.title,
-    isSuited: fixed.suitsDay,
-    isPassed: isAhead && agents.violation === undefined,
-  };
+  return { line, isPassed: isAhead && agents.violation === undefined };
 }
 
 /** @type {import("./index.mjs").Row} */
@@ -115,9 +116,7 @@ export const givenDay = {
   goal: "fewer requests are late or fail than with the best fixed batch size, and all invariants hold.",
   jobs: [playDay],
   async measure(bench) {
-    const results = await Promise.all(
-      bench.seeds.map((seed) => compareOnDay(bench, { day: GIVEN_DAY, seed }, [1])),
-    );
+    const results = await Promise.all(bench.seeds.map((seed) => compareOnGivenDay(bench, seed)));
     printTable(results.map((one) => one.line));
     /** @param {"agents" | "its count" | "AIMD on backlog"} column */
     const medianOf = (column) =>
@@ -132,25 +131,84 @@ export const givenDay = {
   },
 };
 
-/** @type {import("./index.mjs").Row} */
-export const drawnDays = {
+/**
+ * @param {Bench} bench
+ * @param {{ day: Day, seed: number }} input
+ */
+async function compareBothForms(bench, input) {
+  const team = { ...input, isTuning: true, set: LIGHT };
+  const [declared, learnt, fixed, aimd] = await Promise.all([
+    bench.run(playDay, { ...team, range: /** @type {const} */ ("declared") }),
+    bench.run(playDay, { ...team, range: /** @type {const} */ ("learnt") }),
+    findBestSize(bench, input, [4, 2, 1]),
+    playAimd(bench, input),
+  ]);
+  return {
+    seed: input.seed,
+    declared: declared.lateOrFailed,
+    learnt: learnt.lateOrFailed,
+    "best fixed size": fixed.batchSize,
+    "its count": fixed.lateOrFailed,
+    "AIMD on backlog": aimd.lateOrFailed,
+    invariants: declared.violation ?? learnt.violation ?? "hold",
+    "that size suits the day": fixed.suitsDay ? "yes" : "no",
+    day: input.day.title,
+  };
+}
+
+/**
+ * A row that plays each day on a seed of its own, with a declared and with a learnt range.
+ * `released` is what the agents of release 0.8.0 lost on these days in all, and is the yardstick on other seeds too.
+ *
+ * @param {{ id: string, title: string, count: number, dayAt: (at: number, seed: number) => Day, released: { firstSeed: number, total: number } }} options
+ * @returns {import("./index.mjs").Row}
+ */
+function defineDaysRow({ id, title, count, dayAt, released }) {
+  const half = Math.floor(released.total / 2);
+  return {
+    id,
+    title,
+    goal: `with a declared range, fewer requests are late or fail than with the best fixed size on ${winsNeeded(count)} days, and at most ${half} in all; with a learnt range, at most ${released.total}, as in release 0.8.0 from seed ${released.firstSeed}; all invariants hold.`,
+    passingShare: 1,
+    jobs: [playDay],
+    async measure(bench) {
+      const seeds = Array.from({ length: count }, (_, at) => (bench.seeds[0] ?? 0) + at);
+      const lines = await Promise.all(
+        seeds.map((seed, at) => compareBothForms(bench, { day: dayAt(at, seed), seed })),
+      );
+      printTable(lines);
+      /** @param {"declared" | "learnt" | "AIMD on backlog"} column */
+      const summarize = (column) => ({
+        policy: column,
+        "days won": lines.filter((line) => line[column] < line["its count"]).length,
+        total: sumBy(lines, (line) => line[column]),
+      });
+      const declared = summarize("declared");
+      const learnt = summarize("learnt");
+      console.log();
+      printTable([declared, learnt, summarize("AIMD on backlog")]);
+      return [
+        declared["days won"] >= winsNeeded(count),
+        declared.total <= half,
+        learnt.total <= released.total,
+        lines.every(({ invariants }) => invariants === "hold"),
+      ];
+    },
+  };
+}
+
+export const drawnDays = defineDaysRow({
   id: "drawn-days",
   title: `${DRAWN_DAYS} days, each drawn from its seed, with a peak, a ramp, slow machines and a crash in any order`,
-  goal: "on 80% of the days that no fixed batch size suits, fewer requests are late or fail than with the best one.",
-  passingShare: 0.8,
-  jobs: [playDay],
-  async measure(bench) {
-    const seeds = Array.from({ length: DRAWN_DAYS }, (_, i) => (bench.seeds[0] ?? 0) + i);
-    const results = await Promise.all(
-      seeds.map((seed) => compareOnDay(bench, { day: drawDay(seed), seed, set: LIGHT }, [4, 2, 1])),
-    );
-    printTable(
-      results.map(({ line, title, isSuited }) => ({
-        ...line,
-        "that size suits the day": isSuited ? "yes" : "no",
-        day: title,
-      })),
-    );
-    return results.filter(({ isSuited }) => !isSuited).map(({ isPassed }) => isPassed);
-  },
-};
+  count: DRAWN_DAYS,
+  dayAt: (_, seed) => drawDay(seed),
+  released: { firstSeed: 42_001, total: 31_472 },
+});
+
+export const writtenDays = defineDaysRow({
+  id: "written-days",
+  title: `${WRITTEN_DAYS.length} days of other kinds, with spikes, a sawtooth, and slow machines or faults in a surge`,
+  count: WRITTEN_DAYS.length,
+  dayAt: (at) => /** @type {Day} */ (WRITTEN_DAYS[at]),
+  released: { firstSeed: 54_001, total: 32_782 },
+});

@@ -2,7 +2,7 @@
 import { advice } from "./advice.mjs";
 import { changingLoad } from "./changing-load.mjs";
 import { control } from "./control.mjs";
-import { drawnDays, givenDay } from "./days.mjs";
+import { drawnDays, givenDay, writtenDays } from "./days.mjs";
 import { faults } from "./faults.mjs";
 import { generated } from "./generated.mjs";
 import { generatedInterests } from "./generated-interests.mjs";
@@ -44,6 +44,7 @@ export const ROWS = [
   surges,
   givenDay,
   drawnDays,
+  writtenDays,
   interests,
   generated,
   generatedInterests,

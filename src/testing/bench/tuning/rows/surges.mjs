@@ -3,12 +3,13 @@
 import { startAimd } from "#scenarios/serving/aimd.ts";
 import { countsBetween, latencyQuantileMs } from "#scenarios/serving/read-clients.ts";
 import { printTable } from "../../../commands/measuring/table.ts";
-import { advance, openLanding, schedule, showMs } from "../landing-run.mjs";
+import { advance, openLanding, RANGE_FORMS, schedule, showMs } from "../landing-run.mjs";
 import { STEP_S } from "../phases.mjs";
 import { SURGE_PLANS } from "../surge-plans.mjs";
 import { measureFixedSize, measureGrid } from "./grid.mjs";
 
-/** @typedef {import("../phases.mjs").Policy} Policy */
+/** @typedef {import("../landing-run.mjs").RangeForm} RangeForm */
+/** @typedef {import("../phases.mjs").Policy & { range?: RangeForm }} Policy */
 /** @typedef {import("../surge-plans.mjs").SurgePlan} SurgePlan */
 
 const UNTUNED = { isTuning: false };
@@ -37,7 +38,7 @@ export async function playSurge({ plan, rule, ...options }) {
 }
 
 /**
- * The lines of one plan in the table, and for each seed whether the agents kept its limits.
+ * The lines of one plan in the table, and for each form of the range and each seed whether the agents kept its limits.
  *
  * @param {import("./index.mjs").Bench} bench
  * @param {SurgePlan} plan
@@ -54,12 +55,13 @@ async function measurePlan({ seeds, baselineSeeds, run }, plan, baselines) {
     "late or failed": lateOrFailed.join("; "),
     "median, ms": showMs(medianMs),
   });
-  const agents = seeds.map(async (seed) => {
+  /** @type {(range: RangeForm, seed: number) => Promise<{ isPassed: boolean, line: ReturnType<typeof lineOf> }>} */
+  const measureAgents = async (range, seed) => {
     const [played, untuned] = await Promise.all([
-      play(seed, { isTuning: true }),
+      play(seed, { isTuning: true, range }),
       plan.isOverUntuned ? play(seed, UNTUNED) : undefined,
     ]);
-    const limits = plan.periods.map(({ limit }, at) => limit + (untuned?.lateOrFailed[at] ?? 0));
+    const limits = plan.periods.map((period, at) => period[range] + (untuned?.lateOrFailed[at] ?? 0));
     const isPassed =
       played.violation === undefined && played.lateOrFailed.every((count, at) => count <= (limits[at] ?? 0));
     const verdict = {
@@ -67,36 +69,40 @@ async function measurePlan({ seeds, baselineSeeds, run }, plan, baselines) {
       invariants: played.violation ?? "hold",
       passes: isPassed ? "yes" : "no",
     };
-    return { isPassed, line: { ...lineOf("agents", seed, played), ...verdict } };
-  });
+    return { isPassed, line: { ...lineOf(`agents, ${range}`, seed, played), ...verdict } };
+  };
+  const agents = RANGE_FORMS.map((range) => Promise.all(seeds.map((seed) => measureAgents(range, seed))));
   /** @type {(played: Awaited<ReturnType<typeof playSurge>>) => number} */
   const totalOf = ({ lateOrFailed }) => lateOrFailed.reduce((sum, count) => sum + count, 0);
   const others = baselines.flatMap(([name, policy]) =>
     baselineSeeds.map(async (seed) => {
-      const [played, tuned] = await Promise.all([play(seed, policy), play(seed, { isTuning: true })]);
-      return {
-        ...lineOf(name, seed, played),
-        "beats the agents": totalOf(played) < totalOf(tuned) ? "yes" : "no",
-      };
+      const played = await play(seed, policy);
+      const tuned = await Promise.all(RANGE_FORMS.map((range) => play(seed, { isTuning: true, range })));
+      const beaten = RANGE_FORMS.filter((_, at) => totalOf(played) < totalOf(tuned[at] ?? played));
+      return { ...lineOf(name, seed, played), "beats the agents": beaten.join(", ") || "no" };
     }),
   );
   const [results, otherLines] = await Promise.all([Promise.all(agents), Promise.all(others)]);
   return {
-    lines: [...results.map(({ line }) => line), ...otherLines],
-    passes: results.map(({ isPassed }) => isPassed),
+    lines: [...results.flat().map(({ line }) => line), ...otherLines],
+    passes: results.map((ofForm) => ofForm.map(({ isPassed }) => isPassed)),
   };
 }
 
-/** @param {SurgePlan} plan */
-function limitText({ id, periods, isOverUntuned }) {
-  return `${periods.map(({ limit }) => limit).join(" and ")}${isOverUntuned ? " more than with tuning=off" : ""} in ${id}`;
+/** @param {RangeForm} range */
+function describeLimits(range) {
+  const limits = SURGE_PLANS.map(
+    ({ id, periods, isOverUntuned }) =>
+      `${periods.map((period) => period[range]).join(" and ")}${isOverUntuned ? " more than with tuning=off" : ""} in ${id}`,
+  );
+  return `with a ${range} range at most ${limits.join(", ")}`;
 }
 
 /** @type {import("./index.mjs").Row} */
 export const surges = {
   id: "surges",
   title: "two tenfold surges, short spikes, a ramp, and a mild surge with a crash",
-  goal: `late or failed requests are at most ${SURGE_PLANS.map(limitText).join(", ")}.`,
+  goal: `late or failed requests are ${RANGE_FORMS.map(describeLimits).join("; ")}.`,
   jobs: [measureFixedSize, playSurge],
   async measure(bench) {
     // The grid is costly, and only a baseline needs it.
@@ -110,6 +116,6 @@ export const surges = {
     ];
     const results = await Promise.all(bench.plans.map((plan) => measurePlan(bench, plan, baselines)));
     printTable(results.flatMap(({ lines }) => lines));
-    return results.map(({ passes }) => passes);
+    return results.flatMap(({ passes }) => passes);
   },
 };
