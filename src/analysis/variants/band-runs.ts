@@ -14,6 +14,8 @@ export interface BandQuestion {
   /** The visitor's own value. */
   readonly chosen: ParameterValue | null;
   readonly untilS: number;
+  /** Present while the fixed values are behind `untilS`: the second that they have reached, and the one they are being run to. */
+  readonly behind?: { readonly settledS: number; readonly goalS: number };
   /** Asks only for the best fixed value, and not for the band's edges or the other baselines. */
   readonly seeksOnlyBest?: boolean;
 }

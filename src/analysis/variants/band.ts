@@ -77,17 +77,18 @@ export interface Band {
 }
 
 export function readBand(question: BandQuestion, records: BandRecords): Band {
-  const { subject, untilS, chosen } = question;
+  const { subject, untilS, chosen, behind } = question;
   const factor = findFactorOf(question);
   const tested = listTestedValues(question, records);
-  const lengths = tested.map(({ seconds }) => seconds.length).filter((length) => length >= untilS);
-  const periods = listPeriods(subject, question.run, lengths.length === 0 ? untilS : Math.min(...lengths));
+  const paintedS = Math.min(untilS, behind?.settledS ?? untilS);
+  const lengths = tested.map(({ seconds }) => seconds.length).filter((length) => length >= paintedS);
+  const periods = listPeriods(subject, question.run, lengths.length === 0 ? paintedS : Math.min(...lengths));
   const { untuned, rule, builtIn } = listBaselines(question);
   const contender = (id: string, value: ParameterValue | null = null): Contender =>
     readContender(question, records[id], value);
   const fixed = (value: ParameterValue | null): Contender | null =>
     value === null || factor === undefined ? null : contender(nameFixedRun(factor, value), value);
-  const { runs, pending } = planBand(question, records);
+  const { runs, pending } = planBand({ ...question, untilS: behind?.goalS ?? untilS }, records);
   // The search does not wait for the visitor's value, so that the best one stays while their line moves.
   const isSearched =
     pending.length === 0 ||
@@ -106,7 +107,7 @@ export function readBand(question: BandQuestion, records: BandRecords): Band {
     })),
     untilS,
     untuned: withoutTuning,
-    best: isSearched ? fixed(findBestValue(question, tested)) : null,
+    best: isSearched && behind === undefined ? fixed(findBestValue(question, tested)) : null,
     chosen: fixed(chosen),
     rule: rule ? contender(rule.id) : null,
     builtIn: hasBuiltIn ? contender(builtIn.id) : null,

@@ -180,6 +180,21 @@ test("a training variable gets no rows, a closed page no work, and a playing run
   expect([...seen]).toEqual(["[4,0,true]", "[5,0,true]"]);
 }, 120_000);
 
+test("while the fixed values are behind a playing run, the run without tuning counts up to the present", async () => {
+  const { runner, read, settle, ask, specWith } = open();
+  const surge = specWith(configure(3.5, "app.load", 20));
+  const seen = [];
+  runner.store.subscribe(({ question }) => question && seen.push(read()));
+  ask(surge, 4, { isPlaying: true });
+  ask(surge, 14, { isPlaying: true });
+  const { untuned, best } = await settle();
+  const early = seen.find((band) => band.untuned.lost !== null);
+  expect(early).toMatchObject({ untilS: 14, untuned: { lost: untuned.lost }, best: null, isComplete: false });
+  // The round that ends at 4 s knows nothing of the surge, so its verdict is never given.
+  expect(seen.filter((band) => band.best !== null).map(({ untilS }) => untilS)).toEqual([14]);
+  expect(best.lost).toBeLessThan(untuned.lost);
+}, 120_000);
+
 test.each([
   ["the same run", {}, true],
   ["a run with a later input", { inputs: [configure(3.5, "app.load", 9)] }, true],

@@ -4,6 +4,7 @@
  * Invariants
  * - The records are true of `run`. When its inputs change, each is cut at that moment, and computed again from there.
  * - No worker is asked for anything unless a page is asking. One that the recording makes needless is never started.
+ * - The run without tuning and the visitor's follow the present first, so that the page can tell whether tuning has helped.
  * - A variant stays with the worker that began it, which keeps its world.
  */
 
@@ -14,11 +15,16 @@ import {
   type BandRun,
   carryRecords,
   countSharedSeconds,
+  findFactorOf,
   isSameSetup,
+  listBaselines,
+  planFixedRun,
 } from "#analysis/variants/band-runs.ts";
 import { planBand } from "#analysis/variants/band-search.ts";
 import type { BandSubject } from "#analysis/variants/band-subject.ts";
+import { isClearlyMore } from "#analysis/variants/chance.ts";
 import { type RunSpec, varyRun } from "#analysis/variants/variation.ts";
+import { sumBy } from "#beam/numeric/index.ts";
 import type { CompareClient } from "#worker/compare-client.ts";
 import { reasonOf } from "#worker/load-code.ts";
 import type { Reply } from "#worker/protocol.ts";
@@ -54,7 +60,17 @@ interface Lane {
   readonly ids: Set<string>;
 }
 
+/** The last round's verdict can be out of date once it is so many seconds old. */
+const LAG_MAX_S = 3;
+
 const NOTHING: BandState = { question: null, records: {}, problem: null };
+
+function listLeadingRuns(question: BandQuestion): readonly BandRun[] {
+  const [factor, { untuned }] = [findFactorOf(question), listBaselines(question)];
+  const chosen =
+    factor && question.chosen !== null ? [planFixedRun(question, factor, question.chosen, false)] : [];
+  return [...chosen, ...(untuned ? [untuned] : [])];
+}
 
 export class BandRunner {
   readonly store: StoreApi<BandState> = createStore(() => NOTHING);
@@ -146,20 +162,41 @@ export class BandRunner {
     if (pending.length === 0) this.#settledS = this.#goalS;
     // While the run plays, the totals are those of the last round, so that none is ever missing for a moment.
     const untilS = Math.min(this.#goalS, (isPlaying && this.#settledS) || this.#goalS);
-    this.store.setState({ question: { ...asked, subject, untilS }, records: this.#records });
+    const question = { ...asked, subject, untilS };
+    const leading = listLeadingRuns(question).filter(({ id }) => this.#records[id]?.problem === undefined);
+    const lengthOf = ({ id }: BandRun): number => this.#records[id]?.seconds.length ?? 0;
+    const reachS = Math.min(nowS, ...leading.map(lengthOf));
+    const behind = { settledS: untilS, goalS: this.#goalS };
+    this.store.setState({
+      question: this.#isOutdated(question, reachS) ? { ...question, untilS: reachS, behind } : question,
+      records: this.#records,
+    });
+    const queue = [...leading.filter((one) => lengthOf(one) < nowS), ...pending];
     if (this.store.getState().problem !== null) return;
     const isFree = (id: string): boolean => this.#lanes.every(({ ids }) => !ids.has(id));
     for (const lane of this.#lanes) {
-      const next = lane.isBusy ? undefined : pending.find(({ id }) => lane.ids.has(id) || isFree(id));
-      if (next !== undefined) void this.#advance(lane, request.run, next);
+      const next = lane.isBusy ? undefined : queue.find(({ id }) => lane.ids.has(id) || isFree(id));
+      if (next !== undefined)
+        void this.#advance(lane, request.run, next, leading.includes(next) ? nowS : this.#goalS);
     }
   }
 
-  async #advance(lane: Lane, run: RunSpec, { id, variations }: BandRun): Promise<void> {
+  /** Whether the round has no verdict yet, or one from before a loss that the run without tuning has had since. */
+  #isOutdated(question: BandQuestion, reachS: number): boolean {
+    const { seconds = [] } = this.#records[listBaselines(question).untuned?.id ?? ""] ?? {};
+    if (Math.min(seconds.length, reachS) <= question.untilS) return false;
+    if (this.#settledS === undefined) return true;
+    const countLost = (untilS: number): number => sumBy(seconds.slice(0, untilS), ({ lost }) => lost);
+    return (
+      reachS - question.untilS >= LAG_MAX_S && isClearlyMore(countLost(reachS), countLost(question.untilS))
+    );
+  }
+
+  async #advance(lane: Lane, run: RunSpec, { id, variations }: BandRun, untilS: number): Promise<void> {
     lane.ids.add(id);
     lane.isBusy = true;
     const known = this.#records[id]?.seconds ?? [];
-    const request = { id, variant: varyRun(run, ...variations), fromS: known.length, untilS: this.#goalS };
+    const request = { id, variant: varyRun(run, ...variations), fromS: known.length, untilS };
     const reply = await this.#call(lane, (client) => client.advanceVariant(request));
     lane.isBusy = false;
     if (!this.#lanes.includes(lane)) return;
